@@ -1,12 +1,9 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.RowGroups;
-import dev.garrison.aggregators.kernels.ColumnBlocks;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
@@ -36,7 +33,7 @@ public final class Bucketing implements PreAggregator {
   private final int size;
   private final OptionalInt buckets;
   private final Seed seed;
-  private float[][] own = {};
+  private final GroupMeans means = new GroupMeans();
 
   /**
    * @param size rows of a group
@@ -71,19 +68,6 @@ public final class Bucketing implements PreAggregator {
           (int) (buckets.isPresent() ? (g + 1L) * n / ends.length : Math.min(n, (g + 1L) * size));
     }
     int[][] groups = RowGroups.shuffled(n, seed.derive("bucketing", proposals.step()), ends);
-    float[][][] rows = RowGroups.rows(proposals.rows(), groups);
-    if (own.length < ends.length || own[0].length != proposals.dimension()) {
-      own = new float[ends.length][proposals.dimension()];
-    }
-    float[][] means = Arrays.copyOf(own, ends.length);
-    ColumnBlocks.forEach(
-        proposals.dimension(),
-        (from, to, block) -> {
-          for (int g = 0; g < means.length; g++) {
-            RowMeans.meanOfFinite(rows[g], from, to, Float.NaN, means[g]);
-          }
-        });
-    int[] workers = Arrays.stream(groups).mapToInt(group -> proposals.worker(group[0])).toArray();
-    return new Proposals(proposals.step(), workers, means);
+    return means.of(proposals, groups);
   }
 }

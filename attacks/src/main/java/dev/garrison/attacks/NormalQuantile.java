@@ -9,7 +9,7 @@ package dev.garrison.attacks;
  * same bits on every machine. Error: below 1e-13 for p in [0.001, 0.999], growing as {@code 2e-16 /
  * φ(x)} beyond. Cost: microseconds.
  */
-final class NormalQuantile {
+public final class NormalQuantile {
   private static final double SQRT_TWO_PI = StrictMath.sqrt(2 * Math.PI);
 
   private NormalQuantile() {}
@@ -19,7 +19,7 @@ final class NormalQuantile {
    *
    * @throws IllegalArgumentException if p is not inside (0, 1)
    */
-  static double of(double p) {
+  public static double of(double p) {
     if (!(p > 0 && p < 1)) {
       throw new IllegalArgumentException("p: expected inside (0, 1), got " + p);
     }

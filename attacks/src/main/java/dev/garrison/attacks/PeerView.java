@@ -50,4 +50,12 @@ public record PeerView(
         .mapToDouble(id -> weights.of(victim, id))
         .sum();
   }
+
+  /** The models of the victim's honest neighbours; its own if it has none. */
+  public float[][] honestNeighboursModels() {
+    ImmutableIntArray ids = honestNeighbours();
+    return ids.isEmpty()
+        ? new float[][] {own()}
+        : ids.stream().mapToObj(id -> models[id]).toArray(float[][]::new);
+  }
 }

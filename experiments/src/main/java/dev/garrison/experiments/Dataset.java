@@ -63,4 +63,13 @@ public interface Dataset {
   default DatasetFingerprint fingerprint() {
     return DatasetFingerprint.sampled(this);
   }
+
+  /**
+   * Some of the examples as they are, for evaluations.
+   *
+   * @param indices at least one; copied
+   */
+  default Dataset subset(int[] indices) {
+    return new Subset(this, indices);
+  }
 }

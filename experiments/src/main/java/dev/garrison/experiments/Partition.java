@@ -1,6 +1,9 @@
 package dev.garrison.experiments;
 
+import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginKind;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 
 /** How the training examples are shared out among the workers that compute gradients. */
@@ -19,4 +22,13 @@ public interface Partition {
    *     the partition, the rule and the values
    */
   int[][] assign(Dataset data, int workers, Seed seed);
+
+  /**
+   * Builds a partition, which may be made of others.
+   *
+   * @throws dev.garrison.core.UserException if the name or an argument is wrong
+   */
+  static Partition create(PluginRegistry registry, PluginSpec spec) {
+    return registry.create(KIND, spec, Bindings.none().with(PluginRegistry.class, registry));
+  }
 }

@@ -27,9 +27,15 @@ class AsynchronousTest {
         RunFiles.words(USUAL + " " + more, "--checkpoint-dir", folder.resolve(dir).toString()));
   }
 
-  @Test
-  void goesOnToTheBit() throws IOException {
-    String more = "--aggregator median --worker-momentum 0.5 --staleness-power 0.5 --until-step ";
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--staleness-power 0.5",
+        "--nb-decl-byz-workers 1 --pre-aggregators kardam",
+        "--pre-aggregators buffers,count:3"
+      })
+  void goesOnToTheBit(String filter) throws IOException {
+    String more = filter + " --aggregator median --worker-momentum 0.5 --until-step ";
     assertEquals(0, run("whole", more + 25).status());
     assertEquals(0, run("parts", more + 11).status());
     Outcome rest = run("parts", more + 25);

@@ -2,6 +2,7 @@ package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,9 @@ class PeerToPeerTest {
   @ValueSource(
       strings = {
         "gossip",
+        "stale-gossip",
+        "stale-gossip,exchange:schedule",
+        "(robust,rule:(centered-clipping,tau:0.01))",
         "pdmm-isvr",
         "admm-isvr,exchange:schedule",
         "pdmm-isvr,exchange:random,interval:2,pace:3=5",
@@ -120,6 +125,39 @@ class PeerToPeerTest {
     Outcome krum = run("krum", "graph:complete,algorithm:(robust,rule:krum)", silent);
     assertEquals(0, krum.status(), krum.err());
     assertNotEquals(vectors("krum").get("nodes/model0")[9], vectors("krum").get("nodes/model2")[9]);
+  }
+
+  @Test
+  void theLogHasEveryNodeAtEveryEvaluationAlsoAfterAStop() throws IOException {
+    String command =
+        "--experiment digits,model:logistic,partition:holdout --trainer peer-to-peer --nb-workers 4 --nb-real-byz-workers 1"
+            + " --byzantine-ids 3 --attack silent --evaluation-delta 2 --evaluation-period -1 --evaluation-wait --no-progress --until-step ";
+    for (int until : new int[] {4, 5}) {
+      Outcome outcome =
+          Runs.run(
+              RunFiles.words(
+                  command + until, "--checkpoint-dir", folder.resolve("run").toString()));
+      assertEquals(0, outcome.status(), outcome.err());
+    }
+    assertEquals("222444555", String.join("", column("run", "node-log.csv", 0)));
+    // Nodes 0 and 2 are the neighbours of the silent one
+    assertEquals("202202101", String.join("", column("run", "node-log.csv", 11)));
+    assertEquals(column("run", "nodes.csv", 2), column("run", "node-log.csv", 8).subList(6, 9));
+    assertFalse(column("run", "node-log.csv", 6).contains(""));
+    assertNotEquals(column("run", "node-log.csv", 3), column("run", "node-log.csv", 5));
+  }
+
+  /** Without liars, nodes that know their b leave nobody out. */
+  @Test
+  void nodesCanBeToldTheirOwnB() throws IOException {
+    String more = EIGHT + " --nb-decl-byz-workers 2 --max-step 3";
+    run("known", "graph:complete,algorithm:ios,known-b:true", more);
+    run("none", "graph:complete,algorithm:ios,b:0", more);
+    run("declared", "graph:complete,algorithm:ios", more);
+    assertArrayEquals(vectors("none").get("nodes/model0"), vectors("known").get("nodes/model0"));
+    assertFalse(
+        Arrays.equals(
+            vectors("none").get("nodes/model0"), vectors("declared").get("nodes/model0")));
   }
 
   private List<String> column(String dir, String file, int number) throws IOException {

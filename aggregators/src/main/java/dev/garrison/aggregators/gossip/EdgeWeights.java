@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.gossip;
 
+import java.util.stream.IntStream;
+
 /**
  * How much each node gives on its neighbours' models: a matrix W ≥ 0 whose rows sum to 1.
  * Immutable, any thread.
@@ -11,7 +13,9 @@ public final class EdgeWeights {
     METROPOLIS,
 
     /** 1/(1 + own degree): all messages count the same. */
-    UNIFORM
+    UNIFORM,
+    /** 1/(1 + the greatest degree in the graph) on every edge: symmetric, too. */
+    CONSTANT
   }
 
   private final double[][] matrix;
@@ -23,11 +27,16 @@ public final class EdgeWeights {
     int nodes = graph.nodes();
     matrix = new double[nodes][nodes];
     double leastOwn = 1;
+    int greatest = IntStream.range(0, nodes).map(graph::degree).max().orElse(0);
     for (int i = 0; i < nodes; i++) {
       double own = 1;
       for (int j : graph.neighbours().get(i).asList()) {
         int degree =
-            kind == Kind.UNIFORM ? graph.degree(i) : Math.max(graph.degree(i), graph.degree(j));
+            switch (kind) {
+              case METROPOLIS -> Math.max(graph.degree(i), graph.degree(j));
+              case UNIFORM -> graph.degree(i);
+              case CONSTANT -> greatest;
+            };
         matrix[i][j] = 1.0 / (1 + degree);
         own -= matrix[i][j];
       }

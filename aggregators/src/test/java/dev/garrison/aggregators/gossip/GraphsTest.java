@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.algorithms.SymmetricEigen;
+import dev.garrison.aggregators.gossip.graphs.Dumbbell;
+import dev.garrison.aggregators.gossip.graphs.MaliciousRing;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -180,5 +183,20 @@ class GraphsTest {
     EdgeWeights lazy = new EdgeWeights(ring, EdgeWeights.Kind.UNIFORM, true);
     assertEquals(0.6, lazy.of(0, 0), 1e-12);
     assertEquals(0.2, lazy.of(0, 1), 1e-12);
+  }
+
+  @Test
+  void theMaliciousRingAndTheDumbbellHaveThePublishedWeights() {
+    EdgeWeights ring =
+        new EdgeWeights(
+            new MaliciousRing(5).connect(16, new Seed(1)), EdgeWeights.Kind.METROPOLIS, true);
+    assertArrayEquals(
+        new double[] {6 / 11.0, 1 / 11.0, 6 / 55.0},
+        new double[] {ring.of(0, 0), ring.of(0, 1), ring.of(2, 3)},
+        1e-12);
+    assertEquals(
+        1 / 11.0,
+        new EdgeWeights(new Dumbbell().connect(20, new Seed(1)), EdgeWeights.Kind.CONSTANT, false)
+            .of(3, 4));
   }
 }

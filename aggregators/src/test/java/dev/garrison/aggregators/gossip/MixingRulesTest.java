@@ -86,6 +86,7 @@ class MixingRulesTest {
   @ParameterizedTest
   @CsvSource({
     "gts, 1, -0.6, 2.6",
+    "rfa, 1, 0.183290, 1.098976",
     "gts, 2, 0.6, 1",
     "cs-plus, 1, 1, 1.8",
     "cs-plus, 2, 0, 0",

@@ -1,5 +1,6 @@
 package dev.garrison.attacks.gossip;
 
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Arg;
@@ -34,7 +35,8 @@ public final class Dissensus implements NeighbourhoodAttack {
 
   @Override
   public void forge(PeerView view, float[] message) {
-    double[] pulls = WayFinder.pulls(view);
-    WayFinder.write(view, k -> pulls[k], -epsilon / view.byzantineWeight(), message);
+    WayFinder.pulls(view, message);
+    Vectors.scale((float) (-epsilon / view.byzantineWeight()), message, message, 0, message.length);
+    Vectors.axpy(1, view.own(), message);
   }
 }

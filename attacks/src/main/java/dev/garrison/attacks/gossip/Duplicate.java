@@ -1,14 +1,14 @@
 package dev.garrison.attacks.gossip;
 
-import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
+import java.util.SplittableRandom;
 
 /**
- * Sends a node the model of one of its honest neighbours, the same one in all rounds, which then
- * counts too much. One call at a time.
+ * Sends a node the model of one of its honest neighbours, which then counts too much. The neighbour
+ * is drawn anew in each round, as in the published runs. One call at a time.
  */
 @Plugin(
     name = "duplicate",
@@ -26,13 +26,9 @@ public final class Duplicate implements NeighbourhoodAttack {
 
   @Override
   public void forge(PeerView view, float[] message) {
-    ImmutableIntArray honest = view.honestNeighbours();
-    float[] copied =
-        honest.isEmpty()
-            ? view.own()
-            : view.models()[
-                honest.get(
-                    seed.derive("duplicate", view.victim()).random().nextInt(honest.length()))];
+    float[][] honest = view.honestNeighboursModels();
+    SplittableRandom random = seed.derive("duplicate", view.round(), view.victim()).random();
+    float[] copied = honest[random.nextInt(honest.length)];
     System.arraycopy(copied, 0, message, 0, message.length);
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.attacks.gossip;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.LineSearch;
 import dev.garrison.attacks.PeerView;
+import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
 /**
@@ -21,10 +22,8 @@ final class WayFinder {
    */
   static void send(PeerView view, IntToDoubleFunction direction, float[] message) {
     float[] undisturbed = new float[view.dimension()];
-    double[] pulls = pulls(view);
-    for (int k = 0; k < pulls.length; k++) {
-      undisturbed[k] = (float) (view.own()[k] + pulls[k]);
-    }
+    pulls(view, undisturbed);
+    Vectors.axpy(1, view.own(), undisturbed);
     float[] next = new float[view.dimension()];
     LineSearch.Best best =
         LineSearch.maximize(
@@ -39,19 +38,22 @@ final class WayFinder {
   }
 
   /** Σ W_ij(x_j − x) over the victim's honest neighbours: how they move it. */
-  static double[] pulls(PeerView view) {
-    double[] pulls = new double[view.dimension()];
+  static void pulls(PeerView view, float[] out) {
+    Arrays.fill(out, 0);
+    float[] own = view.own();
     for (int j : view.honestNeighbours().asList()) {
-      double weight = view.weights().of(view.victim(), j);
-      float[] other = view.models()[j];
-      for (int k = 0; k < pulls.length; k++) {
-        pulls[k] += weight * ((double) other[k] - view.own()[k]);
-      }
+      pull((float) view.weights().of(view.victim(), j), view.models()[j], own, out);
     }
-    return pulls;
   }
 
-  static void write(PeerView view, IntToDoubleFunction direction, double c, float[] message) {
+  private static void pull(float weight, float[] other, float[] own, float[] out) {
+    for (int k = 0; k < out.length; k++) {
+      out[k] += weight * (other[k] - own[k]);
+    }
+  }
+
+  private static void write(
+      PeerView view, IntToDoubleFunction direction, double c, float[] message) {
     for (int k = 0; k < message.length; k++) {
       message[k] = (float) (view.own()[k] + c * direction.applyAsDouble(k));
     }

@@ -2,6 +2,7 @@ package dev.garrison.attacks.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedSet;
@@ -12,7 +13,9 @@ import dev.garrison.aggregators.gossip.rules.Gossip;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Seed;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NeighbourhoodAttacksTest {
@@ -90,10 +93,39 @@ class NeighbourhoodAttacksTest {
   }
 
   @Test
-  void duplicateSendsAnHonestNeighboursModel() {
-    for (long seed = 0; seed < 10; seed++) {
-      assertTrue(List.of(1f, 2f, 4f).contains(message(new Duplicate(new Seed(seed)))));
+  void duplicateCopiesAnotherHonestNeighbourFromRoundToRound() {
+    Set<Float> sent = new HashSet<>();
+    float[] message = new float[1];
+    for (long round = 0; round < 30; round++) {
+      new Duplicate(new Seed(1))
+          .forge(
+              new PeerView(
+                  round,
+                  0,
+                  MODELS,
+                  STAR,
+                  WEIGHTS,
+                  ImmutableSortedSet.of(4),
+                  NeighbourhoodAttacksTest::mix),
+              message);
+      sent.add(message[0]);
     }
+    assertEquals(Set.of(1f, 2f, 4f), sent);
+  }
+
+  /** The neighbours 1, 2 and 4 have mean and variance 7/3; z = Φ⁻¹(3/4). */
+  @Test
+  void theVictimIsNotAmongItsNeighbours() {
+    assertEquals(7 / 3.0 + 0.674490 * Math.sqrt(7 / 3.0), message(new NeighboursLittle()), 1e-5);
+    assertEquals(7 / 3f, message(new NeighboursNoise(0, new Seed(1))));
+    assertNotEquals(7 / 3f, message(new NeighboursNoise(1, new Seed(1))));
+  }
+
+  @Test
+  void echoSendsTheVictimItsOwnModel() {
+    float[] message = {9};
+    new Echo().forge(view(), message);
+    assertArrayEquals(MODELS[0], message);
   }
 
   /** Gossip follows as far as the search goes: farther than any honest neighbour is. */

@@ -56,7 +56,7 @@ abstract class DatasetExperiment implements Experiment {
       Supplier<Split> source) {
     this.options = options;
     Optional<Model> chosen = options.model().map(spec -> model(spec, registry));
-    partition = registry.create(Partition.KIND, options.partition(), Bindings.none());
+    partition = Partition.create(registry, options.partition());
     Optional<Objective> objective =
         options.objective().map(spec -> registry.create(Objective.KIND, spec, Bindings.none()));
     data = source.get();

@@ -1,11 +1,9 @@
 package dev.garrison.runner.records;
 
 import com.google.common.base.Ascii;
-import com.google.common.primitives.Longs;
 import dev.garrison.aggregators.Disagreement;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -27,23 +25,13 @@ public final class DisagreementsFile implements AutoCloseable {
    */
   public DisagreementsFile(Path file, long startStep) throws IOException {
     this.file = file;
-    if (Files.exists(file)) {
-      LineFiles.cutAfterLast(file, line -> line.equals(HEADER) || isUpTo(startStep, line));
-    }
-  }
-
-  private static boolean isUpTo(long step, String line) {
-    Long own = Longs.tryParse(line.substring(0, Math.max(0, line.indexOf(','))));
-    return own != null && own <= step;
+    LineFiles.cutAfterStep(file, HEADER, startStep);
   }
 
   /** Appends the disagreements of a step. */
   public void append(long step, List<Disagreement> all) throws IOException {
     if (writer == null) {
-      writer = LineFiles.append(file);
-      if (Files.size(file) == 0) {
-        writer.write(HEADER + "\n");
-      }
+      writer = LineFiles.append(file, HEADER);
     }
     for (Disagreement one : all) {
       writer.write(

@@ -2,6 +2,7 @@ package dev.garrison.runner.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.primitives.Longs;
 import dev.garrison.runner.internal.NamedFileStream;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -41,6 +42,27 @@ final class LineFiles {
         new OutputStreamWriter(
             new NamedFileStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
             UTF_8));
+  }
+
+  /** As {@link #append(Path)}; writes a first line into an empty file. */
+  static BufferedWriter append(Path file, String header) throws IOException {
+    BufferedWriter writer = append(file);
+    if (Files.size(file) == 0) {
+      writer.write(header + "\n");
+    }
+    return writer;
+  }
+
+  /** Removes the rows of later steps from a table whose first column is the step, if it exists. */
+  static void cutAfterStep(Path file, String header, long step) throws IOException {
+    if (Files.exists(file)) {
+      cutAfterLast(
+          file,
+          line -> {
+            Long own = Longs.tryParse(line.substring(0, Math.max(0, line.indexOf(','))));
+            return line.equals(header) || (own != null && own <= step);
+          });
+    }
   }
 
   /** Passes on every complete line, without its line break. */

@@ -1,6 +1,7 @@
 package dev.garrison.runner.records;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.Axes;
 import dev.garrison.runner.figures.Figure;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.data.Range;
@@ -49,6 +51,48 @@ public final class Plots {
     if (!run.testAccuracy().isEmpty()) {
       write("accuracy", () -> accuracy(run));
     }
+  }
+
+  /**
+   * Writes {@code nodes}: the accuracy of nodes' own models against rounds, local steps and
+   * traffic.
+   *
+   * @param accuracies of all nodes, by round
+   * @param localSteps in a round
+   * @param sent bytes up to each round
+   * @throws PlotException as {@link #draw}
+   */
+  public void drawNodes(List<Point> accuracies, int localSteps, LongToDoubleFunction sent)
+      throws PlotException {
+    write(
+        "nodes",
+        () ->
+            Figure.of(
+                title,
+                ImmutableList.of(
+                    ImmutableList.of(
+                        nodes("Round", accuracies, round -> (double) round),
+                        nodes(
+                            "Local steps of a fast node",
+                            accuracies,
+                            round -> (double) round * localSteps),
+                        nodes("Sent (MB)", accuracies, round -> sent.applyAsDouble(round) / 1e6))),
+                "Line: mean over the honest nodes. Band: minimum to maximum."));
+  }
+
+  private static Panel nodes(String label, List<Point> accuracies, LongToDoubleFunction x) {
+    Means means = new Means();
+    Curves.percent(accuracies)
+        .forEach(point -> means.add(x.applyAsDouble(point.step()), point.value()));
+    YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
+    curves.addSeries(means.curve("nodes' own models", Double.POSITIVE_INFINITY));
+    Range range =
+        Axes.upTo((long) Math.ceil(x.applyAsDouble(Iterables.getLast(accuracies).step())));
+    return new Panel(
+        "",
+        Axes.counts(label, range),
+        Axes.percent("Test accuracy (%)", List.of(curves), range),
+        curves);
   }
 
   Figure loss(RunCurves run) {

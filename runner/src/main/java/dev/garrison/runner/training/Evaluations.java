@@ -7,6 +7,7 @@ import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Supplier;
 
 /**
  * Evaluates the model in the background, with the parameters of exactly the step that the
@@ -79,7 +80,10 @@ final class Evaluations implements AutoCloseable {
     }
   }
 
-  void step(long step, Parameters parameters) {
+  /**
+   * @param parameters asked only if an evaluation is due, since a trainer may have to copy them
+   */
+  void step(long step, Supplier<Parameters> parameters) {
     background.check();
     if (!trigger.isDue(step)) {
       return;
@@ -88,7 +92,7 @@ final class Evaluations implements AutoCloseable {
       background.awaitFewer(room);
     }
     if (background.pending() < room) {
-      submit(step, parameters);
+      submit(step, parameters.get());
     }
   }
 

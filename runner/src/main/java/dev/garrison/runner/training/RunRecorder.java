@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * training. If the run resumes from a checkpoint, the files are first cut back to its step.
  */
 final class RunRecorder implements AutoCloseable {
-  private static final String METRICS = "metrics.csv";
+  static final String METRICS = "metrics.csv";
   private static final String DISAGREEMENTS = "disagreements.csv";
   private static final String WORKERS = "workers.csv";
   private static final long WORKERS_EVERY = Duration.ofSeconds(1).toNanos();

@@ -40,6 +40,7 @@ final class RunSession {
   private final Trainer trainer;
   private final ProgressView progress;
   private final Evaluations evaluations;
+  private final Optional<NodeLog> nodeLog;
   private final LatestState latest;
   private final Checkpoints checkpoints;
   private final Attempts attempts = new Attempts();
@@ -83,6 +84,8 @@ final class RunSession {
     this.timing = new TimingReport();
     long firstStep = trainer.step();
     this.records = new RunRecorder(config, firstStep, restored, trainer::counts);
+    Optional<NodeLog> nodes = NodeLog.of(config, parts, trainer, progress);
+    this.nodeLog = nodes;
     this.evaluations =
         new Evaluations(
             evaluator,
@@ -96,7 +99,7 @@ final class RunSession {
             (step, parameters, result) -> {
               records.evaluation(step, result);
               observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
-              if (step > 0) {
+              if (step > 0 && nodes.filter(NodeLog::showsProgress).isEmpty()) {
                 progress.evaluation(step, RunResult.quality(result));
               }
             });
@@ -128,11 +131,13 @@ final class RunSession {
     attempts.go(this::export);
     attempts.go(checkpoints::close);
     attempts.go(evaluations::close);
+    nodeLog.ifPresent(log -> attempts.go(log::close));
     attempts.go(latest::close);
     end.ifPresent(Moment::close);
     attempts.go(progress::close);
     // Completes the files and draws the plots.
     attempts.go(records::close);
+    nodeLog.ifPresent(log -> attempts.go(log::draw));
     // Last: whoever follows the run from elsewhere takes this for its end.
     attempts.go(this::conclude);
   }
@@ -149,7 +154,7 @@ final class RunSession {
     while (more) {
       more = trainer.advance(this::note);
       latest.step();
-      evaluations.step(trainer.step(), trainer.parameters());
+      evaluations.step(trainer.step(), trainer::parameters);
       checkpoints.step(trainer.step());
     }
   }
@@ -164,6 +169,7 @@ final class RunSession {
       System.err.println("step " + report.step() + ": " + report.times());
     }
     DivergedException.refuse(report);
+    nodeLog.ifPresent(log -> log.round(report, over));
     return !over;
   }
 
@@ -199,7 +205,7 @@ final class RunSession {
   }
 
   private String nodes() {
-    Optional<PeerModels> peers = trainer.peers();
+    Optional<PeerModels> peers = config.peers().isPresent() ? Optional.empty() : trainer.peers();
     if (peers.isEmpty()) {
       return "";
     }

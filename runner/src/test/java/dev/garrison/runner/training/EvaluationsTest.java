@@ -49,7 +49,7 @@ class EvaluationsTest {
   private static void train(Evaluations evaluations) {
     for (long step = 1; step <= STEPS; step++) {
       try (Parameters parameters = Parameters.copyOf(new float[] {step})) {
-        evaluations.step(step, parameters);
+        evaluations.step(step, () -> parameters);
       }
     }
   }
@@ -106,7 +106,7 @@ class EvaluationsTest {
           OutOfMemoryError.class,
           () -> {
             while (true) {
-              evaluations.step(1, parameters);
+              evaluations.step(1, () -> parameters);
               Thread.onSpinWait();
             }
           });

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
@@ -14,7 +16,10 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.core.StateNames;
+import dev.garrison.core.Stateful;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +32,7 @@ import java.util.stream.IntStream;
 @Plugin(
     name = "robust",
     summary = "any aggregation rule over a node's own model and its neighbours'")
-public final class Robust implements MixingRule {
+public final class Robust implements MixingRule, Stateful {
   private final PluginSpec rule;
   private final PluginRegistry registry;
   private final Seed seed;
@@ -50,15 +55,44 @@ public final class Robust implements MixingRule {
   @Override
   public void mix(Neighbourhood seen, float[] out) {
     int count = seen.count() + 1;
-    Aggregator own =
-        rules.computeIfAbsent(
-            List.of(seen.node(), count, seen.byzantine()),
-            key -> create(new Cohort(count, seen.byzantine()), seen.node()));
+    Aggregator own = rule(List.of(seen.node(), count, seen.byzantine()));
     // The node's own row is the first, whatever the ids are
     float[][] rows = new float[count][];
     Arrays.setAll(rows, k -> k == 0 ? seen.own() : seen.message(k - 1));
     int[] ids = IntStream.range(0, count).toArray();
     own.aggregate(new Proposals(seen.round(), ids, rows), out);
+  }
+
+  /**
+   * @param key node, n and f
+   */
+  private Aggregator rule(List<Integer> key) {
+    return rules.computeIfAbsent(
+        key, absent -> create(new Cohort(key.get(1), key.get(2)), key.get(0)));
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    Map<String, float[]> all = new HashMap<>();
+    rules.forEach(
+        (key, one) -> {
+          if (one instanceof Stateful memory) {
+            all.putAll(StateNames.prefix(Joiner.on('-').join(key), memory.state()));
+          }
+        });
+    return all;
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    rules.values().removeIf(Stateful.class::isInstance);
+    for (String name : state.keySet()) {
+      String part = name.substring(0, Math.max(0, name.indexOf('/')));
+      List<Integer> key = Splitter.on('-').splitToStream(part).map(Integer::valueOf).toList();
+      if (rule(key) instanceof Stateful memory) {
+        memory.restore(StateNames.unprefix(part, state));
+      }
+    }
   }
 
   private Aggregator create(Cohort cohort, int node) {

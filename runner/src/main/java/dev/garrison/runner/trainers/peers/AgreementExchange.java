@@ -39,6 +39,11 @@ final class AgreementExchange implements Exchange {
     exchange.exchange(round, models, of(models, sent), liars);
   }
 
+  @Override
+  public int messages(long round) {
+    return method.agreements(round) + 2;
+  }
+
   /** The vectors of those who send anything. */
   private static float[][] of(float[][] vectors, float[][] sent) {
     float[][] some = new float[vectors.length][];
@@ -80,9 +85,11 @@ final class AgreementExchange implements Exchange {
 
   @Override
   public Map<String, float[]> state() {
-    return Map.of();
+    return exchange.state();
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {}
+  public void restore(Map<String, float[]> state) {
+    exchange.restore(state);
+  }
 }

@@ -42,10 +42,8 @@ interface Course extends AutoCloseable {
    */
   default void awaitReady(boolean alone, BooleanSupplier stop) {}
 
-  /** The traffic with nodes in other processes so far. */
-  default TrafficCounts traffic() {
-    return TrafficCounts.NONE;
-  }
+  /** The traffic so far. */
+  TrafficCounts traffic();
 
   /**
    * What it tells of the last round, by TensorBoard tag.

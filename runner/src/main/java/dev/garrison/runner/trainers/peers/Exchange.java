@@ -14,6 +14,11 @@ interface Exchange extends Stateful {
    */
   void descend(int node, float[] model, float[] gradient, float rate);
 
+  /** How many vectors a node sends each neighbour in {@link #exchange}. */
+  default int messages(long round) {
+    return 1;
+  }
+
   /** Whether a node says the same to all neighbours: its model. */
   boolean saysTheSameToAll();
 

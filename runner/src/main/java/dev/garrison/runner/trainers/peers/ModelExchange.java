@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.peers;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Stateful;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -36,7 +37,7 @@ final class ModelExchange implements Exchange {
                         models,
                         victim ->
                             (message, out) ->
-                                mix(
+                                rehearse(
                                     hearing,
                                     victim,
                                     neighbours(victim),
@@ -113,8 +114,16 @@ final class ModelExchange implements Exchange {
                     time,
                     node,
                     models,
-                    (message, out) -> mix(hearing, node, only, models[node], message, out));
+                    (message, out) -> rehearse(hearing, node, only, models[node], message, out));
     mix(hearing, node, only, models[node], lie, next[node]);
+  }
+
+  /** As {@link #mix}, for an attack that tries a message. The rule remembers nothing of it. */
+  private void rehearse(
+      Hearing hearing, int node, int[] neighbours, float[] own, float[] lie, float[] out) {
+    Map<String, float[]> before = state();
+    mix(hearing, node, neighbours, own, lie, out);
+    restore(before);
   }
 
   private int[] neighbours(int node) {
@@ -137,9 +146,13 @@ final class ModelExchange implements Exchange {
 
   @Override
   public Map<String, float[]> state() {
-    return Map.of();
+    return rule instanceof Stateful memory ? memory.state() : Map.of();
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {}
+  public void restore(Map<String, float[]> state) {
+    if (rule instanceof Stateful memory) {
+      memory.restore(state);
+    }
+  }
 }

@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.peers;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.aggregators.gossip.AgreementMethod;
+import dev.garrison.aggregators.gossip.CopyMethod;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.aggregators.gossip.EdgeWeights;
 import dev.garrison.aggregators.gossip.MixingRule;
@@ -55,7 +56,7 @@ record Network(
       throw new IllegalArgumentException("all nodes are attacked; leave an honest one");
     }
     graph.refuseParts(honest, "the honest part of the graph");
-    IntStream.range(0, graph.nodes())
+    honest.stream()
         .filter(
             node ->
                 graph.degree(node) > 0
@@ -69,12 +70,17 @@ record Network(
                   "%s needs more neighbours than the %d of node %d; take a graph with more edges"
                       .formatted(options.algorithm(), graph.degree(node), node));
             });
-    int[] bounds =
-        IntStream.range(0, graph.nodes())
-            .map(node -> bound(algorithm, graph.degree(node), options.bound().orElse(declared)))
-            .toArray();
+    if (options.knownBound() && options.bound().isPresent()) {
+      throw new IllegalArgumentException("b, known-b: give one of the two, not both");
+    }
+    int[] bounds = new int[graph.nodes()];
+    for (int node = 0; node < bounds.length; node++) {
+      int real = (int) graph.neighbours().get(node).stream().filter(id -> !honest.get(id)).count();
+      int wanted = options.knownBound() ? real : options.bound().orElse(declared);
+      bounds[node] = bound(algorithm, graph.degree(node), wanted);
+    }
     List<Integer> weak =
-        IntStream.range(0, graph.nodes())
+        honest.stream()
             .filter(
                 node -> options.bound().isPresent() && bounds[node] < options.bound().getAsInt())
             .boxed()
@@ -112,6 +118,9 @@ record Network(
 
   /** What nodes make of their neighbours' vectors, if that is all there is to it. */
   private static Optional<MixingRule> rule(PeerAlgorithm algorithm) {
+    if (algorithm instanceof CopyMethod method) {
+      return Optional.of(method.rule());
+    }
     return algorithm instanceof MixingRule rule
         ? Optional.of(rule)
         : algorithm instanceof AgreementMethod method

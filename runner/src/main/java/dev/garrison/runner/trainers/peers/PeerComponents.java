@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.gossip.AgreementMethod;
+import dev.garrison.aggregators.gossip.CopyMethod;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.aggregators.gossip.LossMethod;
 import dev.garrison.aggregators.gossip.MixingRule;
@@ -74,6 +75,7 @@ final class PeerComponents implements AutoCloseable {
   final Exchange exchange;
   final LocalTraining training;
   final Course course;
+  final Paces paces;
   final LearningRate rate;
   private final PluginRegistry registry;
   private final RunConfig config;
@@ -138,8 +140,8 @@ final class PeerComponents implements AutoCloseable {
             local ? config.attack() : config.localAttack(),
             config.numerics().workerMomentum("sgd", 0),
             seed);
-    Paces paces = Paces.read(options.pace(), population.workers());
-    refuseSlowing(paces);
+    paces = Paces.read(options.pace(), population.workers());
+    refuseSlowing();
     Optional<Meetings> meetings = meetings(options, algorithm, graph);
     replica = parts.replica();
     if (replica.stateSize() > 0) {
@@ -159,7 +161,7 @@ final class PeerComponents implements AutoCloseable {
     exchange = exchange(algorithm);
     course =
         only.isPresent()
-            ? node(parts, paces, meetings)
+            ? node(parts, meetings)
             : new Timetable(
                 training,
                 exchange,
@@ -167,7 +169,7 @@ final class PeerComponents implements AutoCloseable {
                 paces,
                 meetings,
                 localSteps,
-                network.nodes(),
+                network.graph(),
                 codec);
   }
 
@@ -202,6 +204,8 @@ final class PeerComponents implements AutoCloseable {
       return new DualExchange(network, method, localSteps, dimension);
     } else if (algorithm instanceof AgreementMethod method) {
       return new AgreementExchange(network, method, dimension);
+    } else if (algorithm instanceof CopyMethod method) {
+      return new CopyExchange(network, method, dimension);
     } else if (algorithm instanceof LossMethod method) {
       return new LossExchange(network, method, judge(), dimension);
     }
@@ -232,7 +236,7 @@ final class PeerComponents implements AutoCloseable {
   }
 
   /** The course of the one node in this process. */
-  private Course node(TrainerParts parts, Paces paces, Optional<Meetings> meetings) {
+  private Course node(TrainerParts parts, Optional<Meetings> meetings) {
     PeerConfig peers = config.peers().orElseThrow();
     int node = peers.node();
     ImmutableIntArray ids = network.graph().neighbours().get(node);
@@ -287,7 +291,7 @@ final class PeerComponents implements AutoCloseable {
   }
 
   /** Refuses paces of nodes that do not train honestly, and of all others at once. */
-  private void refuseSlowing(Paces paces) {
+  private void refuseSlowing() {
     for (int node = 0; node < network.nodes(); node++) {
       boolean honest = network.hasModel(node) && !network.attacked().contains(node);
       if (!honest && paces.units().get(node) > 1) {
@@ -305,7 +309,7 @@ final class PeerComponents implements AutoCloseable {
       throw new UserException("interval: goes with exchange:random");
     }
     if (options.exchange() != Meetings.Kind.ROUND
-        && !(algorithm instanceof DualMethod)
+        && !(algorithm instanceof DualMethod || algorithm instanceof CopyMethod)
         && !(algorithm instanceof MixingRule rule && rule.hearsOneAtATime())) {
       throw new UserException(
           "exchange: %s compares a node's neighbours with each other, so it has to hear all at once; take exchange:round, or gossip, ss-clip with a tau, pdmm-isvr or admm-isvr"

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param weights how much a node gives on its neighbours
  * @param lazy whether it keeps at least half of its own model
  * @param bound number b of Byzantine neighbours that a node stands; empty for the declared f
+ * @param knownBound whether each node's b is its real number of Byzantine neighbours
  * @param exchange when nodes exchange
  * @param interval local steps between two exchanges that a node begins, where these are drawn
  * @param pace how many times as long as the others some nodes take for a local step
@@ -26,7 +27,9 @@ public record PeerOptions(
     @Arg(
             name = "weights",
             value = "metropolis",
-            help = "metropolis: by the greater degree, which keeps the mean; uniform: all alike")
+            help =
+                "metropolis: by the greater degree, which keeps the mean; uniform: a node's"
+                    + " neighbours alike; constant: all edges alike")
         EdgeWeights.Kind weights,
     @Arg(
             name = "lazy",
@@ -40,6 +43,12 @@ public record PeerOptions(
                 "Byzantine neighbours that each node stands; unset: --nb-decl-byz-workers, at most"
                     + " what the algorithm stands there")
         OptionalInt bound,
+    @Arg(
+            name = "known-b",
+            value = "false",
+            help =
+                "whether each node is told how many of its neighbours are Byzantine, as in papers")
+        boolean knownBound,
     @Arg(
             name = "exchange",
             value = "round",

@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerCounts;
@@ -10,6 +11,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
@@ -27,6 +29,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
@@ -121,8 +124,8 @@ public final class PeerToPeerTrainer implements Trainer {
             round,
             models,
             (node, model, gradient) -> {
-              for (int k = 0; kept != 1 && k < model.length; k++) {
-                model[k] *= kept;
+              if (kept != 1) {
+                Vectors.scale(kept, model, model, 0, model.length);
               }
               parts.exchange.descend(node, model, gradient, now);
             });
@@ -206,16 +209,22 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public Optional<PeerModels> peers() {
-    if (network.only().isPresent()) {
-      return Optional.empty();
-    }
+
     ImmutableSortedMap.Builder<Integer, Parameters> all = ImmutableSortedMap.naturalOrder();
     network.counted().forEach(node -> all.put(node, Parameters.copyOf(models[node])));
-    return Optional.of(new PeerModels(network.graph(), all.build()));
+    Paces paces = parts.paces;
+    OptionalInt slowest =
+        paces.slowest() == 1
+            ? OptionalInt.empty()
+            : OptionalInt.of(paces.units().indexOf(paces.slowest()));
+    return Optional.of(new PeerModels(network.graph(), all.build(), slowest));
   }
 
   @Override
   public ImmutableList<String> warnings() {
+    if (options.knownBound()) {
+      return ImmutableList.of();
+    }
     return network.weakness(run.config().population().declared()).stream()
         .collect(ImmutableList.toImmutableList());
   }

@@ -3,6 +3,8 @@ package dev.garrison.runner.trainers.peers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import dev.garrison.aggregators.gossip.PeerGraph;
+import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.runner.config.Paces;
@@ -25,12 +27,14 @@ final class Timetable implements Course {
   private final int length;
   private final Codec codec;
   private final Payload[] coded;
+  private final PeerGraph graph;
+  private long bytes;
 
   /**
    * @param liars what some nodes say; empty if all are honest
    * @param meetings who exchanges during a round; empty if all do so at its end
    * @param length units of time in a round, the local steps of the fastest nodes
-   * @param nodes number of all
+   * @param graph who talks to whom
    * @param codec how their models travel
    */
   Timetable(
@@ -40,7 +44,7 @@ final class Timetable implements Course {
       Paces paces,
       Optional<Meetings> meetings,
       int length,
-      int nodes,
+      PeerGraph graph,
       Codec codec) {
     this.training = training;
     this.exchange = exchange;
@@ -49,7 +53,8 @@ final class Timetable implements Course {
     this.meetings = meetings;
     this.length = length;
     this.codec = codec;
-    this.coded = new Payload[nodes];
+    this.coded = new Payload[graph.nodes()];
+    this.graph = graph;
   }
 
   @Override
@@ -59,7 +64,11 @@ final class Timetable implements Course {
       ImmutableSortedMap<Integer, LocalTraining.Done> done =
           training.steps(paces, from, from + length, models, step);
       long start = System.nanoTime();
-      exchange.exchange(round, models, sent(models, done), liars);
+      float[][] sent = sent(models, done);
+      for (int node = 0; node < sent.length; node++) {
+        count(sent[node], graph.degree(node) * exchange.messages(round));
+      }
+      exchange.exchange(round, models, sent, liars);
       return round(done, System.nanoTime() - start);
     }
     TreeMap<Integer, LocalTraining.Done> all = new TreeMap<>();
@@ -73,6 +82,16 @@ final class Timetable implements Course {
       exchanging += System.nanoTime() - start;
     }
     return round(ImmutableSortedMap.copyOf(all), exchanging);
+  }
+
+  private void count(float[] message, int times) {
+    bytes += message == null ? 0 : times * codec.vectorBytes(message.length);
+  }
+
+  /** The vectors that nodes with a model would send over a network. */
+  @Override
+  public TrafficCounts traffic() {
+    return new TrafficCounts(bytes, bytes, 0);
   }
 
   private static Round round(
@@ -106,6 +125,8 @@ final class Timetable implements Course {
               node,
               paces.steps(node, time + 1) - 1,
               other -> {
+                count(sent[node], 1);
+                count(sent[other], 1);
                 exchange.meet(time, node, other, models, sent, liars);
                 refresh(sent, models, node, other);
               });

@@ -3,9 +3,11 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Kardam;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Requirement;
+import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.aggregators.Weights;
@@ -42,6 +44,7 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
    * @param cohort n and f of the rows that come
    * @param copies which worker computes which batches
    * @param gradient the server's own gradient, for a rule that needs it; not called here
+   * @param parameters the server's, for a pre-aggregator that needs them; not called here
    * @param weights of all workers
    * @throws UserException if an argument is wrong or a part does not work with n and f
    */
@@ -51,6 +54,7 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
       Cohort cohort,
       Copies copies,
       TrustedGradient gradient,
+      ServerParameters parameters,
       Weights weights) {
     Seed seed = config.numerics().seed();
     Map<String, Object> parts = new HashMap<>();
@@ -58,7 +62,10 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
     Cohort seen = cohort;
     for (PluginSpec spec : config.preAggregators()) {
       String name = "pre-aggregator" + before.size();
-      Bindings bindings = bindings(seen, seed.derive(name)).with(Copies.class, copies);
+      Bindings bindings =
+          bindings(seen, seed.derive(name))
+              .with(Copies.class, copies)
+              .with(ServerParameters.class, parameters);
       PreAggregator step =
           inOption("pre-aggregators", () -> registry.create(PreAggregator.KIND, spec, bindings));
       if (step instanceof Vote && !before.isEmpty()) {
@@ -66,6 +73,9 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
             "pre-aggregators",
             "vote compares what workers sent, so it must come first, before %s"
                 .formatted(config.preAggregators().get(0).name()));
+      }
+      if (step instanceof Kardam) {
+        checkKardam(config, before.isEmpty());
       }
       before.add(step);
       parts.put(name, step);
@@ -91,6 +101,24 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
     Aggregator pipeline =
         before.isEmpty() ? rule : new Pipeline(ImmutableList.copyOf(before), rule);
     return new Defence(cohort, pipeline, parts, minimum(cohort, before, rule));
+  }
+
+  /**
+   * The filter follows every worker from one gradient to the next, so it must see them all as they
+   * were sent.
+   */
+  private static void checkKardam(RunConfig config, boolean first) {
+    if (!first) {
+      throw UserException.option(
+          "pre-aggregators", "kardam compares what workers sent, so it must come first");
+    }
+    for (String option : List.of("max-staleness", "staleness-power", "participation")) {
+      if (config.options().has(option)) {
+        throw UserException.option(
+            option,
+            "does not go with kardam, which weighs and drops gradients itself; leave it out");
+      }
+    }
   }
 
   /** Builds the rule; says where its n and f come from, if pre-aggregators changed them. */

@@ -33,6 +33,7 @@ import dev.garrison.runner.config.Windows;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.optimizers.ServerGraph;
+import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -228,7 +229,13 @@ final class ServerComponents implements AutoCloseable {
 
   private Defence defence(TrainerParts parts, Cohort cohort, Weights weights) {
     return Defence.build(
-        parts.registry(), parts.sending(), cohort, parts.copies(), this::serverGradient, weights);
+        parts.registry(),
+        parts.sending(),
+        cohort,
+        parts.copies(),
+        this::serverGradient,
+        this::serverParameters,
+        weights);
   }
 
   private Optional<ModelState> modelState(PluginRegistry registry, RunConfig config) {
@@ -352,6 +359,12 @@ final class ServerComponents implements AutoCloseable {
   /** The transport's evaluator of the model, see {@link Transport#evaluator}. */
   Evaluator evaluator(Evaluator here) {
     return transport.evaluator(run, here);
+  }
+
+  private void serverParameters(float[] out) {
+    try (Snapshot now = graph.snapshot()) {
+      now.parameters().copyTo(out);
+    }
   }
 
   private void serverGradient(long step, float[] out) {

@@ -12,6 +12,7 @@ import dev.garrison.aggregators.gossip.graphs.DoubleRing;
 import dev.garrison.aggregators.gossip.rules.AdmmIsvr;
 import dev.garrison.aggregators.gossip.rules.Gossip;
 import dev.garrison.aggregators.gossip.rules.PdmmIsvr;
+import dev.garrison.aggregators.gossip.rules.StaleGossip;
 import dev.garrison.core.Seed;
 import dev.garrison.runner.config.Paces;
 import java.util.ArrayList;
@@ -214,5 +215,25 @@ class ExchangeTest {
     DualExchange resumed = new DualExchange(NETWORK, method, STEPS, 1);
     resumed.restore(exchange.state());
     assertArrayEquals(run(exchange, 5), run(resumed, 5));
+  }
+
+  @Test
+  void staleCopiesAreMixedInAfterEveryLocalStep() {
+    double[] w = new double[NODES];
+    for (int round = 0; round < 50; round++) {
+      double[] copies = w.clone();
+      for (int i = 0; i < NODES; i++) {
+        double sum = GRAPH.neighbours().get(i).stream().mapToDouble(j -> copies[j]).sum();
+        for (int k = 0; k < STEPS; k++) {
+          w[i] -= RATE * CURVATURE[i] * (w[i] - CENTRE[i]);
+          w[i] = round == 0 ? w[i] : (w[i] + sum) / 5;
+        }
+      }
+    }
+    float[] models = run(new CopyExchange(NETWORK, new StaleGossip(), 1), 50);
+    for (int node = 0; node < NODES; node++) {
+      // 400 steps in single precision
+      assertEquals(w[node], models[node], 1e-4);
+    }
   }
 }

@@ -37,6 +37,7 @@ class DefenceTest {
           new Cohort(run.config().population().workers(), run.config().population().declared()),
           new Distinct().copies(1),
           (step, out) -> {},
+          out -> {},
           Weights.equal());
     }
   }

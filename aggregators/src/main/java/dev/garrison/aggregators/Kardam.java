@@ -1,0 +1,148 @@
+package dev.garrison.aggregators;
+
+import com.google.common.collect.EvictingQueue;
+import com.google.common.primitives.Floats;
+import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.redundancy.Copies;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.StateNames;
+import dev.garrison.core.Stateful;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Kardam's filter for an asynchronous server: drops gradients that change faster than most workers'
+ * do, and those of workers that were heard just before; dampens the rest.
+ *
+ * <p>Shapes: n rows of length d in, at most n out. Formula: a worker's coefficient is the maximum
+ * of its last 25 values of ‖g − g′‖/‖θ − θ′‖, over consecutive gradients and the parameters they
+ * were computed at. A row passes if the same ratio, taken against the last accepted row of an
+ * earlier step, is at most the (N − f)-th smallest coefficient of all N workers; and if its worker
+ * is not among those of the last 2f accepted rows. It is divided by 1 + its staleness. A worker
+ * computes at the parameters that followed its previous proposal.
+ *
+ * <p>Requirement: N ≥ 3f + 1. The rule behind it is told f = 0. Until N − f workers have a
+ * coefficient, every ratio passes. Rows with a non-finite entry are dropped.
+ *
+ * <p>Inputs are not modified; one call at a time, for consecutive steps. Cost: O(nd); it keeps 2N +
+ * 2 vectors.
+ *
+ * <p>Errors: {@link NotEnoughProposalsException} if no row passes.
+ *
+ * <p>Paper: Damaskinos et al., Asynchronous Byzantine Machine Learning (the case of SGD), ICML
+ * 2018.
+ */
+@Plugin(
+    name = "kardam",
+    summary = "drops gradients that change too fast or come too often, dampens stale ones",
+    paper = "Damaskinos et al. 2018, Asynchronous Byzantine Machine Learning, ICML")
+public final class Kardam implements PreAggregator, Stateful {
+  private final int f;
+  private final ServerParameters server;
+  private final GradientHistory[] workers;
+  private final EvictingQueue<Integer> recent;
+  private float[] lastGradient = {};
+  private float[] lastParameters = {};
+  private float[] now = {};
+  private float[][] own = {};
+
+  /**
+   * @param cohort of a step's rows
+   * @param copies tells the number N of all workers
+   * @param server its parameters
+   */
+  public Kardam(Cohort cohort, Copies copies, ServerParameters server) {
+    this.f = cohort.f();
+    if (copies.senders() < 3 * f + 1) {
+      throw new IllegalArgumentException(
+          "kardam: needs n >= 3f + 1, got n=%d, f=%d".formatted(copies.senders(), f));
+    }
+    this.server = server;
+    this.recent = EvictingQueue.create(2 * f);
+    this.workers = new GradientHistory[copies.senders()];
+    Arrays.setAll(workers, id -> new GradientHistory());
+  }
+
+  @Override
+  public Cohort after(Cohort before) {
+    return new Cohort(before.n(), 0);
+  }
+
+  @Override
+  public Proposals apply(Proposals proposals) {
+    if (own.length < proposals.count()) {
+      own = new float[proposals.count()][proposals.dimension()];
+      now = new float[proposals.dimension()];
+    }
+    server.copyTo(now);
+    for (GradientHistory worker : workers) {
+      worker.beginStep(now);
+    }
+    for (int i = 0; i < proposals.count(); i++) {
+      workers[proposals.worker(i)].add(proposals.row(i));
+    }
+    double limit =
+        Arrays.stream(workers)
+            .mapToDouble(GradientHistory::coefficient)
+            .sorted()
+            .toArray()[workers.length - f - 1];
+    List<Integer> accepted = new ArrayList<>();
+    int last = -1;
+    for (int i = 0; i < proposals.count(); i++) {
+      int id = proposals.worker(i);
+      float[] row = proposals.row(i);
+      if (Vectors.allFinite(row)
+          && !recent.contains(id)
+          && ratio(row, workers[id].parameters()) <= limit) {
+        Vectors.scale(1f / (1 + workers[id].staleness()), row, own[accepted.size()], 0, row.length);
+        accepted.add(id);
+        recent.add(id);
+        last = i;
+      }
+    }
+    if (last < 0) {
+      throw new NotEnoughProposalsException("kardam: no proposal passes the filter");
+    }
+    lastGradient = GradientHistory.copy(proposals.row(last), lastGradient);
+    lastParameters =
+        GradientHistory.copy(workers[proposals.worker(last)].parameters(), lastParameters);
+    return new Proposals(
+        proposals.step(), Ints.toArray(accepted), Arrays.copyOf(own, accepted.size()));
+  }
+
+  private double ratio(float[] gradient, float[] parameters) {
+    double change = lastGradient.length == 0 ? 0 : Vectors.squaredDistance(gradient, lastGradient);
+    return change == 0
+        ? 0
+        : Math.sqrt(change / Vectors.squaredDistance(parameters, lastParameters));
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    Map<String, float[]> all = new HashMap<>();
+    all.put("gradient", lastGradient.clone());
+    all.put("parameters", lastParameters.clone());
+    all.put("recent", Floats.toArray(recent));
+    for (int id = 0; id < workers.length; id++) {
+      all.putAll(StateNames.prefix("worker" + id, workers[id].state()));
+    }
+    return all;
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    lastGradient = GradientHistory.saved(state, "gradient");
+    lastParameters = GradientHistory.saved(state, "parameters");
+    recent.clear();
+    for (float id : GradientHistory.saved(state, "recent")) {
+      recent.add((int) id);
+    }
+    for (int id = 0; id < workers.length; id++) {
+      workers[id].restore(StateNames.unprefix("worker" + id, state));
+    }
+  }
+}

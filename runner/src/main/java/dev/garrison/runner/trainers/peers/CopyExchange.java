@@ -1,0 +1,134 @@
+package dev.garrison.runner.trainers.peers;
+
+import dev.garrison.aggregators.gossip.CopyMethod;
+import dev.garrison.aggregators.gossip.MixingRule;
+import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.kernels.Vectors;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/** Nodes keep their neighbours' latest models, and mix with them after every local step. */
+final class CopyExchange implements Exchange {
+  private final Network network;
+  private final MixingRule rule;
+
+  /** By node and by the neighbour's id; null until that neighbour has sent a finite model. */
+  private final float[][][] copies;
+
+  private final float[][] stepped;
+
+  CopyExchange(Network network, CopyMethod method, int dimension) {
+    this.network = network;
+    this.rule = method.rule();
+    this.copies = new float[network.nodes()][network.nodes()][];
+    this.stepped = new float[network.nodes()][];
+    network.computing().forEach(node -> stepped[node] = new float[dimension]);
+  }
+
+  @Override
+  public void descend(int node, float[] model, float[] gradient, float rate) {
+    System.arraycopy(model, 0, stepped[node], 0, model.length);
+    Vectors.axpy(-rate, gradient, stepped[node]);
+    int[] ids = known(node).toArray();
+    float[][] heard = IntStream.of(ids).mapToObj(id -> copies[node][id]).toArray(float[][]::new);
+    double[] weights =
+        IntStream.of(ids).mapToDouble(id -> network.weights().of(node, id)).toArray();
+    rule.mix(
+        new Neighbourhood(node, 0, stepped[node], ids, heard, weights, network.bounds()[node]),
+        model);
+  }
+
+  private IntStream known(int node) {
+    return neighbours(node).filter(id -> copies[node][id] != null);
+  }
+
+  private IntStream neighbours(int node) {
+    return network.graph().neighbours().get(node).stream();
+  }
+
+  @Override
+  public boolean saysTheSameToAll() {
+    return true;
+  }
+
+  @Override
+  public float[] say(int node, int neighbour, float[] model, float[] out) {
+    return model;
+  }
+
+  @Override
+  public boolean tellsNews(int node, int neighbour) {
+    return true;
+  }
+
+  @Override
+  public void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
+    for (int id : expected) {
+      keep(node, id, said[id]);
+    }
+  }
+
+  @Override
+  public void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
+    network
+        .computing()
+        .forEach(
+            node -> neighbours(node).forEach(id -> listen(round, node, id, models, sent, liars)));
+  }
+
+  @Override
+  public void meet(
+      long time, int one, int other, float[][] models, float[][] sent, Optional<Liars> liars) {
+    listen(time, one, other, models, sent, liars);
+    listen(time, other, one, models, sent, liars);
+  }
+
+  private void listen(
+      long time, int node, int speaker, float[][] models, float[][] sent, Optional<Liars> liars) {
+    if (!network.hasModel(node)) {
+      return;
+    }
+    // A searching attack learns that its message is kept as it is
+    BiConsumer<float[], float[]> kept = (lie, out) -> System.arraycopy(lie, 0, out, 0, out.length);
+    keep(
+        node,
+        speaker,
+        network.hasModel(speaker)
+            ? sent[speaker]
+            : liars.orElseThrow().say(time, node, models, kept));
+  }
+
+  private void keep(int node, int speaker, float[] message) {
+    if (message == null || !Vectors.allFinite(message)) {
+      return;
+    }
+    if (copies[node][speaker] == null) {
+      copies[node][speaker] = new float[message.length];
+    }
+    System.arraycopy(message, 0, copies[node][speaker], 0, message.length);
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    Map<String, float[]> all = new HashMap<>();
+    network
+        .computing()
+        .forEach(
+            node -> known(node).forEach(id -> all.put(name(node, id), copies[node][id].clone())));
+    return all;
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    network
+        .computing()
+        .forEach(node -> neighbours(node).forEach(id -> keep(node, id, state.get(name(node, id)))));
+  }
+
+  private static String name(int node, int neighbour) {
+    return "copy" + node + "-" + neighbour;
+  }
+}

@@ -1,0 +1,218 @@
+package dev.garrison.runner.training;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.gossip.PeerGraph;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.runner.records.NodeLogFile;
+import dev.garrison.runner.records.PlotException;
+import dev.garrison.runner.records.Plots;
+import dev.garrison.runner.records.Point;
+import dev.garrison.runner.trainers.PeerModels;
+import dev.garrison.runner.trainers.StepReport;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * Evaluates every node's own model in the background, whenever the run's evaluations are due. If
+ * that cannot keep up, the next time is postponed. Called by the training loop.
+ */
+final class NodeLog implements AutoCloseable {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private final RunConfig config;
+  private final TrainerParts parts;
+  private final Trainer trainer;
+  private final PeerGraph graph;
+  private final ProgressView progress;
+  private final Path dir;
+  private final NodeLogFile file;
+  private final Trigger trigger;
+  private final long epoch;
+  private final Map<Integer, Dataset> own = new HashMap<>();
+  private final Optional<Dataset> validation;
+  private final Background background = new Background("node log");
+  private long[] skipped;
+
+  /** Empty unless the run has nodes, a folder and evaluations. */
+  static Optional<NodeLog> of(
+      RunConfig config, TrainerParts parts, Trainer trainer, ProgressView progress) {
+    if (config.outputs().runDir().isEmpty() || !config.evaluation().isEnabled()) {
+      return Optional.empty();
+    }
+    return trainer
+        .peers()
+        .map(
+            peers -> {
+              try (peers) {
+                return new NodeLog(config, parts, trainer, peers.graph(), progress);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+  }
+
+  private NodeLog(
+      RunConfig config, TrainerParts parts, Trainer trainer, PeerGraph graph, ProgressView progress)
+      throws IOException {
+    this.config = config;
+    this.parts = parts;
+    this.trainer = trainer;
+    this.graph = graph;
+    this.progress = progress;
+    this.dir = config.outputs().runDir().orElseThrow();
+    this.file = new NodeLogFile(dir, trainer.step());
+    this.trigger = new Trigger(config.evaluation(), trainer.step());
+    this.epoch = trainer.stepsPerEpoch();
+    this.skipped = new long[graph.nodes()];
+    Dataset train = parts.experiment().train();
+    BitSet unused = new BitSet();
+    unused.set(0, train.size());
+    trainer
+        .assignments()
+        .byWorker()
+        .forEach(
+            (node, assignment) -> {
+              own.put(node, train.subset(assignment.shard()));
+              IntStream.of(assignment.shard()).forEach(unused::clear);
+            });
+    this.validation =
+        unused.isEmpty() ? Optional.empty() : Optional.of(train.subset(unused.stream().toArray()));
+  }
+
+  /**
+   * Notes a round.
+   *
+   * @param last whether the run ends with it
+   */
+  void round(StepReport report, boolean last) {
+    background.check();
+    report
+        .attendance()
+        .missing()
+        .forEach(silent -> graph.neighbours().get(silent).forEach(node -> skipped[node]++));
+    if (!last && !trigger.isDue(report.step())) {
+      return;
+    }
+    if (config.behaviour().evaluationWait()) {
+      background.awaitFewer(1);
+    }
+    if (last || background.pending() == 0) {
+      long[] counted = skipped;
+      skipped = new long[counted.length];
+      PeerModels peers = trainer.peers().orElseThrow();
+      float[] mean = values(trainer.parameters());
+      background.submit(() -> evaluate(report.step(), peers, mean, counted));
+      trigger.done(report.step());
+    }
+  }
+
+  private void evaluate(long step, PeerModels peers, float[] mean, long[] counted) {
+    List<NodeLogFile.Row> rows = new ArrayList<>();
+    float[] zero = new float[mean.length];
+    try (peers) {
+      peers
+          .models()
+          .forEach(
+              (node, model) -> {
+                float[] values = values(model);
+                Function<Dataset, Evaluation> on =
+                    data ->
+                        parts.replica().evaluate(model, data, parts.experiment().evalBatchSize());
+                OptionalDouble distance =
+                    config.peers().isPresent()
+                        ? OptionalDouble.empty()
+                        : OptionalDouble.of(Math.sqrt(Vectors.squaredDistance(values, mean)));
+                rows.add(
+                    new NodeLogFile.Row(
+                        step,
+                        (double) step / epoch,
+                        node,
+                        on.apply(own.get(node)),
+                        validation.map(on),
+                        on.apply(parts.experiment().test()),
+                        Vectors.squaredDistance(values, zero) / 2,
+                        distance,
+                        counted[node]));
+              });
+      file.append(rows);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (showsProgress()) {
+      DoubleSummaryStatistics all =
+          rows.stream().flatMapToDouble(row -> row.test().accuracy().stream()).summaryStatistics();
+      String slowest =
+          peers.slowest().isPresent() ? ", slowest node " + peers.slowest().getAsInt() : "";
+      progress.evaluation(
+          step,
+          String.format(
+              Locale.ROOT,
+              "accuracy mean %.4f, min %.4f%s",
+              all.getAverage(),
+              all.getMin(),
+              slowest));
+    }
+  }
+
+  /** Whether the progress line shows the nodes, in place of the run's model. */
+  boolean showsProgress() {
+    return config.peers().isEmpty() && parts.experiment().test().shape().isClassification();
+  }
+
+  private static float[] values(Parameters model) {
+    float[] values = new float[model.dimension()];
+    model.copyTo(values);
+    return values;
+  }
+
+  /** Waits for the last rows. */
+  @Override
+  public void close() {
+    background.close();
+  }
+
+  /** Draws the log, once this and the run's records are closed. */
+  void draw() {
+    try {
+      ImmutableList<Point> accuracies = file.accuracies();
+      if (accuracies.isEmpty()) {
+        return;
+      }
+      TreeMap<Long, Long> sent = new TreeMap<>(Map.of(0L, 0L));
+      MetricsFile.read(
+          dir.resolve(RunRecorder.METRICS),
+          row -> sent.put(row.step(), sent.lastEntry().getValue() + row.bytesOut()));
+      new Plots(RunPlots.folder(dir), RunPlots.title(config), List.of())
+          .drawNodes(
+              accuracies,
+              config.rounds().batches(),
+              round -> sent.floorEntry(round).getValue().doubleValue());
+    } catch (PlotException e) {
+      LOG.warn("the nodes' curves are not drawn: {}", e.getMessage());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
