@@ -14,10 +14,13 @@ trap 'exit 143' TERM
 # runner's own message and status if it could not run.
 train() {
   local status=0
-  "$here/runner" --checkpoint-dir - --summary-dir - --evaluation-period -1 --no-progress --seed 1 "$@" \
+  "$here/runner" --checkpoint-dir - --summary-dir - --evaluation-period -1 --no-progress --seed "${seed:-1}" "$@" \
     >"$scratch/out" 2>"$scratch/err" || status=$?
   case $status in
-    0) ;;
+    0)
+      # A run that a signal ended early has status 0, too, and is no result
+      [[ ! " $* " =~ " --max-step "([0-9]+) ]] || grep -q "^result: step=${BASH_REMATCH[1]} " "$scratch/out" || exit 143
+      ;;
     3) return 1 ;;
     *)
       grep '^error: ' "$scratch/err" >&2 || cat "$scratch/err" >&2
