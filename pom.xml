@@ -25,6 +25,7 @@
     <module>runner</module>
     <module>tools</module>
     <module>deploy</module>
+    <module>spark</module>
     <module>cloud</module>
     <module>benchmarks</module>
   </modules>
@@ -41,12 +42,14 @@
     <commons-cli.version>1.10.0</commons-cli.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <grpc.version>1.85.1</grpc.version>
     <gson.version>2.14.0</gson.version>
     <guava.version>33.6.0-jre</guava.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <jmh.version>1.37</jmh.version>
+    <jna.version>5.19.1</jna.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.1</junit.version>
     <log4j.version>2.25.2</log4j.version>
@@ -56,6 +59,9 @@
     <mfl.version>0.5.15</mfl.version>
     <progressbar.version>0.10.2</progressbar.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <!-- The oldest Spark that the jar runs on, and its Scala -->
+    <spark.version>3.5.9</spark.version>
+    <scala.version>2.13.8</scala.version>
     <sshd.version>2.20.1</sshd.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 
@@ -192,6 +198,12 @@
         <artifactId>tensorflow-core-native</artifactId>
         <version>${tensorflow.version}</version>
         <classifier>${tensorflow.native}</classifier>
+      </dependency>
+      <dependency>
+        <!-- Calls whichever MPI library a machine has, without a compiler -->
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>

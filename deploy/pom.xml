@@ -9,7 +9,7 @@
 
   <artifactId>garrison-deploy</artifactId>
   <name>Garrison deploy</name>
-  <description>Starting a cluster over SSH</description>
+  <description>Starting a cluster over SSH, Slurm, MPI or Kubernetes</description>
 
   <dependencies>
     <dependency>
@@ -46,6 +46,20 @@
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Reads the exported manifests as Kubernetes' API types -->
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client-api</artifactId>
+      <version>${fabric8.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- ArchUnit brings it -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.sshd</groupId>

@@ -86,6 +86,19 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
+  /** What a node needs, with the benchmarks' own experiment. */
+  static PluginRegistry registry() {
+    try {
+      Path own = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return PluginRegistry.load(
+          List.of(
+              Experiment.KIND, Model.KIND, Partition.KIND, Objective.KIND, Attack.KIND, Codec.KIND),
+          List.of(own));
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   /** What runs in the process. */
   static final class Main {
     private Main() {}
@@ -95,22 +108,12 @@ final class NodeProcess implements AutoCloseable {
      *
      * @param words whether credentials are to be read from standard input
      */
-    public static void main(String[] words) throws IOException, URISyntaxException {
+    public static void main(String[] words) throws IOException {
       Optional<Credentials> credentials =
           Boolean.parseBoolean(words[0])
               ? Optional.of(Credentials.read(System.in))
               : Optional.empty();
-      Path own = Path.of(Main.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      try (PluginRegistry registry =
-              PluginRegistry.load(
-                  List.of(
-                      Experiment.KIND,
-                      Model.KIND,
-                      Partition.KIND,
-                      Objective.KIND,
-                      Attack.KIND,
-                      Codec.KIND),
-                  List.of(own));
+      try (PluginRegistry registry = registry();
           NodeServer node =
               NodeServer.start(
                   registry,

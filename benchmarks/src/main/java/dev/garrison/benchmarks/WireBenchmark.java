@@ -96,6 +96,11 @@ public final class WireBenchmark {
     steps(nodes, 20 * steps);
   }
 
+  static RunSetup wide(int workers, int d) {
+    PluginSpec wide = new PluginSpec("wide", ImmutableMap.of("parameters", Integer.toString(d)));
+    return run(wide, workers, d, new WideExperiment(d).fingerprint());
+  }
+
   private static RunSetup run(
       PluginSpec experiment, int workers, int dimension, DataFingerprint data) {
     return new RunSetup(
@@ -113,8 +118,7 @@ public final class WireBenchmark {
    * is asked again is parameters out and the last proposal in: neither computes anything.
    */
   private void vectors(int d, int steps) throws IOException {
-    PluginSpec wide = new PluginSpec("wide", ImmutableMap.of("parameters", Integer.toString(d)));
-    RunSetup run = run(wide, 1, d, new WideExperiment(d).fingerprint());
+    RunSetup run = wide(1, d);
     try (NodeProcess node = new NodeProcess(0, authority);
         RemotePool pool = pool(ImmutableList.of(node.address()), run);
         RemoteEvaluator evaluator = new RemoteEvaluator(node.address(), own, run);
@@ -222,7 +226,7 @@ public final class WireBenchmark {
     return pool;
   }
 
-  private static void step(RemotePool pool, long step, Parameters parameters) {
+  static void step(RemotePool pool, long step, Parameters parameters) {
     try (StepResults round = pool.step(step, parameters)) {
       if (round.answers().isEmpty()) {
         throw new UserException("no proposal came");
@@ -230,7 +234,6 @@ public final class WireBenchmark {
     }
   }
 
-  /** Milliseconds. */
   /** The median time of something, in milliseconds. */
   static double median(int times, Runnable what) {
     double[] milliseconds = new double[times];

@@ -23,7 +23,8 @@ class BenchmarkOptionsTest {
             WireBenchmark.program(),
             SignTable.program(),
             CodecBenchmark.program(),
-            PeerBenchmark.program())
+            PeerBenchmark.program(),
+            MpiBenchmark.program())
         .flatMap(
             program ->
                 program.options().getOptions().stream()

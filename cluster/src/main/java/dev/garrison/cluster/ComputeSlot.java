@@ -5,6 +5,7 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.core.Batch;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
+import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 
 /**
@@ -22,20 +23,33 @@ public record ComputeSlot(
     implements AutoCloseable {
   /** Creates a slot; it must be closed before the replica. */
   public static ComputeSlot of(Replica replica, Experiment experiment, Codec codec) {
+    return of(replica.lane(experiment.batchSize()), replica.dimension(), experiment, codec);
+  }
+
+  /** Creates a slot around a lane, which is closed with it. */
+  public static ComputeSlot of(
+      GradientComputer lane, int dimension, Experiment experiment, Codec codec) {
     boolean floats = !codec.packsSigns();
     return new ComputeSlot(
-        replica.lane(experiment.batchSize()),
+        lane,
         new Batch(experiment.train().shape(), experiment.batchSize()),
-        new float[floats ? 0 : replica.dimension()],
-        new LocalModel(replica.dimension()),
+        new float[floats ? 0 : dimension],
+        new LocalModel(dimension),
         new WeightedRow());
   }
 
-  /**
-   * The array for the gradient of a proposal: the proposal's own array if it consists of floats.
-   */
-  public float[] vector(Payload proposal) {
-    return proposal instanceof Payload.Floats floats ? floats.values() : vector;
+  /** As {@link Computing#compute}. */
+  public WorkerOutcome compute(
+      LogicalWorker worker,
+      long step,
+      LocalWork work,
+      Parameters parameters,
+      Codec codec,
+      Payload row) {
+    float[] gradient = row instanceof Payload.Floats floats ? floats.values() : vector;
+    WorkerOutcome outcome = worker.compute(step, work, parameters, this, gradient);
+    codec.code(gradient, row);
+    return outcome;
   }
 
   @Override

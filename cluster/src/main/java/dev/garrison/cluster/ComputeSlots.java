@@ -13,7 +13,7 @@ import java.util.concurrent.BlockingQueue;
  * The compute slots that the workers of one process share. They limit how many workers compute at a
  * time. Any thread.
  */
-public final class ComputeSlots implements AutoCloseable {
+public final class ComputeSlots implements Computing {
   private final Codec codec;
 
   /** This kind of queue needs no memory to take a slot back. */
@@ -32,21 +32,18 @@ public final class ComputeSlots implements AutoCloseable {
     }
   }
 
-  /**
-   * Computes a worker's proposal for one step, as soon as a slot is free.
-   *
-   * @param parameters what to compute at; not closed here
-   * @param row receives the coded proposal
-   * @return how to answer with the row
-   */
+  @Override
+  public boolean isOneMachine() {
+    return true;
+  }
+
+  /** Computes as soon as a slot is free. */
+  @Override
   public WorkerOutcome compute(
       LogicalWorker worker, long step, LocalWork work, Parameters parameters, Payload row) {
     ComputeSlot slot = Uninterruptibles.takeUninterruptibly(free);
     try {
-      float[] vector = slot.vector(row);
-      WorkerOutcome outcome = worker.compute(step, work, parameters, slot, vector);
-      codec.code(vector, row);
-      return outcome;
+      return slot.compute(worker, step, work, parameters, codec, row);
     } finally {
       free.add(slot);
     }

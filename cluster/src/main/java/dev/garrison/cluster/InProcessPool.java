@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * All workers in this process, on threads that share one TensorFlow session. The number of threads
@@ -37,7 +38,7 @@ public final class InProcessPool implements WorkerPool {
   private final ImmutableIntArray batches;
   private final RowBuffers<Payload> rows;
   private final Optional<CodedParameters> coded;
-  private final ComputeSlots slots;
+  private final Computing slots;
   private final ExecutorService threads;
   private final ScheduledExecutorService later;
   private final StepTimeout timeout;
@@ -61,6 +62,31 @@ public final class InProcessPool implements WorkerPool {
       Codec codec,
       int parallelism,
       StepTimeout timeout) {
+    this(
+        registry,
+        experiment,
+        replica,
+        settings,
+        codec,
+        parallelism,
+        timeout,
+        () -> new ComputeSlots(parallelism, replica, experiment, codec));
+  }
+
+  /**
+   * As the other constructor, for gradients that are computed elsewhere.
+   *
+   * @param slots asked once the workers are built; closed with this pool
+   */
+  public InProcessPool(
+      PluginRegistry registry,
+      Experiment experiment,
+      Replica replica,
+      WorkerSettings settings,
+      Codec codec,
+      int parallelism,
+      StepTimeout timeout,
+      Supplier<Computing> slots) {
     this.workers = LogicalWorkers.build(registry, experiment, settings, replica.dimension());
     this.batches = settings.batches();
     this.rows = new RowBuffers<>(() -> codec.payload(replica.dimension()));
@@ -76,7 +102,7 @@ public final class InProcessPool implements WorkerPool {
     this.later =
         Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setNameFormat("late-answers").build());
-    this.slots = new ComputeSlots(parallelism, replica, experiment, codec);
+    this.slots = slots.get();
   }
 
   @Override
@@ -146,7 +172,7 @@ public final class InProcessPool implements WorkerPool {
    */
   private Optional<WorkerStep> sharing(
       LogicalWorker worker, WorkerStep task, Map<Integer, WorkerStep> byBatch) {
-    return batches.isEmpty() || !worker.isPlain()
+    return batches.isEmpty() || !worker.isPlain() || !slots.isOneMachine()
         ? Optional.empty()
         : Optional.ofNullable(byBatch.putIfAbsent(batches.get(worker.id()), task));
   }

@@ -27,7 +27,7 @@ final class WorkerStep implements Runnable {
   private final LocalWork work;
   private final Parameters parameters;
   private final RowBuffers<Payload> rows;
-  private final ComputeSlots slots;
+  private final Computing slots;
   private final ScheduledExecutorService later;
   private final WorkerTallies tallies;
   private final MedianResponseTime half;
@@ -49,7 +49,7 @@ final class WorkerStep implements Runnable {
       LocalWork work,
       Parameters parameters,
       RowBuffers<Payload> rows,
-      ComputeSlots slots,
+      Computing slots,
       ScheduledExecutorService later,
       WorkerTallies tallies,
       MedianResponseTime half) {

@@ -14,6 +14,7 @@ import dev.garrison.aggregators.SignRow;
 import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Float32;
+import dev.garrison.cluster.dial.AddressBook;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.remote.RemoteEvaluator;
 import dev.garrison.cluster.remote.RemotePool;
@@ -26,7 +27,9 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RemotePoolTest extends WorkerPoolContract {
   private static final StepTimeout SHORT = new FixedTimeout(Duration.ofMillis(300));
@@ -237,8 +241,7 @@ class RemotePoolTest extends WorkerPoolContract {
             });
     try (RemotePool pool =
         new RemotePool(
-            nodes.addresses(),
-            Optional.empty(),
+            nodes.routes(),
             nodes.run(PluginSpec.of("toy"), attacked("blocking", 0, 1), ToyExperiment.DIMENSION),
             NONE,
             1,
@@ -540,8 +543,7 @@ class RemotePoolTest extends WorkerPoolContract {
     nodes.stop(1);
     try (RemotePool pool =
         new RemotePool(
-            nodes.addresses(),
-            Optional.empty(),
+            nodes.routes(),
             nodes.run(PluginSpec.of("toy"), settings(0), ToyExperiment.DIMENSION),
             NONE,
             3,
@@ -557,6 +559,24 @@ class RemotePoolTest extends WorkerPoolContract {
           e.getMessage());
       // In the middle of a run as before it
       assertThrows(UncheckedIOException.class, () -> rows(pool, 5));
+    }
+  }
+
+  @Test
+  void aNodeIsFoundWhereTheAddressBookHasItNow(@TempDir Path folder) throws IOException {
+    AddressBook book = new AddressBook(folder);
+    NodeAddress anywhere = new NodeAddress(TestNodes.slot(0), HostAndPort.fromParts("anywhere", 0));
+    try (RemotePool pool =
+        TestRuns.pool(
+            ImmutableList.of(book.route(anywhere, Optional.empty())),
+            TestRuns.setup(new ToyExperiment(), settings(0), ChosenCodec.FLOAT32))) {
+      for (int place = 0; place < 2; place++) {
+        HostAndPort now = nodes.addresses().get(place).address();
+        book.put(anywhere.slot(), now);
+        assertEquals(List.of(0, 1, 2, 3, 4), ids(pool, place));
+        assertEquals("workers:0 at " + now, pool.place(0));
+        nodes.stop(place);
+      }
     }
   }
 }

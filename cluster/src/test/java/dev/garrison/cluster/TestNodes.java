@@ -3,7 +3,9 @@ package dev.garrison.cluster;
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.node.Limits;
 import dev.garrison.cluster.node.NodeOptions;
 import dev.garrison.cluster.node.NodeServer;
@@ -158,5 +160,11 @@ final class TestNodes implements AutoCloseable {
   public void close() {
     nodes.forEach(NodeServer::close);
     registry.close();
+  }
+
+  ImmutableList<Route> routes() {
+    return addresses().stream()
+        .<Route>map(node -> new Dialler(node, credentials(SERVER)))
+        .collect(ImmutableList.toImmutableList());
   }
 }

@@ -7,6 +7,7 @@ import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.UdpOptions;
@@ -69,14 +70,7 @@ public final class TestRuns {
       int resync,
       Optional<UdpOptions> udp,
       BooleanSupplier stopAsked) {
-    RunSetup run =
-        new RunSetup(
-            ((ToyExperiment) experiment).spec(),
-            ReplicaOptions.defaults(),
-            settings,
-            ToyExperiment.DIMENSION,
-            codec,
-            SETUP);
+    RunSetup run = setup(experiment, settings, codec);
     RemotePool pool =
         new RemotePool(addresses, credentials, run, timeout, minimum, resync, udp, stopAsked);
     try {
@@ -86,6 +80,31 @@ public final class TestRuns {
       pool.close();
       throw e;
     }
+  }
+
+  /** What nodes are told of a run of the toy. */
+  public static RunSetup setup(Experiment experiment, WorkerSettings settings, ChosenCodec codec) {
+    return new RunSetup(
+        ((ToyExperiment) experiment).spec(),
+        ReplicaOptions.defaults(),
+        settings,
+        ToyExperiment.DIMENSION,
+        codec,
+        SETUP);
+  }
+
+  /** A pool for the toy that needs one proposal; not ready yet. */
+  public static RemotePool pool(ImmutableList<Route> routes, RunSetup run) {
+    return new RemotePool(
+        routes,
+        run,
+        new FixedTimeout(Duration.ofSeconds(5)),
+        1,
+        0,
+        Optional.empty(),
+        () -> false,
+        Optional.of(LONG),
+        Optional.empty());
   }
 
   /** A run of the toy with two workers, both here. */
@@ -104,5 +123,10 @@ public final class TestRuns {
         .setWorkerMomentum(.5f)
         .setDimension(ToyExperiment.DIMENSION)
         .setData(SETUP.data().toJson().toString());
+  }
+
+  /** The toy, for tests in other packages. */
+  public static ToyExperiment experiment() {
+    return new ToyExperiment();
   }
 }

@@ -8,8 +8,13 @@ import com.google.common.net.HostAndPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,13 +22,20 @@ import java.util.stream.Stream;
  * with JSON or a host on each line, {@code G5k} for the nodes that the scheduler of Grid'5000
  * reserved, {@code slurm} for those of a Slurm job. Of a file of hosts, and of a scheduler, the
  * first node is the job {@code ps}, the others are {@code workers}, all on port 7000 unless the
- * file says another.
+ * file says another. Several tasks on a host take the ports that follow. {@code slurm:PORT} begins
+ * at another port, and with 0 nodes choose theirs. {@code hostfile:FILE} is a host file of Open MPI
+ * or MPICH, {@code TF_CONFIG} the cluster of {@link TfConfig}.
  */
 public final class ClusterSource {
   /** The forms, for help texts. */
   public static final String FORMS = "JSON|@FILE|G5k|slurm";
 
   private static final int PORT = 7000;
+  private static final String HOSTFILE = "hostfile:";
+  private static final Pattern SLURM = Pattern.compile("slurm(?::([0-9]{1,5}))?");
+  private static final Pattern SLOTS =
+      Pattern.compile(
+          "([^\\s:]+)(?:(?::|\\s+slots\\s*=\\s*)([0-9]{1,4}))?(?:\\s+max[-_]slots\\s*=\\s*[0-9]+)?");
 
   private ClusterSource() {}
 
@@ -37,9 +49,17 @@ public final class ClusterSource {
     if (text.startsWith("@")) {
       return file(text.substring(1));
     }
+    if (text.startsWith(HOSTFILE)) {
+      return hosts(text, numbered(slots(text), PORT));
+    }
+    Matcher slurm = SLURM.matcher(text);
+    if (slurm.matches()) {
+      int first = slurm.group(1) == null ? PORT : Integer.parseInt(slurm.group(1));
+      return hosts(text, numbered(SlurmTasks.hosts(environment), first));
+    }
     return switch (text) {
       case "G5k" -> hosts(text, oarNodes(environment));
-      case "slurm" -> hosts(text, slurmNodes(environment));
+      case TfConfig.VARIABLE -> TfConfig.read(environment).cluster();
       default -> ClusterSpec.parse(text);
     };
   }
@@ -50,7 +70,7 @@ public final class ClusterSource {
     String text = String.join(" ", lines);
     return text.stripLeading().startsWith("{")
         ? ClusterSpec.parse(text)
-        : hosts("@" + name, texts(lines.stream().map(line -> line.replaceFirst("#.*", ""))));
+        : hosts("@" + name, withoutComments(lines));
   }
 
   private static List<String> oarNodes(Map<String, String> environment) {
@@ -62,14 +82,36 @@ public final class ClusterSource {
     return texts(lines("G5k: " + name, name).stream()).stream().distinct().toList();
   }
 
-  private static List<String> slurmNodes(Map<String, String> environment) {
-    String list = environment.get("SLURM_JOB_NODELIST");
-    if (list == null) {
-      throw new UserException(
-          "cluster specification: slurm: SLURM_JOB_NODELIST is not set; start this inside a job,"
-              + " with salloc or sbatch");
+  /** The host of each slot of a host file. */
+  private static List<String> slots(String source) {
+    List<String> hosts = new ArrayList<>();
+    for (String line : withoutComments(lines(source, source.substring(HOSTFILE.length())))) {
+      Matcher slots = SLOTS.matcher(line);
+      if (!slots.matches()) {
+        throw new UserException(
+            "cluster specification: %s: expected HOST, HOST slots=N or HOST:N, got \"%s\""
+                .formatted(source, line));
+      }
+      hosts.addAll(
+          Collections.nCopies(
+              slots.group(2) == null ? 1 : Integer.parseInt(slots.group(2)), slots.group(1)));
     }
-    return SlurmNodeList.expand(list);
+    return hosts;
+  }
+
+  /** Gives the tasks of each host consecutive ports, or all of them port 0. */
+  private static List<String> numbered(List<String> hosts, int first) {
+    Map<String, Integer> seen = new HashMap<>();
+    List<String> nodes = new ArrayList<>();
+    for (String host : hosts) {
+      int local = seen.merge(host, 1, Integer::sum) - 1;
+      nodes.add(host + ":" + (first == 0 ? 0 : first + local));
+    }
+    return nodes;
+  }
+
+  private static List<String> withoutComments(List<String> lines) {
+    return texts(lines.stream().map(line -> line.replaceFirst("#.*", "")));
   }
 
   /**
@@ -87,7 +129,7 @@ public final class ClusterSource {
     ImmutableList.Builder<HostAndPort> nodes = ImmutableList.builder();
     for (String host : hosts) {
       try {
-        nodes.add(NodeAddresses.parse(host, PORT));
+        nodes.add(NodeAddresses.parseOrFree(host, PORT));
       } catch (UserException e) {
         throw new UserException("cluster specification: " + source + ": " + e.getMessage(), e);
       }

@@ -21,19 +21,32 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The nodes of a cluster by job, {@code {"job": ["host:port", ...], ...}}. A node may also be
- * {@code {"addr": "host", "port": "7000"}}. Immutable.
+ * {@code {"addr": "host", "port": "7000"}}. Port 0 lets a node choose a free one. A property {@code
+ * "id": "NAME"} names the cluster. Immutable.
  *
  * @param jobs nodes in the order given, by job name; no job is empty
+ * @param name makes it the same cluster at any addresses; empty if the addresses tell which it is
  */
-public record ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs) {
+public record ClusterSpec(
+    ImmutableMap<String, ImmutableList<HostAndPort>> jobs, Optional<String> name) {
   private static final String FORM = "{\"job\": [\"host:port\", ...], ...}";
+  private static final String ID = "id";
   private static final int ID_DIGITS = 16;
+
+  /** A cluster without a name. */
+  public ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs) {
+    this(jobs, Optional.empty());
+  }
 
   /** Refuses a cluster without nodes. */
   public ClusterSpec {
+    if (name.isPresent() && jobs.containsKey(ID)) {
+      throw new UserException("cluster specification: \"id\" is given twice");
+    }
     if (jobs.isEmpty()) {
       throw new UserException("cluster specification: expected " + FORM + ", got no job");
     }
@@ -49,6 +62,7 @@ public record ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs)
     JsonReader reader = new JsonReader(new StringReader(json));
     reader.setStrictness(Strictness.STRICT);
     Map<String, ImmutableList<HostAndPort>> jobs = new LinkedHashMap<>();
+    Optional<String> name = Optional.empty();
     try {
       if (reader.peek() != JsonToken.BEGIN_OBJECT) {
         throw new UserException("cluster specification: expected " + FORM + ", got " + json);
@@ -56,7 +70,9 @@ public record ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs)
       reader.beginObject();
       while (reader.hasNext()) {
         String job = reader.nextName();
-        if (jobs.put(job, nodes(job, JsonParser.parseReader(reader))) != null) {
+        if (job.equals(ID) && name.isEmpty() && reader.peek() == JsonToken.STRING) {
+          name = Optional.of(reader.nextString());
+        } else if (jobs.put(job, nodes(job, JsonParser.parseReader(reader))) != null) {
           throw new UserException("cluster specification: job \"" + job + "\" is given twice");
         }
       }
@@ -67,7 +83,7 @@ public record ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs)
     } catch (IOException | JsonParseException e) {
       throw new UserException("cluster specification: not JSON: " + json, e);
     }
-    return new ClusterSpec(ImmutableMap.copyOf(jobs));
+    return new ClusterSpec(ImmutableMap.copyOf(jobs), name);
   }
 
   /**
@@ -94,9 +110,29 @@ public record ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs)
         .collect(ImmutableSet.toImmutableSet());
   }
 
+  /** Whether some node chooses its own port, so that only an address book tells where it is. */
+  public boolean hasFreePorts() {
+    return nodes().stream().anyMatch(node -> node.getPort() == 0);
+  }
+
+  /**
+   * This cluster, if all its ports are known.
+   *
+   * @param who needs them, for the message
+   * @throws UserException if one is 0
+   */
+  public ClusterSpec withFixedPorts(String who) {
+    if (hasFreePorts()) {
+      throw new UserException(
+          "port 0: " + who + " must know all ports beforehand; give each node one");
+    }
+    return this;
+  }
+
   /** The JSON form on one line, jobs by name: equal texts for equal clusters. */
   public String canonical() {
     JsonObject object = new JsonObject();
+    name.ifPresent(own -> object.addProperty(ID, own));
     ImmutableSortedMap.copyOf(jobs)
         .forEach(
             (job, nodes) -> {
@@ -107,9 +143,15 @@ public record ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs)
     return object.toString();
   }
 
-  /** Which cluster this is: the first 16 hexadecimal digits of the canonical form's SHA-256. */
+  /**
+   * Which cluster this is: the first 16 hexadecimal digits of the SHA-256 of its name, or else of
+   * its canonical form.
+   */
   public String id() {
-    return Hashing.sha256().hashString(canonical(), UTF_8).toString().substring(0, ID_DIGITS);
+    return Hashing.sha256()
+        .hashString(name.orElseGet(this::canonical), UTF_8)
+        .toString()
+        .substring(0, ID_DIGITS);
   }
 
   private static ImmutableList<HostAndPort> nodes(String job, JsonElement value) {
@@ -141,7 +183,7 @@ public record ClusterSpec(ImmutableMap<String, ImmutableList<HostAndPort>> jobs)
       throw new UserException(where + "expected \"host:port\", got " + node);
     }
     try {
-      return NodeAddresses.parse(node.getAsString());
+      return NodeAddresses.parseOrFree(node.getAsString());
     } catch (UserException e) {
       throw new UserException(where + e.getMessage(), e);
     }

@@ -19,7 +19,7 @@ public final class NodeAddresses {
   // A system's resolver takes 127.1 or 7 for addresses, too, which nobody means
   private static final Pattern NUMBER_LAST = Pattern.compile("(.*\\.)?[0-9]+\\.?");
   private static final Pattern ZONE = Pattern.compile("[\\w.-]+");
-  private static final int NO_PORT = 0;
+  private static final int NO_PORT = -1;
 
   private NodeAddresses() {}
 
@@ -30,22 +30,30 @@ public final class NodeAddresses {
    * @throws UserException if it is none; the message begins with "expected"
    */
   public static HostAndPort parse(String text) {
-    return parse(text, NO_PORT);
+    HostAndPort address = parseOrFree(text);
+    if (address.getPort() == 0) {
+      throw new UserException(problem(text));
+    }
+    return address;
+  }
+
+  /** As {@link #parse(String)}; port 0 stands for a free one that the node chooses. */
+  public static HostAndPort parseOrFree(String text) {
+    return parseOrFree(text, NO_PORT);
   }
 
   /**
-   * As above.
-   *
    * @param port of an address that names none
    */
-  static HostAndPort parse(String text, int port) {
+  static HostAndPort parseOrFree(String text, int port) {
     HostAndPort address;
     try {
-      address = HostAndPort.fromString(text).withDefaultPort(port);
+      address = HostAndPort.fromString(text);
+      address = port == NO_PORT ? address : address.withDefaultPort(port);
     } catch (IllegalArgumentException e) {
       throw new UserException(problem(text), e);
     }
-    if (address.getPort() == NO_PORT || !isHost(address.getHost())) {
+    if (!address.hasPort() || !isHost(address.getHost())) {
       throw new UserException(problem(text));
     }
     if (literal(address.getHost()).filter(InetAddress::isAnyLocalAddress).isPresent()) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * node7 and gpu1, as {@code scontrol show hostnames} has it. Several brackets in one name are
  * combined, the last one running fastest.
  */
-final class SlurmNodeList {
+public final class SlurmNodeList {
   private static final Pattern BRACKETS = Pattern.compile("([^\\[\\],]*)\\[([0-9,-]+)\\](.*)");
   private static final Pattern RANGE = Pattern.compile("([0-9]{1,9})(?:-([0-9]{1,9}))?");
   private static final int MOST = 100_000;
@@ -23,7 +23,7 @@ final class SlurmNodeList {
    *
    * @throws UserException if the text is not of the form
    */
-  static List<String> expand(String list) {
+  public static List<String> expand(String list) {
     List<String> hosts = new ArrayList<>();
     int depth = 0;
     int begin = 0;

@@ -56,8 +56,8 @@ class ClusterSourceTest {
     Path file = folder.resolve("hosts_address");
     Files.writeString(file, "a\nb slots=4\n");
     assertRefused("@" + file + ": expected \"host:port\", got \"b slots=4\"", "@" + file, Map.of());
-    Files.writeString(file, "a\nb:0\n");
-    assertRefused("@" + file + ": expected \"host:port\", got \"b:0\"", "@" + file, Map.of());
+    Files.writeString(file, "a\nb:70000\n");
+    assertRefused("@" + file + ": expected \"host:port\", got \"b:70000\"", "@" + file, Map.of());
     Files.writeString(file, "a # alone\n");
     assertRefused(
         "@" + file + ": needs at least 2 nodes, a parameter server and a worker, got [a]",
@@ -89,7 +89,7 @@ class ClusterSourceTest {
     assertRefused("G5k: needs at least 2 nodes, a parameter server", "G5k", one);
     assertRefused("slurm: SLURM_JOB_NODELIST is not set; start", "slurm", Map.of());
     assertRefused(
-        "slurm: needs at least 2 nodes, a parameter server and a worker, got [a]",
+        "slurm: needs at least 2 nodes, a parameter server and a worker, got [a:7000]",
         "slurm",
         Map.of("SLURM_JOB_NODELIST", "a"));
     assertRefused(

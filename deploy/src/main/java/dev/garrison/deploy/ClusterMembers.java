@@ -107,7 +107,7 @@ record ClusterMembers(
     Map<HostAndPort, TaskId> taken = new HashMap<>();
     for (TaskId slot : slots) {
       TaskId other = taken.put(addresses.get(slot), slot);
-      if (other != null) {
+      if (other != null && addresses.get(slot).getPort() != 0) {
         throw UserException.option(
             "cluster",
             addresses.get(slot)

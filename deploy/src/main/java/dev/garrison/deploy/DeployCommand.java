@@ -4,6 +4,9 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import com.google.common.io.Closer;
+import dev.garrison.cluster.dial.AddressBook;
+import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
@@ -11,16 +14,21 @@ import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.NodeService;
 import dev.garrison.deploy.node.NodeSettings;
+import dev.garrison.deploy.node.TensorFlowMain;
 import dev.garrison.deploy.node.UnknownHosts;
 import dev.garrison.deploy.remote.Bootstrap;
 import dev.garrison.deploy.remote.Deployment;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.deploy.remote.Node;
 import dev.garrison.deploy.remote.Progress;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.ConfigFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -41,6 +49,9 @@ final class DeployCommand {
   private final Signals signals;
   private final Path home;
   private final CredentialStore store;
+
+  /** Folder of the address book, once nodes with port 0 are being started. */
+  private Optional<Path> book = Optional.empty();
 
   /**
    * @param home folder with {@code bin}
@@ -101,7 +112,8 @@ final class DeployCommand {
   private int deploy() throws IOException, InterruptedException {
     try (Distribution distribution =
             Distribution.of(home.resolve("bin"), classPath(), request.plugins());
-        Deployment deployment = deployment(distribution)) {
+        Closer resources = Closer.create();
+        Deployment deployment = deployment(distribution, resources)) {
       CompletableFuture<ImmutableSet<TaskId>> started = deployment.start();
       await(CompletableFuture.anyOf(started, signals.asked()));
       if (signals.asked().isDone()) {
@@ -122,7 +134,7 @@ final class DeployCommand {
             up.size(), wanted.size(), request.requirement());
         return FAILED;
       }
-      if (!request.serves(request.roster().server())) {
+      if (!request.serves(request.roster().server()) && book.isEmpty()) {
         UnknownHosts.warn(request.roster().spec());
       }
       announce(up.size(), wanted.size());
@@ -142,7 +154,9 @@ final class DeployCommand {
   }
 
   private int train(Deployment deployment) throws IOException, InterruptedException {
-    try (RunnerProcess runner = RunnerProcess.start(request.runner().get())) {
+    List<String> words = new ArrayList<>(request.runner().orElseThrow());
+    book.ifPresent(folder -> words.addAll(List.of("--address-book", folder.toString())));
+    try (RunnerProcess runner = RunnerProcess.start(words)) {
       CompletableFuture<Void> gone = gone(deployment);
       await(CompletableFuture.anyOf(runner.ended(), signals.asked(), gone));
       if (!runner.ended().isDone() && !signals.asked().isDone()) {
@@ -164,15 +178,18 @@ final class DeployCommand {
         : deployment.gone();
   }
 
-  private Deployment deployment(Distribution distribution) throws InterruptedException {
+  private Deployment deployment(Distribution distribution, Closer resources)
+      throws IOException, InterruptedException {
+    if (request.roster().spec().hasFreePorts()) {
+      TemporaryFolder folder = TemporaryFolder.create();
+      resources.register(folder::close);
+      book = Optional.of(folder.path());
+    }
+    if (request.tensorFlow() && request.runner().isEmpty()) {
+      System.err.println("warn: " + OpenServers.WARNING);
+    }
     Hosts hosts = request.hosts();
-    Bootstrap bootstrap =
-        new Bootstrap(
-            Bootstrap.thisPlatform(),
-            distribution.id(),
-            hosts.installDir(),
-            hosts.java(),
-            hosts.environment());
+    Bootstrap bootstrap = hosts.prepare(distribution);
     ImmutableList<Node> nodes =
         request.remote().stream()
             .map(slot -> node(slot, distribution))
@@ -195,15 +212,30 @@ final class DeployCommand {
         slot,
         roster.addresses().get(slot),
         request.nice().contains(slot.job()),
-        NodeMain.class.getName(),
-        NodeSettings.words(
-            slot,
-            roster.server(),
-            roster.spec().canonical(),
-            roster.addresses().get(slot),
-            request.insecure(),
-            distribution.plugins()),
-        credentials(slot));
+        (request.tensorFlow() ? TensorFlowMain.class : NodeMain.class).getName(),
+        request.tensorFlow()
+            ? ImmutableList.of(
+                slot.toString(), roster.addresses().get(slot).toString(), workerThreads())
+            : NodeSettings.words(
+                slot,
+                roster.server(),
+                roster.spec().canonical(),
+                roster.addresses().get(slot),
+                request.insecure(),
+                distribution.plugins()),
+        request.insecure() ? Optional.empty() : Optional.of(store.signer()),
+        book.map(AddressBook::new));
+  }
+
+  /** A TensorFlow server fixes them when it starts, and they decide the bits. */
+  private String workerThreads() {
+    return request
+        .runner()
+        .flatMap(
+            words ->
+                ConfigFile.complete(Request.arguments(words.toArray(String[]::new)))
+                    .text("worker-threads"))
+        .orElse("1");
   }
 
   private Optional<Credentials> credentials(TaskId slot) {
@@ -227,7 +259,12 @@ final class DeployCommand {
         request.serves(roster.server())
             ? "--client " + roster.addresses().get(roster.server())
             : "--server " + CommandWords.quote(roster.spec().canonical());
-    return "train on it with bin/runner " + runner + "; Ctrl-C takes it down";
+    return "train on it with bin/runner "
+        + runner
+        + book.map(folder -> " --address-book " + folder).orElse("")
+        + (request.tensorFlow() ? " --transport tensorflow" : "")
+        + (request.insecure() ? " --insecure" : "")
+        + "; Ctrl-C takes it down";
   }
 
   /** The jars of this program. */

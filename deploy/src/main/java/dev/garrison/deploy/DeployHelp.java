@@ -5,7 +5,7 @@ import dev.garrison.core.cli.HelpText;
 /** The text of {@code --help}. */
 final class DeployHelp {
   private static final String HEADER =
-      "Starts the nodes of a cluster over SSH and takes them down when it ends.\n\nOptions:";
+      "Starts the nodes of a cluster over SSH, Slurm, MPI or kubectl and takes them down when it ends.\n\nOptions:";
   private static final String FOOTER =
       "\nThe nodes end when this program does, however it ends. Exit status: 0 ended by a"
           + " signal; 1 too few nodes came up, none is left, or the machine failed; 2 a mistake in the"

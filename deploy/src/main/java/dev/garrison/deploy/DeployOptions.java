@@ -14,6 +14,7 @@ final class DeployOptions {
     DeployOptions all = new DeployOptions();
     all.cluster();
     all.hosts();
+    all.others();
     return all.set.options();
   }
 
@@ -34,16 +35,32 @@ final class DeployOptions {
         "no parameter server: the cluster's nodes train what --runner says, each with its neighbours in"
             + " this graph, like ring or file,path:FILE; see the runner's --list graphs");
     set.one("UDP", "N", "first N workers of that runner send gradients over UDP");
-    set.flag("MPI", "use MPI as transport (not available)");
+    set.flag(
+        "MPI",
+        "run --runner as one MPI job, with MPI as transport; Garrison is at the same path on all hosts");
+    set.one(
+        "transport",
+        "grpc|tensorflow",
+        "start Garrison's nodes, or stock TensorFlow servers (needs --insecure); default grpc");
     set.flag("insecure", "no certificates and no encryption; loopback addresses only");
+  }
+
+  private void others() {
+    set.flag("doctor", "check this machine, and with --cluster its hosts; starts no node");
+    set.one(
+        "export",
+        "kubernetes|archive",
+        "write manifests for --cluster and --runner, or the distribution as a tar.gz file");
+    set.one("to", "PATH", "with --export: the new folder or file");
+    set.one("image", "NAME", "with --export kubernetes: the image built from the Dockerfile");
   }
 
   private void hosts() {
     set.one(
         "launcher",
         "SPEC",
-        "how to start nodes: ssh, command, local or one of your own, with its arguments, like"
-            + " 'ssh,command:ssh -p 2222'; default ssh");
+        "how to start nodes: ssh, local, srun, mpirun, kubectl, a program's path or one of your own,"
+            + " like 'ssh,command:ssh -p 2222'; default ssh, with --cluster slurm srun");
     set.one(
         "ssh",
         "COMMAND",

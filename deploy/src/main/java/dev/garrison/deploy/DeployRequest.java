@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.io.Closer;
+import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tls.LoopbackPolicy;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import java.util.Optional;
  * @param ownNice whether this process runs at the lowest priority
  * @param runner arguments of the runner to start once the cluster is up
  * @param insecure whether there are no certificates
+ * @param tensorFlow whether the nodes are stock TensorFlow servers
  * @param hosts how hosts are reached
  * @param requirement which nodes must come up
  * @param restarts whether nodes that end are started again
@@ -38,15 +41,19 @@ record DeployRequest(
     boolean ownNice,
     Optional<ImmutableList<String>> runner,
     boolean insecure,
+    boolean tensorFlow,
     Hosts hosts,
     NodeQuorum requirement,
     boolean restarts,
-    ImmutableList<Path> plugins) {
+    ImmutableList<Path> plugins)
+    implements Command {
   private static final ImmutableList<String> NEED_DEPLOY =
       ImmutableList.of(
           "omit",
           "runner",
           "UDP",
+          "MPI",
+          "transport",
           "launcher",
           "ssh",
           "java",
@@ -64,12 +71,7 @@ record DeployRequest(
    */
   static DeployRequest read(
       Arguments arguments, Map<String, String> environment, Closer resources) {
-    if (arguments.has("MPI")) {
-      throw UserException.option(
-          "MPI",
-          "there is no MPI transport; leave it out: gradients travel over TLS, or over UDP"
-              + " with --UDP N");
-    }
+
     ClusterMembers roster = roster(arguments, environment);
     Optional<TaskId> id = arguments.text("id").map(slot -> roster.slot("id", slot));
     boolean deploys = arguments.has("deploy");
@@ -83,7 +85,15 @@ record DeployRequest(
             : ImmutableSet.of();
     Sets.SetView<TaskId> all =
         Sets.union(remote, own.stream().collect(ImmutableSet.toImmutableSet()));
-    checkNodes(roster, all, arguments.has("insecure"));
+    boolean tensorFlow = tensorFlow(arguments, roster);
+    checkNodes(roster, all, arguments.has("insecure") && !tensorFlow && !arguments.has("MPI"));
+    if ((tensorFlow || roster.spec().hasFreePorts())
+        && (own.isPresent() || all.contains(roster.server()))) {
+      throw UserException.option(
+          tensorFlow ? "transport" : "cluster",
+          "%s goes with --deploy --id %s --omit"
+              .formatted(tensorFlow ? "tensorflow" : "port 0", roster.server()));
+    }
     if (arguments.has("runner") && all.contains(roster.server())) {
       throw UserException.option(
           "runner",
@@ -112,6 +122,7 @@ record DeployRequest(
             .text("runner")
             .map(words -> RunnerArguments.read(arguments, words, roster, choice.plugins())),
         arguments.has("insecure"),
+        tensorFlow,
         Hosts.read(arguments, choice.launcher()),
         NodeQuorum.parse(arguments.text("require").orElse("all")),
         !arguments.has("no-restart"),
@@ -123,7 +134,23 @@ record DeployRequest(
     return remote.contains(slot) || own.equals(Optional.of(slot));
   }
 
-  private static ClusterMembers roster(Arguments arguments, Map<String, String> environment) {
+  private static boolean tensorFlow(Arguments arguments, ClusterMembers roster) {
+    String name = arguments.text("transport").orElse("grpc");
+    if (name.equals("grpc")) {
+      return false;
+    }
+    if (!name.equals("tensorflow")) {
+      throw UserException.expected("transport", "grpc or tensorflow", name);
+    }
+    try {
+      OpenServers.check(roster.spec(), arguments.has("insecure"));
+    } catch (UserException e) {
+      throw e.inOption("transport");
+    }
+    return true;
+  }
+
+  static ClusterMembers roster(Arguments arguments, Map<String, String> environment) {
     String text = arguments.required("cluster", "give the whole cluster, see --help");
     try {
       return ClusterMembers.of(
@@ -162,5 +189,10 @@ record DeployRequest(
       }
     }
     roster.checkApart(slots);
+  }
+
+  @Override
+  public int run(Signals signals, Path home) throws IOException, InterruptedException {
+    return new DeployCommand(this, signals, home).run();
   }
 }

@@ -1,10 +1,13 @@
 package dev.garrison.deploy;
 
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.remote.Bootstrap;
+import dev.garrison.deploy.remote.Distribution;
+import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +36,23 @@ record Hosts(
     return new Hosts(launcher, line("java", arguments), folder, variables(arguments));
   }
 
+  /**
+   * The script for the hosts. Installs the distribution first where they share this machine's
+   * folders.
+   */
+  Bootstrap prepare(Distribution distribution) throws InterruptedException {
+    Bootstrap bootstrap =
+        new Bootstrap(Bootstrap.thisPlatform(), distribution.id(), installDir, java, environment);
+    try {
+      if (launcher.sharesFolders()) {
+        bootstrap.installHere(distribution);
+      }
+    } catch (IOException e) {
+      System.err.println("warn: each host is sent the distribution: " + Reason.withFile(e));
+    }
+    return bootstrap;
+  }
+
   private static String line(String option, Arguments arguments) {
     String text = arguments.text(option).orElse("");
     if (text.indexOf('\n') >= 0) {
@@ -41,7 +61,7 @@ record Hosts(
     return text;
   }
 
-  private static ImmutableMap<String, String> variables(Arguments arguments) {
+  static ImmutableMap<String, String> variables(Arguments arguments) {
     ImmutableMap.Builder<String, String> variables = ImmutableMap.builder();
     for (String text : arguments.all("env")) {
       Matcher matcher = VARIABLE.matcher(text);

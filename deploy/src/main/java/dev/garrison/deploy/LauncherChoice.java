@@ -43,11 +43,11 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
         arguments.all("plugins").stream()
             .map(place -> Arguments.path("plugins", place))
             .collect(ImmutableList.toImmutableList());
-    if (!arguments.has("deploy")) {
+    if (!arguments.has("deploy") && !arguments.has("doctor")) {
       // This process serves one node itself; the machine may have no ssh
       return new LauncherChoice(new LocalLauncher(), places);
     }
-    Optional<PluginSpec> spec = arguments.plugin(LAUNCHER);
+    Optional<PluginSpec> spec = named(arguments);
     String command = arguments.text(SSH).orElse(SSH);
     LauncherChoice choice =
         spec.isPresent()
@@ -62,6 +62,30 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
           .because(e);
     }
     return choice;
+  }
+
+  /** The launcher that the options name or imply; empty for that of {@code --ssh}. */
+  private static Optional<PluginSpec> named(Arguments arguments) {
+    String text = arguments.text(LAUNCHER).orElse("");
+    if (text.equals("spark")) {
+      throw UserException.option(
+          LAUNCHER,
+          text,
+          "Spark places nodes itself; give the runner's options to spark-submit garrison-spark.jar, see docs/spark.md");
+    }
+    if (text.matches("[^,]*[/ ].*")) {
+      return Optional.of(new PluginSpec("command", ImmutableMap.of("words", text)));
+    }
+    if (arguments.has(LAUNCHER) || arguments.has(SSH)) {
+      return arguments.plugin(LAUNCHER);
+    }
+    if (arguments.has("MPI")) {
+      return Optional.of(PluginSpec.of("mpirun"));
+    }
+    return arguments
+        .text("cluster")
+        .filter(cluster -> cluster.startsWith("slurm"))
+        .map(cluster -> PluginSpec.of("srun"));
   }
 
   /** Without a registry, which takes a moment to load. */

@@ -41,14 +41,7 @@ public final class Main {
           }
           Path home = Path.of(System.getProperty("garrison.home"));
           try (Closer resources = Closer.create()) {
-            if (arguments.has("graph")) {
-              return new PeersCommand(
-                      PeersRequest.read(arguments, System.getenv(), resources), signals, home)
-                  .run();
-            }
-            return new DeployCommand(
-                    DeployRequest.read(arguments, System.getenv(), resources), signals, home)
-                .run();
+            return Command.read(arguments, System.getenv(), resources).run(signals, home);
           }
         });
   }

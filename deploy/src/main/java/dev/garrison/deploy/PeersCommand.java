@@ -4,10 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.cluster.tls.CredentialStore;
-import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.deploy.node.PeerMain;
-import dev.garrison.deploy.remote.Bootstrap;
 import dev.garrison.deploy.remote.Deployment;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.deploy.remote.Node;
@@ -115,17 +113,13 @@ final class PeersCommand {
               request.nice().contains(slot.job()),
               PeerMain.class.getName(),
               request.words(id, distribution.plugins()),
-              request.insecure() ? Optional.<Credentials>empty() : Optional.of(store.read(slot))));
+              request.insecure() ? Optional.empty() : Optional.of(store.signer()),
+              Optional.empty()));
     }
     return new Deployment(
         nodes.build(),
         hosts.launcher(),
-        new Bootstrap(
-            Bootstrap.thisPlatform(),
-            distribution.id(),
-            hosts.installDir(),
-            hosts.java(),
-            hosts.environment()),
+        hosts.prepare(distribution),
         distribution,
         new Progress(System.err),
         DeployCommand.FIRST_CONTACT,

@@ -19,6 +19,7 @@ import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -48,9 +49,10 @@ record PeersRequest(
     boolean insecure,
     Hosts hosts,
     boolean restarts,
-    ImmutableList<Path> plugins) {
+    ImmutableList<Path> plugins)
+    implements Command {
   private static final ImmutableList<String> OTHERS =
-      ImmutableList.of("id", "omit", "ps-job-name", "UDP", "MPI", "require");
+      ImmutableList.of("id", "omit", "ps-job-name", "UDP", "MPI", "transport", "require");
   private static final String TRAINER = "trainer";
   private static final String TRAINER_ARGS = "trainer-args";
   private static final String FOLDER = "checkpoint-dir";
@@ -78,7 +80,8 @@ record PeersRequest(
     try {
       spec =
           ClusterSource.read(
-              arguments.required("cluster", "give the addresses of all nodes"), environment);
+                  arguments.required("cluster", "give the addresses of all nodes"), environment)
+              .withFixedPorts("nodes without a server");
     } catch (UserException e) {
       throw e.inOption("cluster");
     }
@@ -176,10 +179,12 @@ record PeersRequest(
             .with(FOLDER, folder.equals("-") ? folder : folder + "/node" + node);
     own = insecure ? own.with("insecure", List.of()) : own.with("credentials", "-");
     own = places.isEmpty() ? own : own.with("plugins", places);
-    if (node > 0 && !own.has("no-progress")) {
-      // One node's lines tell how far they all are
-      own = own.with("no-progress", List.of());
-    }
+
     return ImmutableList.of("--" + ConfigFile.OPTION, own.toJson().toString());
+  }
+
+  @Override
+  public int run(Signals signals, Path home) throws IOException, InterruptedException {
+    return new PeersCommand(this, signals, home).run();
   }
 }

@@ -56,6 +56,19 @@ final class RunnerArguments {
       all.add("--plugins");
       plugins.forEach(place -> all.add(place.toString()));
     }
+    if (given.has("MPI") && !arguments.has("MPI")) {
+      throw UserException.option("MPI", "give it to bin/deploy, too");
+    }
+    if (arguments.has("MPI") && !given.has("MPI")) {
+      all.add("--MPI");
+    }
+    if (!given.has("transport")) {
+      arguments.text("transport").ifPresent(name -> all.add("--transport", name));
+    } else if (given.plugin("transport").orElseThrow().name().equals("tensorflow")
+        != arguments.text("transport").orElse("").equals("tensorflow")) {
+      throw UserException.option(
+          "transport", "bin/deploy starts nodes for another one; give both the same");
+    }
     if (!given.has("no-wait")) {
       all.add("--no-wait");
     }

@@ -1,16 +1,19 @@
 package dev.garrison.deploy;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.deploy.launchers.ShieldedProcess;
 import dev.garrison.runner.internal.ChildJvm;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The runner as a child process, on the same terminal. It stops when its standard input ends, and
  * that happens whenever this process ends, for whatever reason. One thread.
  */
-final class RunnerProcess implements AutoCloseable {
+public final class RunnerProcess implements AutoCloseable {
   private final Process process;
   private final CompletableFuture<Integer> ended;
 
@@ -24,23 +27,58 @@ final class RunnerProcess implements AutoCloseable {
    * newer ones were built since.
    */
   static RunnerProcess start(List<String> arguments) throws IOException {
-    ImmutableList<String> words =
-        ImmutableList.<String>builder().addAll(arguments).add("--end-with-stdin").build();
+    return start(new ProcessBuilder(command(arguments)));
+  }
+
+  /**
+   * As {@link #start(List)}, but outside this process's group. mpirun kills that group a second
+   * after its warning, or without one; the runner then still saves.
+   *
+   * @param own handed over on standard input; empty for none
+   */
+  public static RunnerProcess apart(List<String> arguments, Optional<Credentials> own)
+      throws IOException {
+    RunnerProcess runner = start(ShieldedProcess.apart(command(arguments)));
+    if (own.isPresent()) {
+      own.get().write(runner.process.getOutputStream());
+      runner.process.getOutputStream().flush();
+    }
+    return runner;
+  }
+
+  /** Starts a program that is the runner, or passes standard input on to it. */
+  static RunnerProcess start(ProcessBuilder program) throws IOException {
     return new RunnerProcess(
-        new ProcessBuilder(ChildJvm.command(List.of(), dev.garrison.runner.Main.class, words))
+        program
             .redirectOutput(ProcessBuilder.Redirect.INHERIT)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start());
   }
 
+  private static List<String> command(List<String> arguments) {
+    return ChildJvm.command(
+        List.of(),
+        dev.garrison.runner.Main.class,
+        ImmutableList.<String>builder().addAll(arguments).add("--end-with-stdin").build());
+  }
+
   /** Completes with the exit status. */
-  CompletableFuture<Integer> ended() {
+  public CompletableFuture<Integer> ended() {
     return ended;
   }
 
   /** Asks the runner to finish its step and end, and waits for that. */
   int stop() throws InterruptedException {
     process.destroy();
+    return process.waitFor();
+  }
+
+  /**
+   * As {@link #stop}, without a signal: an engine may have sent one, and a second ends the runner
+   * at once.
+   */
+  public int finish() throws IOException, InterruptedException {
+    close();
     return process.waitFor();
   }
 

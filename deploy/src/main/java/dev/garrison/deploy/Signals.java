@@ -1,9 +1,7 @@
 package dev.garrison.deploy;
 
 import dev.garrison.runner.internal.EndSignals;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import sun.misc.Signal;
 
 /**
  * Handles signals. SIGINT, SIGTERM and SIGHUP ask to take the cluster down; a second one ends this
@@ -18,10 +16,7 @@ final class Signals {
   static Signals install() {
     Signals signals = new Signals();
     EndSignals.handle(() -> signals.asked.complete(null));
-    for (String warning : List.of("USR1", "USR2")) {
-      // Not SIG_IGN, which child processes would inherit.
-      Signal.handle(new Signal(warning), signal -> {});
-    }
+    EndSignals.ignoreWarnings();
     return signals;
   }
 

@@ -8,6 +8,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.PeerMain;
+import dev.garrison.deploy.node.TensorFlowMain;
+import dev.garrison.deploy.task.TaskMain;
 import dev.garrison.testing.Architecture;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +47,7 @@ class ArchitectureTest {
   @Test
   void onlyEntryPointsEndTheProcess() {
     JavaClasses own = CLASSES.that(JavaClass.Predicates.resideInAPackage("dev.garrison.deploy.."));
-    Architecture.assertOnlyProgramsExit(own, Main.class, NodeMain.class, PeerMain.class);
+    Architecture.assertOnlyProgramsExit(
+        own, Main.class, NodeMain.class, PeerMain.class, TensorFlowMain.class, TaskMain.class);
   }
 }

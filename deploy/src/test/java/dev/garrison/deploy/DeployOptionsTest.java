@@ -30,7 +30,12 @@ class DeployOptionsTest {
             RUNNER | --deploy --omit
             --UDP 1 | --deploy --omit RUNNER
             --graph ring | only --deploy --ssh=local --runner=--seed=3 --cluster={"p":["127.0.0.1:1","127.0.0.1:2"]}
-            --MPI | refused
+            --MPI | --deploy --omit --launcher=mpirun,command:true RUNNER
+            --transport tensorflow | --deploy --omit --insecure
+            --doctor | only --ssh=local --cluster={"p":["127.0.0.1:1"]}
+            --export archive | only --to=new
+            --to new | only --export=archive
+            --image mine | only --export=kubernetes --to=new --cluster={"ps":["a:0"],"workers":["a:0"]} RUNNER\t--max-step=1
             --insecure
             --launcher local | --deploy
             --ssh local | --deploy
@@ -48,8 +53,6 @@ class DeployOptionsTest {
     Arguments arguments = Arguments.parse(DeployOptions.all(), words);
     return arguments.has("help")
         ? DeployHelp.text(80)
-        : arguments.has("graph")
-            ? PeersRequest.read(arguments, Map.of(), Closer.create())
-            : DeployRequest.read(arguments, Map.of(), Closer.create());
+        : Command.read(arguments, Map.of(), Closer.create());
   }
 }

@@ -56,7 +56,7 @@ class PeersIT {
                     + " --max-step 700 --checkpoint-delta 100 --checkpoint-dir run --swap-timeout 1"),
             folder);
     deploy.await("4 nodes are up and train");
-    deploy.await("peers:0| step ");
+    deploy.await("  slowest peers:");
     List<ProcessHandle> nodes = nodes();
     assertEquals(4, nodes.size());
     assertTrue(nodes.get(2).destroyForcibly());

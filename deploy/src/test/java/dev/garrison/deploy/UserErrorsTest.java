@@ -54,7 +54,7 @@ class UserErrorsTest {
         "--cluster CLUSTER --deploy --id ps:0 --omit --ssh 'ssh | --ssh: a quote ' that does not"
             + " end: 'ssh",
         "--cluster CLUSTER --deploy --id ps:0 --omit --launcher locl | --launcher: unknown launcher"
-            + " \"locl\"; did you mean \"local\"? available: command, local, ssh",
+            + " \"locl\"; did you mean \"local\"? available: command, kubectl, local, mpirun, srun, ssh",
         "--cluster CLUSTER --deploy --id ps:0 --omit --launcher local | --launcher local: a:1 is not"
             + " this machine; give loopback addresses, or use ssh",
         "--cluster CLUSTER --deploy --id ps:0 --omit --launcher ssh,command:sssh | --launcher: no"
@@ -86,8 +86,7 @@ class UserErrorsTest {
             + " option --aggregatr=krum; did you mean --aggregator?",
         "--cluster {\"ps\":[\"a:1\"]} --deploy --id ps:0 --omit | --deploy, --omit: no node is left to"
             + " start, ps:0 is the only one; leave --omit out, or train in one process with --runner",
-        "--cluster CLUSTER --deploy --id ps:0 --omit --MPI | --MPI: there is no MPI transport; leave"
-            + " it out: gradients travel over TLS",
+        "--cluster CLUSTER --deploy --id ps:0 --omit --MPI | --MPI: all ranks start at once; say what they train with --runner",
         "--clutser CLUSTER --deploy | unknown option --clutser; did you mean --cluster?",
       })
   void isOneLine(String command, String expected) {
@@ -99,7 +98,7 @@ class UserErrorsTest {
         assertThrows(
             UserException.class,
             () ->
-                DeployRequest.read(
+                Command.read(
                     Arguments.parse(DeployOptions.all(), words), Map.of(), Closer.create()));
     assertTrue(refused.getMessage().startsWith(expected.trim()), refused.getMessage());
     assertFalse(refused.getMessage().contains("\n"), refused.getMessage());

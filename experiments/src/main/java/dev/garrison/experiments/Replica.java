@@ -1,8 +1,10 @@
 package dev.garrison.experiments;
 
+import com.google.common.net.HostAndPort;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.tensorflow.Result;
@@ -21,6 +23,7 @@ public final class Replica implements AutoCloseable {
   private final DataShape data;
   private final ModelGraph graph;
   private final Session session;
+  private final ReplicaOptions options;
 
   /**
    * Builds the graph.
@@ -36,6 +39,7 @@ public final class Replica implements AutoCloseable {
     }
     this.model = model;
     this.data = data;
+    this.options = options;
     graph = new ModelGraph(model, data, options.l1(), options.l2());
     session = new Session(graph.graph(), options.sessionConfig());
   }
@@ -111,6 +115,27 @@ public final class Replica implements AutoCloseable {
    */
   public GradientComputer lane(int batchSize) {
     return new GradientComputer(graph, session, new BatchTensors(data, batchSize));
+  }
+
+  /**
+   * Places the graph on one task of a TensorFlow cluster. The session sees no other task, so it
+   * outlives their failures.
+   *
+   * @param server the task's address
+   * @param device like {@code /job:workers/task:3}
+   * @param timeout of each operation
+   * @return closed by the caller, before this
+   */
+  public RemoteSession on(HostAndPort server, String device, Duration timeout) {
+    return new RemoteSession(
+        graph,
+        data,
+        "grpc://" + server,
+        options.sessionConfig().toBuilder()
+            .clearInterOpParallelismThreads()
+            .addDeviceFilters(device)
+            .setOperationTimeoutInMs(timeout.toMillis())
+            .build());
   }
 
   /**

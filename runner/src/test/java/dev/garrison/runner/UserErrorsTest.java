@@ -184,7 +184,7 @@ class UserErrorsTest {
         "--aggregator average --nb-workers 4 --seed 1e3 | --seed: expected an integer, got \"1e3\"",
         "--aggregator average --nb-workers 4 --step-timeout 0"
             + " | --step-timeout: expected seconds above 0, adaptive or none, got \"0\"",
-        "--aggregator average --nb-workers 4 --MPI | --MPI: there is no MPI transport",
+        "--aggregator average --nb-workers 4 --MPI | --MPI: mpirun did not start this",
         "--aggregator average --nb-workers 4 --use-tpu | --use-tpu, --reuse-tpu: TensorFlow's Java",
         "--aggregator average --nb-workers 4 --server @/nowhere/at/all"
             + " | --server: cluster specification: @/nowhere/at/all: no such file",

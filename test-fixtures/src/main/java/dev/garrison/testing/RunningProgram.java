@@ -31,7 +31,14 @@ public final class RunningProgram implements AutoCloseable {
   /** Starts it. */
   public RunningProgram(ProcessBuilder builder) throws IOException {
     process = builder.redirectErrorStream(true).start();
-    read = CompletableFuture.runAsync(this::read);
+    read =
+        CompletableFuture.runAsync(
+            this::read,
+            task -> {
+              Thread reader = new Thread(task, "output of " + process.pid());
+              reader.setDaemon(true);
+              reader.start();
+            });
   }
 
   private void read() {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Makes channels to one node. Any thread. */
-public final class Dialler {
+public final class Dialler implements Route {
   /** HTTP/2 flow-control window in bytes: enough for a fast connection over a long distance. */
   private static final int WINDOW = 4 << 20;
 
@@ -17,6 +17,7 @@ public final class Dialler {
   private static final int PING_SECONDS = 10;
 
   private final Destination node;
+  private final NodeAddress address;
 
   /**
    * @param own this process's credentials; empty for plain text, to loopback addresses only
@@ -25,10 +26,16 @@ public final class Dialler {
    */
   public Dialler(NodeAddress node, Optional<Credentials> own) {
     GrpcLog.quieten();
+    this.address = node;
     this.node = new Destination(node.address(), own, node.slot());
   }
 
-  /** A channel that connects at its first call. Closed by the caller. */
+  @Override
+  public String toString() {
+    return address.toString();
+  }
+
+  @Override
   public ManagedChannel channel() {
     return node.channel()
         // Callbacks only copy values and count; they do not block.

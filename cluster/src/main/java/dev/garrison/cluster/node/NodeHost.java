@@ -4,10 +4,13 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.SharedSetup;
+import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.Outbox;
+import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -26,7 +29,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** What all connections of a node share: experiments, threads and the list of runs. Any thread. */
-final class NodeHost implements AutoCloseable {
+public final class NodeHost implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger();
   private static final Duration END_WITHIN = Duration.ofSeconds(10);
 
@@ -45,7 +48,7 @@ final class NodeHost implements AutoCloseable {
   /**
    * @param registry of this installation
    */
-  NodeHost(PluginRegistry registry, Limits limits) {
+  public NodeHost(PluginRegistry registry, Limits limits) {
     this.registry = registry.foundOnly();
     this.plugins = SharedSetup.plugins(registry);
     this.limits = limits;
@@ -55,6 +58,20 @@ final class NodeHost implements AutoCloseable {
             1, new ThreadFactoryBuilder().setNameFormat("node-timer-%d").setDaemon(true).build());
     one.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     this.timer = one;
+  }
+
+  /** Serves a call of the parameter server, whatever carries it. */
+  public ServerCall.Listener<Frame<ToNode>> accept(
+      ServerCall<Frame<ToNode>, Frame<ToServer>> call) {
+    NodeStream stream = new NodeStream(call, this);
+    stream.start();
+    return stream;
+  }
+
+  boolean hasRuns() {
+    synchronized (runs) {
+      return !runs.isEmpty();
+    }
   }
 
   Limits limits() {

@@ -81,6 +81,11 @@ public final class NodeServer implements AutoCloseable {
     return port;
   }
 
+  /** Whether a parameter server has a run open here. */
+  public boolean isServing() {
+    return host.hasRuns();
+  }
+
   /** Waits until the node is closed. */
   public void await() throws InterruptedException {
     server.awaitTermination();
@@ -95,9 +100,7 @@ public final class NodeServer implements AutoCloseable {
   private ServerCall.Listener<Frame<ToNode>> accept(
       ServerCall<Frame<ToNode>, Frame<ToServer>> call) {
     call.setOnReadyThreshold(AHEAD);
-    NodeStream stream = new NodeStream(call, host);
-    stream.start();
-    return stream;
+    return host.accept(call);
   }
 
   /** Stops listening and ends all connections; gradients that are being computed are finished. */

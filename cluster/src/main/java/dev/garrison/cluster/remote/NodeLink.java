@@ -8,8 +8,7 @@ import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.Backoff;
-import dev.garrison.cluster.dial.Dialler;
-import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PieceSource;
 import dev.garrison.cluster.wire.RunningAverages;
@@ -71,13 +70,13 @@ final class NodeLink implements AutoCloseable {
     void evaluated(Evaluated evaluated);
   }
 
-  private final NodeAddress node;
+  private final Route node;
   private final Open open;
   private final ByteSource modelFile;
   private final Codec codec;
   private final ImmutableMap<Integer, ProposalReceiver> receptions;
   private final WorkerTallies tallies;
-  private final Dialler dialler;
+
   private final Optional<DatagramSession> datagrams;
   private final ScheduledExecutorService timer;
   private final Listener listener;
@@ -104,12 +103,11 @@ final class NodeLink implements AutoCloseable {
    * @param timer runs delayed tasks
    */
   NodeLink(
-      NodeAddress node,
+      Route node,
       OpenMessage opening,
       Codec codec,
       ImmutableMap<Integer, ProposalReceiver> receptions,
       WorkerTallies tallies,
-      Dialler dialler,
       Optional<DatagramSession> datagrams,
       ScheduledExecutorService timer,
       Listener listener) {
@@ -119,7 +117,7 @@ final class NodeLink implements AutoCloseable {
     this.codec = codec;
     this.receptions = receptions;
     this.tallies = tallies;
-    this.dialler = dialler;
+
     this.datagrams = datagrams;
     this.timer = timer;
     this.listener = listener;
@@ -127,7 +125,7 @@ final class NodeLink implements AutoCloseable {
     this.reports = new NodeReports(node, ImmutableSortedSet.copyOf(receptions.keySet()));
   }
 
-  NodeAddress node() {
+  Route node() {
     return node;
   }
 
@@ -144,13 +142,12 @@ final class NodeLink implements AutoCloseable {
     return refusal;
   }
 
-  /** Connects in the background. */
-  synchronized void dial() {
+  private synchronized void connect() {
     if (state == State.CLOSED) {
       return;
     }
     state = State.CONNECTING;
-    Connection next = new Connection(dialler.channel(), traffic);
+    Connection next = new Connection(node.channel(), traffic);
     NodeMessages reader =
         new NodeMessages(receptions, open.getWorkerCount(), tallies, new Conversation(next));
     connection = Optional.of(next);
@@ -169,10 +166,13 @@ final class NodeLink implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  /** Dials the node again; if there is no memory or thread for that now, tries again later. */
-  private void redial() {
+  /**
+   * Connects in the background; if there is no address, memory or thread for that now, tries again
+   * later.
+   */
+  void dial() {
     try {
-      dial();
+      connect();
     } catch (RuntimeException | Error e) {
       ended(new Connection.End(Reason.of(e), false));
     }
@@ -375,7 +375,7 @@ final class NodeLink implements AutoCloseable {
     if (state != State.CLOSED) {
       state = State.DOWN;
       reports.down(end.reason());
-      timer.schedule(this::redial, backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+      timer.schedule(this::dial, backoff.next().toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 

@@ -2,7 +2,7 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableSortedSet;
-import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.logging.log4j.LogManager;
@@ -15,7 +15,7 @@ final class NodeReports {
   /** Refusals that are logged: a node could fill the log with ever new reasons. */
   private static final int MOST_REFUSALS = 5;
 
-  private final NodeAddress node;
+  private final Route node;
   private final ImmutableSortedSet<Integer> workers;
   private final Set<Integer> failed = new HashSet<>();
   private boolean down;
@@ -28,7 +28,7 @@ final class NodeReports {
   /**
    * @param workers hosted there
    */
-  NodeReports(NodeAddress node, ImmutableSortedSet<Integer> workers) {
+  NodeReports(Route node, ImmutableSortedSet<Integer> workers) {
     this.node = node;
     this.workers = workers;
   }

@@ -7,6 +7,7 @@ import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.Evaluated;
@@ -47,6 +48,11 @@ public final class RemoteEvaluator implements AutoCloseable {
    * @throws dev.garrison.core.UserException if the node may not be dialled in plain text
    */
   public RemoteEvaluator(NodeAddress node, Optional<Credentials> own, RunSetup run) {
+    this(new Dialler(node, own), run);
+  }
+
+  /** Dials the node in the background. */
+  public RemoteEvaluator(Route node, RunSetup run) {
     this.link =
         new NodeLink(
             node,
@@ -54,7 +60,6 @@ public final class RemoteEvaluator implements AutoCloseable {
             run.codec().codec(),
             ImmutableMap.of(),
             new WorkerTallies(run.workers().count()),
-            new Dialler(node, own),
             Optional.empty(),
             timer,
             new NodeLink.Listener() {

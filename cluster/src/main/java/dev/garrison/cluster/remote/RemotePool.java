@@ -24,6 +24,7 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.DatagramCounts;
 import dev.garrison.cluster.udp.DatagramReceiver;
@@ -80,7 +81,11 @@ public final class RemotePool implements WorkerPool {
   private final WorkerStates memories;
   private final Readiness readiness;
 
-  /** Creates a pool that waits for nodes without a time limit. */
+  /**
+   * Creates a pool that dials fixed addresses, and waits for nodes without a time limit.
+   *
+   * @param own as for {@link Dialler}
+   */
   public RemotePool(
       ImmutableList<NodeAddress> nodes,
       Optional<Credentials> own,
@@ -91,8 +96,9 @@ public final class RemotePool implements WorkerPool {
       Optional<UdpOptions> udp,
       BooleanSupplier stopAsked) {
     this(
-        nodes,
-        own,
+        nodes.stream()
+            .<Route>map(node -> new Dialler(node, own))
+            .collect(ImmutableList.toImmutableList()),
         run,
         timeout,
         needed,
@@ -107,8 +113,6 @@ public final class RemotePool implements WorkerPool {
    * Dials all nodes in the background.
    *
    * @param nodes at least one; those that would host no worker are not dialled
-   * @param own this process's credentials; empty for plain text, allowed with nodes on this machine
-   *     only
    * @param timeout when a step stops waiting
    * @param needed number of proposals that the rule needs, including those that an adversary forges
    * @param resync interval, in steps, at which nodes that keep the parameters get them in full; 0
@@ -117,12 +121,10 @@ public final class RemotePool implements WorkerPool {
    * @param stopAsked whether the run is to stop; then no step waits for nodes to reconnect
    * @param longestWait how long to wait for enough nodes before the run fails; empty for no limit
    * @param window if present, steps take what has arrived, whenever it was asked for
-   * @throws UserException if a node may not be dialled in plain text, or no UDP socket can be
-   *     opened
+   * @throws UserException if no UDP socket can be opened
    */
   public RemotePool(
-      ImmutableList<NodeAddress> nodes,
-      Optional<Credentials> own,
+      ImmutableList<Route> nodes,
       RunSetup run,
       StepTimeout timeout,
       int needed,
@@ -141,9 +143,7 @@ public final class RemotePool implements WorkerPool {
     this.needed = needed;
     this.stopAsked = stopAsked;
     this.udp = udp;
-    // These may throw, so they come first, when nothing is open yet.
-    ImmutableList<Dialler> diallers =
-        nodes.stream().map(node -> new Dialler(node, own)).collect(ImmutableList.toImmutableList());
+    // This may throw, so it comes first, when nothing is open yet.
     this.receiver = udp.map(options -> openReceiver());
     int count = run.workers().count();
     this.tallies = new WorkerTallies(count);
@@ -156,7 +156,7 @@ public final class RemotePool implements WorkerPool {
     ByteString session = Sessions.random();
     this.links =
         IntStream.range(0, Math.min(nodes.size(), count))
-            .mapToObj(i -> link(nodes, i, session, diallers.get(i)))
+            .mapToObj(i -> link(nodes, i, session))
             .filter(link -> !link.receptions().isEmpty())
             .collect(ImmutableList.toImmutableList());
     this.memories = new WorkerStates(run, links);
@@ -182,8 +182,7 @@ public final class RemotePool implements WorkerPool {
                         worker, some, udp.orElseThrow().fill(), codec, run.dimension())));
   }
 
-  private NodeLink link(
-      ImmutableList<NodeAddress> nodes, int index, ByteString session, Dialler dialler) {
+  private NodeLink link(ImmutableList<Route> nodes, int index, ByteString session) {
     ImmutableMap<Integer, ProposalReceiver> hosted =
         receptions.values().stream()
             .filter(reception -> reception.worker() % nodes.size() == index)
@@ -194,7 +193,6 @@ public final class RemotePool implements WorkerPool {
         codec,
         hosted,
         tallies,
-        dialler,
         receiver.flatMap(some -> port(some, index, hosted.keySet())),
         timer,
         new NodeLink.Listener() {

@@ -115,9 +115,29 @@ public final class CertificateAuthority {
   /** Issues a new key and certificate for a slot, valid for a given time. */
   public Credentials issue(TaskId slot, Instant from, Instant until) {
     KeyPair keys = newKeys(random);
+    return new Credentials(
+        certificate(),
+        certificateOf(slot, keys.getPublic(), from, until),
+        Pem.privateKey(keys.getPrivate()));
+  }
+
+  /**
+   * Certifies a node's own key for a year.
+   *
+   * @param request of {@link Enrolment#request}; the caller knows that it comes from this slot
+   * @return one line for {@link Enrolment#accept}, without a secret
+   * @throws IllegalArgumentException if the request is no key
+   */
+  public String certify(TaskId slot, String request) {
+    Instant from = Instant.now().minus(EARLIER);
+    return Enrolment.answer(
+        certificate(), certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY)));
+  }
+
+  private String certificateOf(TaskId slot, PublicKey key, Instant from, Instant until) {
     X500Name issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     X509v3CertificateBuilder builder =
-        builder(issuer, name(cluster + " node"), from, until, keys.getPublic(), random);
+        builder(issuer, name(cluster + " node"), from, until, key, random);
     Identity identity = new Identity(cluster, slot);
     try {
       JcaX509ExtensionUtils extensions = new JcaX509ExtensionUtils();
@@ -143,8 +163,7 @@ public final class CertificateAuthority {
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("every JDK encodes and hashes", e);
     }
-    return new Credentials(
-        certificate(), sign(builder, privateKey), Pem.privateKey(keys.getPrivate()));
+    return sign(builder, privateKey);
   }
 
   private static X500Name name(String rest) {
@@ -173,7 +192,7 @@ public final class CertificateAuthority {
     }
   }
 
-  private static KeyPair newKeys(SecureRandom random) {
+  static KeyPair newKeys(SecureRandom random) {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"), random);

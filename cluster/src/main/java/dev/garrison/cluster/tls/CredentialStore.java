@@ -10,7 +10,6 @@ import dev.garrison.core.UserException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -194,11 +193,25 @@ public final class CredentialStore {
     }
   }
 
+  /**
+   * The cluster's authority, which the first call creates.
+   *
+   * @throws UserException as {@link #issue}
+   */
+  public CertificateAuthority signer() {
+    try (PrivateFolder.Lock lock = folder.lock()) {
+      return authority();
+    } catch (IOException e) {
+      throw new UserException(folder.path() + ": cannot be written: " + Reason.of(e), e);
+    }
+  }
+
   private CertificateAuthority authority() throws IOException {
+    // Every time: a cluster with a name may have moved
+    folder.write(SPECIFICATION, (cluster.canonical() + "\n").getBytes(StandardCharsets.UTF_8));
     Optional<byte[]> key = folder.read("authority-key.pem");
     if (key.isEmpty()) {
       CertificateAuthority created = CertificateAuthority.create(cluster.id());
-      folder.write(SPECIFICATION, (cluster.canonical() + "\n").getBytes(StandardCharsets.UTF_8));
       folder.write("authority.pem", created.certificate().getBytes(US_ASCII));
       // Written last: if this file exists, the others do too
       folder.write("authority-key.pem", created.privateKey().getBytes(US_ASCII));
@@ -254,9 +267,6 @@ public final class CredentialStore {
   }
 
   private static String name(TaskId slot) {
-    return URLEncoder.encode(slot.job(), StandardCharsets.UTF_8)
-        + "-"
-        + slot.index()
-        + ".credentials";
+    return slot.fileName("credentials");
   }
 }

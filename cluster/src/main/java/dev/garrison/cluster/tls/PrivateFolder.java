@@ -1,5 +1,7 @@
 package dev.garrison.cluster.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.security.auth.module.UnixSystem;
 import dev.garrison.core.UserException;
 import java.io.IOException;
@@ -27,12 +29,12 @@ import java.util.Set;
  * @param path of the folder
  * @param owner id of the user who must own it
  */
-record PrivateFolder(Path path, long owner) {
+public record PrivateFolder(Path path, long owner) {
   private static final boolean POSIX =
       FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
   /** A folder that the user of this process must own. */
-  PrivateFolder(Path path) {
+  public PrivateFolder(Path path) {
     this(path, POSIX ? new UnixSystem().getUid() : 0);
   }
 
@@ -44,13 +46,18 @@ record PrivateFolder(Path path, long owner) {
     }
   }
 
-  /** Creates the folder if necessary, and waits until no other process holds the lock. */
-  Lock lock() throws IOException {
+  /** Creates the folder if necessary, and checks whose it is. */
+  public void create() throws IOException {
     Files.createDirectories(path.getParent());
     if (!Files.isDirectory(path)) {
       Files.createDirectories(path, attributes("rwx------"));
     }
     check(path);
+  }
+
+  /** Creates the folder if necessary, and waits until no other process holds the lock. */
+  Lock lock() throws IOException {
+    create();
     FileChannel channel =
         FileChannel.open(
             path.resolve("lock"),
@@ -79,6 +86,16 @@ record PrivateFolder(Path path, long owner) {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
+  }
+
+  /** The text of a file; empty if there is none. Refuses what {@link #read} does. */
+  public Optional<String> readText(String name) throws IOException {
+    return read(name).map(bytes -> new String(bytes, UTF_8));
+  }
+
+  /** Replaces a file at once. */
+  public void writeText(String name, String text) throws IOException {
+    write(name, text.getBytes(UTF_8));
   }
 
   void write(String name, byte[] bytes) throws IOException {

@@ -1,7 +1,10 @@
 package dev.garrison.cluster.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
+import java.net.URLEncoder;
 
 /**
  * A slot of a cluster: node number {@code index} of a job, counted from 0. Immutable.
@@ -36,6 +39,11 @@ public record TaskId(String job, int index) {
       throw new UserException("expected JOB:INDEX like workers:3, got \"" + text + "\"");
     }
     return new TaskId(text.substring(0, colon), index);
+  }
+
+  /** The name of a file about this slot, like {@code workers-3.address}. */
+  public String fileName(String extension) {
+    return URLEncoder.encode(job, UTF_8) + "-" + index + "." + extension;
   }
 
   /** {@code job:index}. */

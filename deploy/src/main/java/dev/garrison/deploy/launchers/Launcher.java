@@ -47,4 +47,22 @@ public interface Launcher {
    *     and what to do
    */
   default void check(ImmutableMap<TaskId, HostAndPort> nodes) {}
+
+  /**
+   * The host at which the parameter server reaches a node that has just come up. By default, the
+   * one that was named. Asked only in clusters with port 0.
+   *
+   * @throws IOException if the engine does not tell
+   */
+  default String locate(TaskId task, String host) throws IOException {
+    return host;
+  }
+
+  /**
+   * Whether hosts usually see this machine's folders. The deployer then installs the distribution
+   * here first; a host that does not find it is still sent one.
+   */
+  default boolean sharesFolders() {
+    return false;
+  }
 }

@@ -1,12 +1,9 @@
 package dev.garrison.deploy.launchers;
 
-import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.UserException;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -25,13 +22,7 @@ abstract class ProgramLauncher implements Launcher {
    * @throws UserException if there is none
    */
   ProgramLauncher(String command, String remedy) {
-    this.words = CommandWords.split(command);
-    if (words.isEmpty()) {
-      throw new UserException("expected a command like \"ssh -p 2222\", got nothing");
-    }
-    if (!isProgram(words.get(0))) {
-      throw new UserException("no program \"" + words.get(0) + "\"; " + remedy);
-    }
+    this.words = Programs.command(command, remedy);
   }
 
   /**
@@ -62,18 +53,5 @@ abstract class ProgramLauncher implements Launcher {
   @Override
   public final String toString() {
     return String.join(" ", words);
-  }
-
-  private static boolean isProgram(String name) {
-    if (name.contains("/")) {
-      return Files.isExecutable(Path.of(name));
-    }
-    String path = Strings.nullToEmpty(System.getenv("PATH"));
-    for (String folder : path.split(File.pathSeparator, -1)) {
-      if (Files.isExecutable(Path.of(folder, name))) {
-        return true;
-      }
-    }
-    return false;
   }
 }

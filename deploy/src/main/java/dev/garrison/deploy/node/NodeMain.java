@@ -7,6 +7,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.core.Failure;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.EndSignals;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -15,9 +16,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The program of a deployed node. It requests its credentials on standard output, reads them from
- * standard input, reports when it is up, and runs as long as it hears from its deployer. Exit
- * status 0 if the deployer ended, 1 if the node could not start.
+ * The program of a deployed node. It has its key certified over standard output and input, reports
+ * when it is up, and runs as long as it hears from its deployer. Exit status 0 if the deployer
+ * ended, 1 if the node could not start.
  */
 public final class NodeMain {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -36,6 +37,7 @@ public final class NodeMain {
     // Only messages to the deployer may go to standard output
     PrintStream deployer = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
     System.setOut(System.err);
+    EndSignals.ignoreWarnings();
     System.exit(run(deployer, words));
   }
 
@@ -53,8 +55,8 @@ public final class NodeMain {
       NodeSettings settings = NodeSettings.parse(words);
       Optional<Credentials> credentials = Optional.empty();
       if (!settings.insecure()) {
-        deployer.println("@garrison credentials");
-        credentials = Optional.of(Credentials.read(System.in));
+
+        credentials = Optional.of(Deployer.enrol(deployer));
       }
       try (NodeService service = NodeService.start(settings, credentials)) {
         deployer.println("@garrison up " + service.port());

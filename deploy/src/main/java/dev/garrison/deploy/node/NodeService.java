@@ -16,6 +16,7 @@ import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The service of a slot's node, with the plugins of this installation: the parameter server's node
@@ -23,9 +24,11 @@ import java.util.Optional;
  */
 public final class NodeService implements AutoCloseable {
   private final int port;
+  private final BooleanSupplier serving;
   private final Closer resources;
 
-  private NodeService(int port, Closer resources) {
+  private NodeService(int port, BooleanSupplier serving, Closer resources) {
+    this.serving = serving;
     this.port = port;
     this.resources = resources;
   }
@@ -44,7 +47,7 @@ public final class NodeService implements AutoCloseable {
     }
     Closer resources = Closer.create();
     try {
-      return new NodeService(open(settings, credentials, resources), resources);
+      return open(settings, credentials, resources);
     } catch (IOException e) {
       resources.close();
       throw ListenProblem.explained(settings.address(), e);
@@ -52,6 +55,11 @@ public final class NodeService implements AutoCloseable {
       resources.close();
       throw e;
     }
+  }
+
+  /** Whether a parameter server has this node compute. */
+  public boolean isServing() {
+    return serving.getAsBoolean();
   }
 
   /** The port that the service listens on. */
@@ -64,7 +72,7 @@ public final class NodeService implements AutoCloseable {
     resources.close();
   }
 
-  private static int open(
+  private static NodeService open(
       NodeSettings settings, Optional<Credentials> credentials, Closer resources)
       throws IOException {
     InetSocketAddress listen = ListenAddress.of(settings.address());
@@ -79,7 +87,7 @@ public final class NodeService implements AutoCloseable {
               () -> UnknownHosts.warn(ClusterSpec.parse(settings.cluster())), "check of hosts");
       check.setDaemon(true);
       check.start();
-      return server.port();
+      return new NodeService(server.port(), () -> false, resources);
     }
     PluginRegistry registry = PluginRegistry.load(Kinds.ALL, settings.plugins());
     resources.register(registry::close);
@@ -89,6 +97,6 @@ public final class NodeService implements AutoCloseable {
             new NodeOptions(
                 listen, credentials, settings.plugins(), settings.server(), Limits.DEFAULT));
     resources.register(server::close);
-    return server.port();
+    return new NodeService(server.port(), server::isServing, resources);
   }
 }

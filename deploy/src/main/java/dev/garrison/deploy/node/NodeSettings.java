@@ -62,7 +62,7 @@ public record NodeSettings(
         TaskId.parse(arguments.required("slot", remedy)),
         TaskId.parse(arguments.required("server", remedy)),
         arguments.required("cluster", remedy),
-        NodeAddresses.parse(arguments.required("address", remedy)),
+        NodeAddresses.parseOrFree(arguments.required("address", remedy)),
         arguments.has("insecure"),
         arguments.all("plugins").stream()
             .map(place -> home.resolve(Arguments.path("plugins", place)))

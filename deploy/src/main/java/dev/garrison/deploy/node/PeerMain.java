@@ -9,13 +9,18 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.internal.EndSignals;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.Training;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.SequenceInputStream;
 import java.time.Duration;
 
 /**
@@ -40,6 +45,7 @@ public final class PeerMain {
     // Only messages to the deployer may go to standard output
     PrintStream deployer = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
     System.setOut(System.err);
+    EndSignals.ignoreWarnings();
     System.exit(run(deployer, words));
   }
 
@@ -51,7 +57,10 @@ public final class PeerMain {
       Request.Run run = (Request.Run) request.action();
       if (run.config().peers().orElseThrow().credentials().isPresent()) {
         // The run reads them from standard input
-        deployer.println("@garrison credentials");
+        ByteArrayOutputStream own = new ByteArrayOutputStream();
+        Deployer.enrol(deployer).write(own);
+        System.setIn(
+            new SequenceInputStream(new ByteArrayInputStream(own.toByteArray()), System.in));
       }
       try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.plugins());
           Training training = Training.prepare(registry, run.config(), stop, 0)) {
@@ -65,7 +74,7 @@ public final class PeerMain {
     } catch (UserException | DivergedException e) {
       deployer.println((up ? "@garrison broken " : "@garrison failed ") + e.getMessage());
       return FAILED;
-    } catch (RuntimeException | Error e) {
+    } catch (IOException | RuntimeException | Error e) {
       if (!up) {
         deployer.println("@garrison failed " + Reason.of(e));
       }

@@ -10,6 +10,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.deploy.launchers.CommandWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /**
@@ -68,6 +70,20 @@ public record Bootstrap(
         .append(arguments.stream().map(CommandWords::quote).collect(Collectors.joining(" ")))
         .append('\n');
     return script.toString();
+  }
+
+  /**
+   * Installs the distribution on this machine, for hosts that share its folders; not if each host
+   * has a folder of its own.
+   */
+  public void installHere(Distribution files) throws IOException {
+    String folder = base.isEmpty() ? "~/.cache/garrison" : base;
+    if (!folder.contains("%h")) {
+      files.install(
+          Path.of(
+              folder.replaceFirst(
+                  "^~(?=/|$)", Matcher.quoteReplacement(System.getProperty("user.home")))));
+    }
   }
 
   private static void assign(StringBuilder script, String name, String value) {

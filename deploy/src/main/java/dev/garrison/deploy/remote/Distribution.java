@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -16,7 +17,9 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,6 +153,43 @@ public final class Distribution implements AutoCloseable {
     // Not closed, since that would close the channel
     out.finish();
     out.flush();
+  }
+
+  /** Writes the archive, a tar file with gzip. */
+  public void export(OutputStream out) throws IOException {
+    archiveSize();
+    sendArchive(out);
+  }
+
+  /**
+   * Puts the files where a host's shell looks for them, unless they are there. That shell still
+   * verifies them.
+   */
+  void install(Path base) throws IOException {
+    Path place = base.resolve(id());
+    if (Files.exists(place)) {
+      return;
+    }
+    if (!Files.isDirectory(base)) {
+      Files.createDirectories(
+          base, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+    Path aside = Files.createTempDirectory(base, "new-");
+    try {
+      for (Map.Entry<String, Path> file : files.entrySet()) {
+        Path copy = aside.resolve(file.getKey());
+        MoreFiles.createParentDirectories(copy);
+        Files.copy(file.getValue(), copy);
+      }
+      Files.writeString(aside.resolve(SUMS), sums);
+      Files.move(aside, place, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      MoreFiles.deleteRecursively(aside, RecursiveDeleteOption.ALLOW_INSECURE);
+      // Another job may have been faster
+      if (!Files.exists(place)) {
+        throw e;
+      }
+    }
   }
 
   /** Removes the archive. */

@@ -2,7 +2,8 @@ package dev.garrison.deploy.remote;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.cluster.dial.AddressBook;
+import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.TaskId;
 import java.util.Optional;
 
@@ -14,7 +15,8 @@ import java.util.Optional;
  * @param lowestPriority whether it runs at the lowest priority on its host
  * @param mainClass main class of its program
  * @param arguments of the program
- * @param credentials sent to the program on request; empty in an insecure cluster
+ * @param authority certifies the key that the program makes; empty in an insecure cluster
+ * @param book told where the node is whenever it is up; empty if its address is fixed
  */
 public record Node(
     TaskId slot,
@@ -22,11 +24,12 @@ public record Node(
     boolean lowestPriority,
     String mainClass,
     ImmutableList<String> arguments,
-    Optional<Credentials> credentials) {
+    Optional<CertificateAuthority> authority,
+    Optional<AddressBook> book) {
 
   /** The slot and the address, for messages. */
   @Override
   public String toString() {
-    return slot + " on " + address;
+    return slot + " on " + (address.getPort() == 0 ? address.getHost() : address);
   }
 }

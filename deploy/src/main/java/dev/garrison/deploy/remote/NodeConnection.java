@@ -3,6 +3,7 @@ package dev.garrison.deploy.remote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
 import dev.garrison.deploy.launchers.Launcher;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,6 +30,7 @@ final class NodeConnection {
   private final Distribution distribution;
   private final Listener listener;
   private final ScheduledExecutorService clock;
+  private final Launcher launcher;
   private final String byHand;
   private final Process process;
   private final OutputStream in;
@@ -84,6 +86,7 @@ final class NodeConnection {
     this.distribution = distribution;
     this.listener = listener;
     this.clock = clock;
+    this.launcher = launcher;
     this.byHand = launcher.byHand(node.slot(), node.address().getHost());
     this.process = launcher.open(node.slot(), node.address().getHost());
     this.in = process.getOutputStream();
@@ -112,6 +115,8 @@ final class NodeConnection {
       }
     } catch (IOException e) {
       lost = String.valueOf(e.getMessage());
+    } catch (IllegalArgumentException e) {
+      fail("said what is no key or port: " + e.getMessage());
     } finally {
       timer.cancel(false);
       end();
@@ -169,6 +174,7 @@ final class NodeConnection {
   private void act(String message) throws IOException {
     int space = message.indexOf(' ');
     String word = space < 0 ? message : message.substring(0, space);
+    String rest = message.substring(space + 1);
     switch (word) {
       case "send" -> {
         if (enters(Phase.INSTALLING, Phase.SHELL)) {
@@ -190,13 +196,16 @@ final class NodeConnection {
         }
       }
       case "credentials" -> {
-        if (node.credentials().isPresent() && enters(Phase.TRUSTED, Phase.STARTING)) {
-          write(node.credentials().get()::write);
+        if (node.authority().isPresent() && enters(Phase.TRUSTED, Phase.STARTING)) {
+          byte[] answer =
+              (node.authority().get().certify(node.slot(), rest) + "\n").getBytes(UTF_8);
+          write(stream -> stream.write(answer));
           awaitAnswer();
         }
       }
       case "up" -> {
         if (enters(Phase.UP, Phase.STARTING, Phase.TRUSTED)) {
+          note(rest);
           listener.up();
           timer =
               clock.scheduleAtFixedRate(
@@ -206,8 +215,20 @@ final class NodeConnection {
                   TimeUnit.SECONDS);
         }
       }
-      case "failed" -> failure = message.substring(space + 1);
+      case "failed" -> failure = rest;
       default -> fail("said something unknown: " + message);
+    }
+  }
+
+  /** The node chooses only its port: it cannot send the parameter server to another host. */
+  private void note(String port) throws IOException {
+    if (node.book().isPresent()) {
+      node.book()
+          .get()
+          .put(
+              node.slot(),
+              HostAndPort.fromParts(
+                  launcher.locate(node.slot(), node.address().getHost()), Integer.parseInt(port)));
     }
   }
 

@@ -10,8 +10,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.dial.AddressBook;
 import dev.garrison.cluster.tls.CertificateAuthority;
-import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.cluster.tls.Enrolment;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.deploy.launchers.SshLauncher;
 import java.io.IOException;
@@ -51,10 +52,9 @@ class DeploymentTest {
       echo "$$" >"$GARRISON_TEST/pid-$4"
       echo "$JAVA_HOME" >"$GARRISON_TEST/home-$4"
       echo "${id:-}" >"$GARRISON_TEST/id-$4"
-      echo '@garrison credentials'
+      echo @garrison credentials $GARRISON_KEY
       read -r header
       printf '%s\\n' "$header" "$@" >"$GARRISON_TEST/told-$4"
-      head -c "${header##* }" >/dev/null
       echo '@garrison up 7000'
       cat >/dev/null
       echo ended >"$GARRISON_TEST/ended-$4"
@@ -63,6 +63,8 @@ class DeploymentTest {
   @TempDir private Path folder;
   private final LineQueue lines = new LineQueue();
   private final CertificateAuthority authority = CertificateAuthority.create("ab12");
+  private final Enrolment key = new Enrolment();
+  private Optional<AddressBook> book = Optional.empty();
   private Duration patience = Duration.ZERO;
   private Path ssh;
   private Path java;
@@ -79,6 +81,7 @@ class DeploymentTest {
     Files.write(folder.resolve("a.jar"), new byte[1000]);
     base = folder.resolve("installed");
     environment.put("GARRISON_TEST", folder.toString());
+    environment.put("GARRISON_KEY", key.request());
   }
 
   @AfterEach
@@ -89,12 +92,24 @@ class DeploymentTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"credentials AAAA", "credentials", "up elsewhere:22", "up 70000"})
+  void aNodeThatSaysNoKeyOrNoPortFails(String words) throws Exception {
+    book = Optional.of(new AddressBook(folder));
+    script("bin/launch", "#!/bin/sh\necho @garrison " + words + "\ncat >/dev/null\n");
+    assertEquals(ImmutableSet.of(), start(node(FIRST, "a")));
+    assertTrue(
+        lines.all().toString().contains("said what is no key or port"), lines.all().toString());
+  }
+
   @Test
   void nodesComeUpAndEndWithTheDeployment() throws Exception {
     assertEquals(ImmutableSet.of(FIRST, SECOND), start(node(FIRST, "a"), node(SECOND, "b")));
+    List<String> told = Files.readAllLines(folder.resolve("told-workers:0"));
+    assertEquals(FIRST, key.accept(told.get(0)).slot());
     assertEquals(
-        "garrison-credentials 1 " + "deploy\nsome.Main\n--slot\nworkers:0\nit's a word\n",
-        Files.readString(folder.resolve("told-workers:0")).replaceFirst("1 [0-9]+\n", "1 "));
+        List.of("deploy", "some.Main", "--slot", "workers:0", "it's a word"),
+        told.subList(1, told.size()));
     deployment.get().close();
     assertTrue(Files.exists(folder.resolve("ended-workers:0")), lines.all().toString());
     assertTrue(Files.exists(folder.resolve("ended-workers:1")), lines.all().toString());
@@ -465,10 +480,10 @@ class DeploymentTest {
   void aHostThatAsksTwiceIsCutOff(String word) throws Exception {
     script(
         "bin/launch",
-        "#!/bin/sh\necho '@garrison credentials'; echo '@garrison "
+        "#!/bin/sh\necho @garrison credentials $GARRISON_KEY; echo '@garrison "
             + word
             + "'\n"
-            + (word.startsWith("up") ? "echo '@garrison credentials'\n" : "")
+            + (word.startsWith("up") ? "echo @garrison credentials $GARRISON_KEY\n" : "")
             + "cat >/dev/null\n");
     Deployment hostile =
         deployment(Bootstrap.thisPlatform(), distribution().id(), false, node(FIRST, "a"));
@@ -494,9 +509,9 @@ class DeploymentTest {
     script(
         "bin/launch",
         NODE.replace(
-            "echo '@garrison credentials'",
+            "echo @garrison credentials $GARRISON_KEY",
             "[ $4 = workers:0 ] || { echo '@garrison failed x'; exit 1; }\n"
-                + "echo '@garrison credentials'"));
+                + "echo @garrison credentials $GARRISON_KEY"));
     assertEquals(ImmutableSet.of(FIRST), start(node(FIRST, "a"), node(SECOND, "a")));
     assertEquals(1, count("workers:1 on a:7000: failed: x"));
   }
@@ -566,14 +581,15 @@ class DeploymentTest {
   }
 
   private Node node(TaskId slot, String host) {
-    Credentials credentials = authority.issue(slot);
+
     return new Node(
         slot,
         HostAndPort.fromParts(host, 7000),
         false,
         "some.Main",
         ImmutableList.of("--slot", slot.toString(), "it's a word"),
-        Optional.of(credentials));
+        Optional.of(authority),
+        book);
   }
 
   private long count(String part) {

@@ -39,7 +39,7 @@ public record ClientRequest(
    * ends.
    */
   private static final ImmutableSet<String> THERE =
-      ImmutableSet.of("server", "plugins", "no-wait", "end-with-stdin");
+      ImmutableSet.of("server", "address-book", "MPI", "plugins", "no-wait", "end-with-stdin");
 
   static ClientRequest read(OptionValues options, Map<String, String> environment) {
     if (options.has("server")) {

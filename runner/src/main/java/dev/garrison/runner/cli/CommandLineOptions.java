@@ -80,7 +80,8 @@ public final class CommandLineOptions {
         "udp-rate", "BYTES", "most that a node sends as datagrams per second; default 0, no limit");
     set.one(
         "udp-fill", "nan|zero|previous", "what stands for coordinates that were lost; default nan");
-    set.flag("MPI", "use MPI as transport (not available)");
+    set.flag("MPI", "short for --transport mpi; with bin/deploy or bin/garrison-task");
+    set.one("address-book", "DIR", "where nodes with port 0 are now; bin/deploy prints it");
   }
 
   private void plugins() {

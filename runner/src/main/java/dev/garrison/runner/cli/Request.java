@@ -13,6 +13,7 @@ import dev.garrison.runner.config.RunFileNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.cli.Options;
 
 /**
  * The request of one command line.
@@ -79,6 +80,11 @@ public record Request(
    */
   public static Arguments arguments(String... words) {
     return Arguments.parse(CommandLineOptions.all(), words);
+  }
+
+  /** All options of the runner, in a new object. */
+  public static Options options() {
+    return CommandLineOptions.all();
   }
 
   private static void checkLog(String option, Path file) {

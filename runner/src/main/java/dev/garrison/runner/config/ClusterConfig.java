@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  * @param evaluationJob the job whose first node evaluates; empty to evaluate in this process
  * @param credentials folder of all clusters' credentials; {@code -} to read those of this process
  *     from standard input; empty to use none and send plain text
+ * @param addressBook folder that tells where nodes are now; empty if the specification does
  * @param udp which workers send their proposals as datagrams; empty for none
  * @param resync steps after which nodes get all parameters again, although they keep them; 0 for
  *     never
@@ -29,6 +30,7 @@ public record ClusterConfig(
     String workerJob,
     Optional<String> evaluationJob,
     Optional<Path> credentials,
+    Optional<Path> addressBook,
     Optional<UdpOptions> udp,
     int resync) {
 

@@ -53,7 +53,9 @@ public record PeerConfig(
     }
     ClusterSpec spec;
     try {
-      spec = ClusterSource.read(options.text(PEERS).orElseThrow(), environment);
+      spec =
+          ClusterSource.read(options.text(PEERS).orElseThrow(), environment)
+              .withFixedPorts("nodes without a server");
     } catch (UserException e) {
       throw e.inOption(PEERS);
     }

@@ -82,7 +82,9 @@ final class RunConfigReader {
             plugin(
                 options,
                 "transport",
-                cluster.isPresent() || peers.isPresent() ? "grpc" : "in-process"),
+                options.has("MPI")
+                    ? "mpi"
+                    : cluster.isPresent() || peers.isPresent() ? "grpc" : "in-process"),
             cluster,
             peers,
             arrivals,

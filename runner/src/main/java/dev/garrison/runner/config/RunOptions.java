@@ -34,6 +34,8 @@ public final class RunOptions {
           "export-dir",
           "predictions",
           "credentials",
+          "address-book",
+          "MPI",
           "no-wait",
           "end-with-stdin");
 

@@ -55,7 +55,7 @@ final class Topology {
     } catch (UserException e) {
       throw e.inOption("server");
     }
-    if (spec.nodes().size() == 1) {
+    if (spec.nodes().size() == 1 && !spec.hasFreePorts()) {
       topology.refuseInOneProcess();
       Datagrams.refuseInOneProcess(options);
       return Optional.empty();
@@ -86,6 +86,7 @@ final class Topology {
         workerJob,
         elsewhere ? Optional.of(evaluationJob) : Optional.empty(),
         credentials(options, environment),
+        options.path("address-book"),
         Datagrams.read(options),
         options.integer(RESYNC, RESYNC_DEFAULT, 0));
   }
@@ -115,11 +116,8 @@ final class Topology {
   }
 
   private static void refuseWhatIsNotThere(OptionValues options) {
-    if (options.has("MPI")) {
-      throw UserException.option(
-          "MPI",
-          "there is no MPI transport in this version; leave it out: gradients travel over"
-              + " TLS, or over UDP");
+    if (options.has("MPI") && options.has("transport")) {
+      throw UserException.option("MPI", "is short for --transport mpi; give one of the two");
     }
     if (options.has("use-tpu") || options.has("reuse-tpu")) {
       throw new UserException(

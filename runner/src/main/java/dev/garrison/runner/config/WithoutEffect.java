@@ -17,6 +17,10 @@ public final class WithoutEffect {
 
   static void refuse(OptionValues options, RunConfig config) {
     WithoutEffect all = new WithoutEffect(options);
+    all.unless(
+        config.cluster().isPresent(),
+        "tells where the nodes of --server are; give that, or leave it out",
+        "address-book");
     all.unless(options.has("attack"), "goes with --attack NAME", "attack-args");
     all.unless(options.has("local-attack"), "goes with --local-attack NAME", "local-attack-args");
     all.unless(

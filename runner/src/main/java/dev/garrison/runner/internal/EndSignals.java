@@ -47,6 +47,14 @@ public final class EndSignals {
     }
   }
 
+  /** Ignores SIGUSR1 and SIGUSR2, with which batch systems warn all processes of a job. */
+  public static void ignoreWarnings() {
+    for (String warning : List.of("USR1", "USR2")) {
+      // Not SIG_IGN, which child processes would inherit.
+      Signal.handle(new Signal(warning), signal -> {});
+    }
+  }
+
   /** Handles one signal. */
   void came(String name, int number) {
     if (isOrder(name)) {

@@ -1,15 +1,18 @@
 package dev.garrison.runner.transport;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.ArrivalWindow;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.dial.AddressBook;
+import dev.garrison.cluster.dial.Dialler;
+import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.listen.ListenProblem;
 import dev.garrison.cluster.peers.PeerNode;
 import dev.garrison.cluster.peers.PeerSetup;
 import dev.garrison.cluster.remote.RemoteEvaluator;
-import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
@@ -55,9 +58,7 @@ public final class Grpc implements Transport {
   }
 
   private ClusterConfig cluster() {
-    return config
-        .cluster()
-        .orElseThrow(() -> new UserException("grpc: needs a cluster; name one with --server"));
+    return Clusters.of(config);
   }
 
   private static Credentials credentials(Path folder, ClusterSpec spec, TaskId slot) {
@@ -87,18 +88,21 @@ public final class Grpc implements Transport {
 
   @Override
   public WorkerPool open(TransportRun run) {
-    ClusterConfig cluster = cluster();
-    return new RemotePool(
-        cluster.workers(),
-        credentials,
-        run.setup(),
-        config.behaviour().stepWait().timeout(),
-        run.needed(),
-        cluster.resync(),
-        cluster.udp(),
-        run.stopAsked(),
-        config.behaviour().longestWait(),
-        config.arrivals().map(some -> new ArrivalWindow(some.buffer(), some::weight)));
+    return Clusters.pool(
+        config,
+        run,
+        cluster().workers().stream().map(this::route).collect(ImmutableList.toImmutableList()));
+  }
+
+  private Route route(NodeAddress node) {
+    Optional<Path> book = cluster().addressBook();
+    if (book.isEmpty() && node.address().getPort() == 0) {
+      throw UserException.option(
+          "server", node + " chooses its own port; give --address-book as bin/deploy prints it");
+    }
+    return book.isPresent()
+        ? new AddressBook(book.get()).route(node, credentials)
+        : new Dialler(node, credentials);
   }
 
   @Override
@@ -140,7 +144,7 @@ public final class Grpc implements Transport {
         .<Evaluator>map(
             node ->
                 new NodeEvaluator(
-                    new RemoteEvaluator(node, credentials, run.setup()), here, run.stopAsked()))
+                    new RemoteEvaluator(route(node), run.setup()), here, run.stopAsked()))
         .orElse(here);
   }
 }

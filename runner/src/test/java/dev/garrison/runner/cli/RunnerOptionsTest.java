@@ -46,7 +46,8 @@ class RunnerOptionsTest {
             --udp 2 | CLUSTER
             --udp-rate 9 | CLUSTER --udp 2
             --udp-fill zero | CLUSTER --udp 2
-            --MPI | refused
+            --MPI
+            --address-book here | CLUSTER
             --config {"seed":3}
             --experiment mnist
             --experiment-args model:mlp

@@ -99,7 +99,6 @@ class ConfigFileTest {
             "attach",
             "stop-run",
             "config",
-            "MPI",
             "use-tpu",
             "reuse-tpu",
             "stdout-to",

@@ -61,6 +61,8 @@ final class RedTeamOptions {
           .put("credentials", THIS_MACHINE)
           .put("insecure", THIS_MACHINE)
           .put("resync", THIS_MACHINE)
+          .put("address-book", THIS_MACHINE)
+          .put("MPI", THIS_MACHINE)
           .put("peers", THIS_MACHINE)
           .put("node", THIS_MACHINE)
           .put("swap-timeout", THIS_MACHINE)

@@ -42,7 +42,6 @@ class RedTeamOptionsTest {
                 --state-aggregator average
                 --state-aggregator-args a:1
                 --trainer-args a:1
-                --MPI | refused
                 --experiment mnist
                 --experiment-args model:mlp
                 --aggregator median

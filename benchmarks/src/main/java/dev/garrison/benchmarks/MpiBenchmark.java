@@ -1,0 +1,141 @@
+package dev.garrison.benchmarks;
+
+import static dev.garrison.benchmarks.BenchmarkProgram.flag;
+import static dev.garrison.benchmarks.BenchmarkProgram.one;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.io.Closer;
+import dev.garrison.cluster.FixedTimeout;
+import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.dial.Dialler;
+import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.mpi.MpiWorld;
+import dev.garrison.cluster.remote.RemotePool;
+import dev.garrison.cluster.tls.CertificateAuthority;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.Parameters;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.cli.Options;
+
+/**
+ * {@code mpirun -np 4 bin/benchmark --mpi}: the same exchange over MPI, plain gRPC and gRPC with
+ * TLS, in turns. A step that is asked again computes nothing: parameters go out and the last
+ * proposals come in.
+ */
+public final class MpiBenchmark {
+  private static final int WARM_UP = 5;
+
+  private MpiBenchmark() {}
+
+  /**
+   * Runs the program and ends the process with its status.
+   *
+   * @param words the command line
+   */
+  public static void main(String[] words) {
+    System.exit(program().run(words));
+  }
+
+  static BenchmarkProgram program() {
+    return new BenchmarkProgram(
+        "mpirun -np 4 benchmark --mpi [--d D] [--steps STEPS]",
+        "Times MPI beside gRPC on this machine, with a worker for each rank but the first.",
+        new Options()
+            .addOption(flag("mpi", "this benchmark"))
+            .addOption(one("d", "D", "parameters; default 25000000"))
+            .addOption(one("steps", "STEPS", "of each transport; default 21")),
+        arguments -> run(arguments.integer("d", 25_000_000, 1), arguments.integer("steps", 21, 1)));
+  }
+
+  private static void run(int d, int steps) throws IOException {
+    MpiWorld world = MpiWorld.get();
+    if (world.rank().rank() > 0) {
+      try (PluginRegistry registry = NodeProcess.registry()) {
+        world.serve(registry);
+      }
+      return;
+    }
+    int workers = world.routes().size();
+    RunSetup run = WireBenchmark.wide(workers, d);
+    try (Closer all = Closer.create()) {
+      Map<String, RemotePool> pools = new LinkedHashMap<>();
+      ImmutableMap.of(
+              "MPI",
+              world.routes(),
+              "gRPC, plain",
+              nodes(workers, Optional.empty(), all),
+              "gRPC, TLS",
+              nodes(workers, Optional.of(CertificateAuthority.create("be")), all))
+          .forEach(
+              (name, routes) -> {
+                RemotePool pool =
+                    new RemotePool(
+                        routes,
+                        run,
+                        FixedTimeout.none(),
+                        workers,
+                        0,
+                        Optional.empty(),
+                        () -> false,
+                        Optional.of(Duration.ofMinutes(2)),
+                        Optional.empty());
+                all.register(pool::close);
+                pool.awaitReady(Duration.ZERO);
+                pools.put(name, pool);
+              });
+      System.out.printf(
+          "d=%d, %d workers, java %s; median (minimum to maximum) of %d steps%n",
+          d, workers, Runtime.version(), steps);
+      measure(pools, d, steps)
+          .forEach(
+              (name, times) -> {
+                Collections.sort(times);
+                System.out.printf(
+                    "%s: %.0f ms (%.0f to %.0f), %.2f GB/s%n",
+                    name,
+                    times.get(steps / 2),
+                    times.get(0),
+                    times.get(steps - 1),
+                    8e-6 * d * workers / times.get(steps / 2));
+              });
+    }
+  }
+
+  private static Map<String, List<Double>> measure(
+      Map<String, RemotePool> pools, int d, int steps) {
+    Map<String, List<Double>> times = new LinkedHashMap<>();
+    try (Parameters parameters = Parameters.copyOf(new float[d])) {
+      for (int step = -WARM_UP; step < steps; step++) {
+        if (step == 0) {
+          times.clear();
+        }
+        pools.forEach(
+            (name, pool) ->
+                times
+                    .computeIfAbsent(name, absent -> new ArrayList<>())
+                    .add(WireBenchmark.median(1, () -> WireBenchmark.step(pool, 0, parameters))));
+      }
+    }
+    return times;
+  }
+
+  private static ImmutableList<Route> nodes(
+      int count, Optional<CertificateAuthority> authority, Closer all) throws IOException {
+    ImmutableList.Builder<Route> routes = ImmutableList.builder();
+    for (int index = 0; index < count; index++) {
+      NodeProcess node = new NodeProcess(index, authority);
+      all.register(node::close);
+      routes.add(
+          new Dialler(node.address(), authority.map(signer -> signer.issue(NodeProcess.SERVER))));
+    }
+    return routes.build();
+  }
+}

@@ -1,0 +1,13 @@
+package dev.garrison.cluster.dial;
+
+import io.grpc.ManagedChannel;
+
+/** The way to one node. Its {@code toString} names the node for people. Any thread. */
+public interface Route {
+  /**
+   * A channel that connects at its first call. Closed by the caller.
+   *
+   * @throws RuntimeException if there is no way at the moment
+   */
+  ManagedChannel channel();
+}

@@ -1,0 +1,83 @@
+package dev.garrison.core;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import com.google.common.net.HostAndPort;
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * TensorFlow's variable {@code TF_CONFIG}, as Kubeflow's TFJob sets it, in Garrison's names. The
+ * chief or master is the parameter server where there is no {@code ps}, and else one more worker.
+ * Immutable.
+ *
+ * @param cluster with the jobs {@code ps}, {@code workers} and perhaps {@code eval}
+ * @param job of this process
+ * @param index of this process in its job
+ */
+public record TfConfig(ClusterSpec cluster, String job, int index) {
+  /** Name of the variable. */
+  public static final String VARIABLE = "TF_CONFIG";
+
+  /**
+   * Reads the variable.
+   *
+   * @throws UserException if it is not set or has another form
+   */
+  public static TfConfig read(Map<String, String> environment) {
+    String text = environment.getOrDefault(VARIABLE, "");
+    Form form;
+    try {
+      form = new Gson().fromJson(text, Form.class);
+    } catch (JsonParseException e) {
+      throw unreadable(text).because(e);
+    }
+    if (form == null || form.cluster() == null || form.task() == null) {
+      throw unreadable(text);
+    }
+    ImmutableMap<String, ImmutableList<HostAndPort>> given =
+        ClusterSpec.parse(form.cluster().toString()).withFixedPorts(VARIABLE).jobs();
+    String chief = given.containsKey("ps") ? "workers" : "ps";
+    ImmutableMap<String, String> names =
+        ImmutableMap.of(
+            "ps", "ps", "worker", "workers", "chief", chief, "master", chief, "evaluator", "eval");
+    Task task = form.task();
+    if (!names.keySet().containsAll(given.keySet())
+        || !given.containsKey(task.type())
+        || task.index() < 0
+        || task.index() >= given.get(task.type()).size()) {
+      throw unreadable(text);
+    }
+    Map<String, List<HostAndPort>> jobs = new LinkedHashMap<>();
+    int index = task.index();
+    for (String type : Sets.intersection(names.keySet(), given.keySet())) {
+      List<HostAndPort> nodes = jobs.computeIfAbsent(names.get(type), name -> new ArrayList<>());
+      index += type.equals(task.type()) ? nodes.size() : 0;
+      nodes.addAll(given.get(type));
+    }
+    return new TfConfig(
+        new ClusterSpec(ImmutableMap.copyOf(Maps.transformValues(jobs, ImmutableList::copyOf))),
+        names.get(task.type()),
+        index);
+  }
+
+  private record Form(JsonObject cluster, Task task) {}
+
+  private record Task(String type, int index) {}
+
+  private static UserException unreadable(String text) {
+    return new UserException(
+        VARIABLE
+            + ": expected {\"cluster\": {\"ps\": [...], \"worker\": [...]}, \"task\": {\"type\":"
+            + " \"worker\", \"index\": 0}} with a task of that cluster, got \""
+            + text.replace('\n', ' ')
+            + "\"");
+  }
+}

@@ -1,0 +1,138 @@
+package dev.garrison.deploy;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.io.Closer;
+import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.ClusterSource;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.deploy.launchers.CommandWords;
+import dev.garrison.deploy.launchers.Launcher;
+import dev.garrison.deploy.launchers.LocalLauncher;
+import dev.garrison.deploy.launchers.Programs;
+import dev.garrison.deploy.remote.Bootstrap;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tells what this machine and a cluster's hosts have, and what to do about what they lack. Exit
+ * status 1 if there is a problem.
+ *
+ * @param nodes empty to look at this machine alone
+ * @param launcher opens shells on their hosts
+ */
+record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Launcher launcher)
+    implements Command {
+  private static final int AT_A_TIME = 32;
+
+  /** The commands that tell the engines' versions, and what brings each. */
+  private static final ImmutableMap<String, String> ENGINES =
+      ImmutableMap.of(
+          "ssh -V",
+          "OpenSSH's client",
+          "srun --version",
+          "Slurm",
+          "mpirun --version",
+          "Open MPI or MPICH",
+          "kubectl version --client",
+          "Kubernetes' client",
+          "spark-submit --version",
+          "Spark");
+
+  static DoctorCommand read(
+      Arguments arguments, Map<String, String> environment, Closer resources) {
+    if (!arguments.has("cluster")) {
+      Command.refuseOthers(arguments, "doctor");
+      return new DoctorCommand(ImmutableMap.of(), new LocalLauncher());
+    }
+    Command.refuseOthers(arguments, "doctor", "cluster", "launcher", "ssh", "plugins");
+    ImmutableMap<TaskId, HostAndPort> nodes;
+    try {
+      nodes =
+          ClusterMembers.addresses(
+              ClusterSource.read(arguments.text("cluster").orElseThrow(), environment));
+    } catch (UserException e) {
+      throw e.inOption("cluster");
+    }
+    return new DoctorCommand(nodes, LauncherChoice.read(arguments, nodes, resources).launcher());
+  }
+
+  @Override
+  public int run(Signals signals, Path home) throws InterruptedException {
+    String platform = Bootstrap.thisPlatform();
+    ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME);
+    try {
+      Map<String, CompletableFuture<List<Finding>>> places = new LinkedHashMap<>();
+      places.put(
+          "this machine",
+          CompletableFuture.supplyAsync(
+              () ->
+                  HostCheck.of(
+                      new LocalLauncher(), TaskId.CLIENT, "localhost", platform, Optional.empty()),
+              threads));
+      for (TaskId slot : nodes.keySet()) {
+        places.put(
+            slot + " on " + nodes.get(slot),
+            CompletableFuture.supplyAsync(() -> check(slot, platform), threads));
+      }
+      System.out.println("engines (one is enough)");
+      ENGINES.forEach(
+          (command, source) -> System.out.println(engine(CommandWords.split(command), source)));
+      long problems = 0;
+      for (Map.Entry<String, CompletableFuture<List<Finding>>> place : places.entrySet()) {
+        System.out.println(place.getKey());
+        for (Finding finding : place.getValue().join()) {
+          System.out.println(finding);
+          problems += finding.fine() ? 0 : 1;
+        }
+      }
+      System.out.println(problems == 0 ? "no problem found" : "problems: " + problems);
+      return problems == 0 ? 0 : 1;
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private List<Finding> check(TaskId slot, String platform) {
+    HostAndPort node = nodes.get(slot);
+    HostAndPort next =
+        nodes.values().asList().get((nodes.keySet().asList().indexOf(slot) + 1) % nodes.size());
+    List<Finding> all =
+        new ArrayList<>(
+            HostCheck.of(
+                launcher,
+                slot,
+                node.getHost(),
+                platform,
+                Optional.of(next).filter(other -> other.getPort() != 0)));
+    if (node.getPort() != 0) {
+      all.add(HostCheck.port(node));
+    }
+    return all;
+  }
+
+  private static String engine(List<String> command, String source) {
+    String name = command.get(0);
+    if (!Programs.exists(name)) {
+      return "  -        %s: not here; it comes with %s".formatted(name, source);
+    }
+    try {
+      Matcher version = Pattern.compile("[0-9]+(\\.[0-9]+)+").matcher(Programs.ask(command));
+      return Finding.fine(name + (version.find() ? " " + version.group() : "")).toString();
+    } catch (IOException e) {
+      return "  -        %s: does not run: %s".formatted(name, Reason.of(e));
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dev.garrison.deploy;
+
+import com.google.common.io.Closer;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.deploy.launchers.MpirunLauncher;
+import dev.garrison.deploy.launchers.ShieldedProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Runs {@code --runner} as one MPI job with a rank for each node. This machine has rank 0. One
+ * thread.
+ */
+record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Command {
+  /**
+   * mpirun with recovery ends with 0 whatever the ranks do, so rank 0 writes its status to a file.
+   */
+  private static final String RANK =
+      "\"$@\"; s=$?; [ \"${OMPI_COMM_WORLD_RANK:-$PMI_RANK}\" != 0 ] || echo $s >\"$0\"; exit $s";
+
+  /**
+   * @throws UserException for options that do not go with one MPI job
+   */
+  static MpiCommand read(Arguments arguments, Map<String, String> environment, Closer resources) {
+    if (!arguments.has("runner")) {
+      throw UserException.option(
+          "MPI", "all ranks start at once; say what they train with --runner");
+    }
+    Command.refuseOthers(
+        arguments,
+        "MPI",
+        "cluster",
+        "deploy",
+        "id",
+        "omit",
+        "ps-job-name",
+        "runner",
+        "UDP",
+        "insecure",
+        "launcher",
+        "env",
+        "plugins");
+    DeployRequest request = DeployRequest.read(arguments, environment, resources);
+    if (request.hosts().launcher() instanceof MpirunLauncher mpirun) {
+      return new MpiCommand(request, mpirun);
+    }
+    throw UserException.option(
+        "launcher", "--MPI needs mpirun; under Slurm, run srun --mpi=pmi2 bin/garrison-task --MPI");
+  }
+
+  @Override
+  public int run(Signals signals, Path home) throws IOException, InterruptedException {
+    List<String> hosts = new ArrayList<>(List.of("localhost"));
+    request.remote().forEach(slot -> hosts.add(request.roster().addresses().get(slot).getHost()));
+    try (TemporaryFolder folder = TemporaryFolder.create()) {
+      Path status = folder.path().resolve("status");
+      List<String> words = new ArrayList<>(mpirun.job(hosts));
+      words.addAll(List.of("/bin/sh", "-c", RANK, status.toString(), "env"));
+      request.hosts().environment().forEach((name, value) -> words.add(name + "=" + value));
+      words.add(home.resolve("bin/garrison-task").toString());
+      words.addAll(request.runner().orElseThrow());
+      words.add("--end-with-stdin");
+      try (RunnerProcess job = RunnerProcess.start(ShieldedProcess.apart(words))) {
+        DeployCommand.await(CompletableFuture.anyOf(job.ended(), signals.asked()));
+        int ended = job.finish();
+        return Files.exists(status)
+            ? Integer.parseInt(Files.readString(status).strip())
+            : Math.max(1, ended);
+      }
+    }
+  }
+}

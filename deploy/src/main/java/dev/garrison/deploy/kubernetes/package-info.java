@@ -1,0 +1,2 @@
+/** Manifests that run a cluster on Kubernetes. */
+package dev.garrison.deploy.kubernetes;

@@ -1,0 +1,36 @@
+package dev.garrison.deploy.node;
+
+import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.NodeAddresses;
+import dev.garrison.core.cli.Program;
+import dev.garrison.experiments.TensorFlowServer;
+import dev.garrison.runner.internal.EndSignals;
+import java.time.Duration;
+
+/** The program of a deployed TensorFlow server. It runs as long as it hears from its deployer. */
+public final class TensorFlowMain {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private TensorFlowMain() {}
+
+  /**
+   * Runs the program and ends the process.
+   *
+   * @param words the slot, its address, and the threads of one operation
+   */
+  public static void main(String[] words) throws InterruptedException {
+    EndSignals.ignoreWarnings();
+    int status =
+        Program.<InterruptedException>run(
+            () -> {
+              TaskId slot = TaskId.parse(words[0]);
+              HostAndPort address = NodeAddresses.parse(words[1]);
+              TensorFlowServer.start(slot.job(), slot.index(), address, Integer.parseInt(words[2]));
+              System.out.println("@garrison up " + address.getPort());
+              new Lifeline(System.in, PATIENCE).await();
+              return 0;
+            });
+    System.exit(status);
+  }
+}

@@ -1,0 +1,117 @@
+package dev.garrison.deploy.task;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.garrison.cluster.dial.ThisHost;
+import dev.garrison.cluster.tls.CertificateAuthority;
+import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.FolderLock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * Rank 0's side of the folder in which the ranks of a job meet. Only the job's user can write
+ * there, which proves who a node is. No file has a secret. One thread.
+ *
+ * <p>Rank 0 rewrites {@code lease} with its host, its session and a count. A node writes its public
+ * key to {@code SLOT.request}, reads {@code SLOT.certificate}, and writes {@code SLOT.address}. A
+ * node that is started again does the same. The module for Spark copies these files between
+ * machines.
+ */
+final class Rendezvous implements AutoCloseable {
+  static final String LEASE = "lease";
+  static final String REQUEST = "request";
+  static final String CERTIFICATE = "certificate";
+
+  private static final Logger LOG = LogManager.getLogger();
+
+  private final PrivateFolder folder;
+  private final FolderLock lock;
+  private final List<TaskId> slots;
+  private final String session = Long.toHexString(new SecureRandom().nextLong());
+  private final CertificateAuthority authority = CertificateAuthority.create(session);
+  private final Map<TaskId, String> answered = new HashMap<>();
+  private long beats;
+
+  /**
+   * Makes the folder, or takes over one that a killed job has left.
+   *
+   * @param nodes their number
+   * @throws UserException if it cannot be made, or another job has it
+   */
+  Rendezvous(Path path, int nodes) {
+    this.folder = new PrivateFolder(path);
+    this.slots =
+        IntStream.range(0, nodes)
+            .mapToObj(index -> new TaskId(TaskRequest.WORKERS, index))
+            .toList();
+    try {
+      folder.create();
+      this.lock =
+          FolderLock.tryLock(path)
+              .orElseThrow(
+                  () ->
+                      UserException.option(
+                          "rendezvous",
+                          path,
+                          "another job with the same command meets there; name another folder"));
+      for (TaskId slot : slots) {
+        Files.deleteIfExists(address(slot));
+      }
+    } catch (IOException e) {
+      throw UserException.option(
+              "rendezvous", path, Reason.of(e) + "; name a folder that all ranks can write to")
+          .because(e);
+    }
+  }
+
+  Credentials server() {
+    return authority.issue(TaskRequest.SERVER);
+  }
+
+  /** Renews the lease and answers new requests. */
+  void beat() throws IOException {
+    folder.writeText(LEASE, ThisHost.name() + " " + session + " " + beats++);
+    for (TaskId slot : slots) {
+      try {
+        Optional<String> request = folder.readText(slot.fileName(REQUEST));
+        if (request.isPresent() && !request.get().equals(answered.put(slot, request.get()))) {
+          folder.writeText(
+              slot.fileName(CERTIFICATE),
+              request.get() + "\n" + authority.certify(slot, request.get()));
+        }
+      } catch (IllegalArgumentException e) {
+        LOG.warn("{}: {}", slot, e.getMessage());
+      }
+    }
+  }
+
+  /** Number of nodes that have not said their address. */
+  long missing() {
+    return slots.stream().filter(slot -> !Files.exists(address(slot))).count();
+  }
+
+  private Path address(TaskId slot) {
+    return folder.path().resolve(slot.fileName("address"));
+  }
+
+  /** Removes the folder, which ends the nodes. */
+  @Override
+  public void close() throws IOException {
+    lock.close();
+    MoreFiles.deleteRecursively(folder.path(), RecursiveDeleteOption.ALLOW_INSECURE);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.garrison.deploy.task;
+
+import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.core.Reason;
+import dev.garrison.deploy.RunnerProcess;
+import dev.garrison.runner.trainers.StopSignal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Rank 0: admits the nodes, and runs the runner as a child. One thread. */
+record ServerTask(TaskRequest task, StopSignal stop) {
+  private static final Logger LOG = LogManager.getLogger();
+  private static final Duration BEAT = Duration.ofMillis(250);
+
+  /**
+   * After this the runner starts without the missing nodes, and waits for them as in any cluster.
+   */
+  private static final Duration GATHERING = Duration.ofSeconds(30);
+
+  /** As a shell reports SIGTERM. */
+  private static final int TERMINATED = 143;
+
+  /** Returns the exit status. */
+  int run() throws IOException, InterruptedException {
+    if (task.meeting().isEmpty()) {
+      int status = train(task.mountedCredentials(), Optional.empty());
+      // With 0, Kubernetes would take an evicted run for complete
+      return status == 0 && stop.isAsked() ? TERMINATED : status;
+    }
+    try (Rendezvous meeting =
+        new Rendezvous(task.meeting().get(), task.cluster().job(TaskRequest.WORKERS).size())) {
+      gather(meeting);
+      return stop.isAsked()
+          ? 0
+          : train(
+              task.isInsecure() ? Optional.empty() : Optional.of(meeting.server()),
+              Optional.of(meeting));
+    }
+  }
+
+  private void gather(Rendezvous meeting) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    do {
+      meeting.beat();
+      if (System.nanoTime() - start > GATHERING.toNanos()) {
+        LOG.warn(
+            "{} nodes are not there yet; has the engine started them, and do they see {}?",
+            meeting.missing(),
+            task.meeting().orElseThrow());
+        return;
+      }
+    } while (meeting.missing() > 0 && !stop.await(BEAT.toMillis()));
+  }
+
+  private int train(Optional<Credentials> own, Optional<Rendezvous> meeting)
+      throws IOException, InterruptedException {
+    try (RunnerProcess runner = RunnerProcess.apart(task.runner(), own)) {
+      CountDownLatch ended = new CountDownLatch(1);
+      runner.ended().thenRun(ended::countDown);
+      boolean warned = false;
+      while (!ended.await(BEAT.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (stop.isAsked()) {
+          runner.close();
+        }
+        try {
+          if (meeting.isPresent()) {
+            meeting.get().beat();
+          }
+        } catch (IOException e) {
+          // Nodes that serve the run stay without it
+          if (!warned) {
+            LOG.warn("no node can join at the moment: {}", Reason.withFile(e));
+          }
+          warned = true;
+        }
+      }
+      return runner.finish();
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.garrison.deploy.task;
+
+import dev.garrison.cluster.mpi.MpiWorld;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.internal.EndOfInput;
+import dev.garrison.runner.internal.EndSignals;
+import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import java.io.IOException;
+
+/** The program that every rank of a job runs. Rank 0 ends with the runner's status. */
+public final class TaskMain {
+  private static final String HEADER =
+      "Runs as one process of srun, mpirun or Kubernetes. Rank 0 is the parameter server, every"
+          + " other rank a node. Takes the options of bin/runner but --server. With TF_CONFIG, --credentials names the"
+          + " folder with this slot's file.\n\nFurther options:";
+
+  private TaskMain() {}
+
+  /**
+   * Runs the program and ends the process with its status.
+   *
+   * @param words the command line, see {@code --help}
+   */
+  public static void main(String[] words) throws InterruptedException {
+    System.exit(Program.<InterruptedException>run(() -> run(words)));
+  }
+
+  private static int run(String... words) throws IOException, InterruptedException {
+    Arguments arguments =
+        Arguments.parse(Request.options().addOptions(TaskRequest.options().options()), words);
+    if (arguments.has("help")) {
+      System.out.print(
+          HelpText.of(
+              Terminal.pageWidth(),
+              "srun bin/garrison-task [options]",
+              HEADER,
+              TaskRequest.options().options(),
+              ""));
+      return 0;
+    }
+    if (arguments.has("version")) {
+      dev.garrison.runner.Main.main(new String[] {"--version"});
+    }
+    TaskRequest task = TaskRequest.read(arguments, System.getenv());
+    StopSignal stop = StopSignal.install();
+    if (task.isMpi()) {
+      overMpi(task);
+      return 0;
+    }
+    if (arguments.has("end-with-stdin")) {
+      EndOfInput.watch(stop::ask);
+    }
+    if (task.isServer()) {
+      return new ServerTask(task, stop).run();
+    }
+    // The server needs its nodes to save
+    EndSignals.ignoreWarnings();
+    new NodeTask(task, stop).run();
+    return 0;
+  }
+
+  /** Nodes heed no first signal: they end when rank 0 has saved and left. */
+  private static void overMpi(TaskRequest task) throws InterruptedException {
+    MpiWorld world = MpiWorld.get();
+    if (task.isServer()) {
+      dev.garrison.runner.Main.main(task.runner().toArray(String[]::new));
+    } else {
+      try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, task.plugins())) {
+        world.serve(registry);
+      }
+    }
+  }
+}

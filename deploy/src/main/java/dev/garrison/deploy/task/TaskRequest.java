@@ -1,0 +1,191 @@
+package dev.garrison.deploy.task;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.hash.Hashing;
+import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.ClusterSpec;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.Rank;
+import dev.garrison.core.Reason;
+import dev.garrison.core.TfConfig;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.runner.config.ConfigFile;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.RunOptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one process of a job is to do.
+ *
+ * @param slot its own
+ * @param cluster of the job; with port 0 unless {@code TF_CONFIG} tells the addresses
+ * @param run the runner's options as the user gave them
+ * @param meeting folder in which the ranks meet; empty if they know each other
+ * @param lease how long a node outlasts a silent server
+ */
+record TaskRequest(
+    TaskId slot, ClusterSpec cluster, OptionValues run, Optional<Path> meeting, Duration lease) {
+  static final TaskId SERVER = new TaskId("ps", 0);
+  static final String WORKERS = "workers";
+
+  private static final String RENDEZVOUS = "rendezvous";
+  private static final String LEASE = "lease";
+  private static final String CREDENTIALS = "credentials";
+
+  /** Variables that tell one job from another with the same command. */
+  private static final ImmutableList<String> JOB =
+      ImmutableList.of("SLURM_JOB_ID", "PMIX_NAMESPACE", "PBS_JOBID", "LSB_JOBID");
+
+  /** The options beside the runner's. */
+  static OptionSet options() {
+    OptionSet set = new OptionSet();
+    set.one(
+        RENDEZVOUS,
+        "DIR",
+        "folder that all ranks see, in which they make one to meet; default: the working folder");
+    set.one(
+        LEASE,
+        "SECONDS",
+        "a node ends when the server is silent for so long; default 45, with TF_CONFIG 600");
+    return set;
+  }
+
+  /**
+   * Reads a command line and the engine's variables.
+   *
+   * @throws UserException if no engine started this, or options contradict it
+   */
+  static TaskRequest read(OptionValues given, Map<String, String> environment) {
+    OptionValues run =
+        RunOptions.check(ConfigFile.complete(given.without(Set.of(RENDEZVOUS, LEASE))));
+    boolean mpi = isMpi(run);
+    if (mpi) {
+      refuse(given, "with --MPI", RENDEZVOUS, LEASE);
+    } else {
+      refuse(
+          run,
+          "where the engine places the nodes",
+          "server",
+          "peers",
+          "address-book",
+          "transport",
+          "ps-job-name",
+          "wk-job-name");
+    }
+    if (!mpi && environment.containsKey(TfConfig.VARIABLE)) {
+      refuse(given, "with TF_CONFIG", RENDEZVOUS);
+      TfConfig config = TfConfig.read(environment);
+      return new TaskRequest(
+          new TaskId(config.job(), config.index()),
+          config.cluster(),
+          run,
+          Optional.empty(),
+          Duration.ofSeconds(given.integer(LEASE, 600, 3)));
+    }
+    refuse(run, "where ranks make their own keys", CREDENTIALS);
+    Rank rank =
+        Rank.of(environment)
+            .filter(own -> own.size() > 1)
+            .orElseThrow(
+                () ->
+                    new UserException(
+                        "this is not one of several ranks; start it like mpirun -np 4 bin/garrison-task, or train in one process with bin/runner"));
+    HostAndPort anywhere = HostAndPort.fromParts("anywhere", 0);
+    ClusterSpec cluster =
+        new ClusterSpec(
+            ImmutableMap.of(
+                SERVER.job(),
+                ImmutableList.of(anywhere),
+                WORKERS,
+                ImmutableList.copyOf(Collections.nCopies(rank.size() - 1, anywhere))));
+    return new TaskRequest(
+        rank.rank() == 0 ? SERVER : new TaskId(WORKERS, rank.rank() - 1),
+        cluster,
+        run,
+        mpi ? Optional.empty() : Optional.of(meeting(given, environment)),
+        Duration.ofSeconds(given.integer(LEASE, 45, 3)));
+  }
+
+  private static Path meeting(OptionValues given, Map<String, String> environment) {
+    String all = JOB.stream().map(environment::get).toList() + given.toJson().toString();
+    String job =
+        environment.getOrDefault(
+            "GARRISON_JOB", Hashing.sha256().hashString(all, UTF_8).toString().substring(0, 16));
+    return given.path(RENDEZVOUS).orElse(Path.of("")).toAbsolutePath().resolve(".garrison-" + job);
+  }
+
+  private static void refuse(OptionValues given, String where, String... options) {
+    for (String option : options) {
+      if (given.has(option)) {
+        throw UserException.option(option, "has no meaning " + where + "; leave it out");
+      }
+    }
+  }
+
+  private static boolean isMpi(OptionValues run) {
+    return run.has("MPI") || run.text("transport").orElse("").equals("mpi");
+  }
+
+  boolean isMpi() {
+    return isMpi(run);
+  }
+
+  boolean isServer() {
+    return slot.equals(SERVER);
+  }
+
+  boolean isInsecure() {
+    return run.has("insecure");
+  }
+
+  ImmutableList<Path> plugins() {
+    return RunConfig.plugins(run);
+  }
+
+  /** The runner's command line. */
+  ImmutableList<String> runner() {
+    OptionValues all =
+        run.with("server", run.text("server").orElse(cluster.canonical()))
+            .with("no-wait", List.of());
+    all = isMpi() || isInsecure() ? all : all.with(CREDENTIALS, "-");
+    all = meeting.isPresent() ? all.with("address-book", meeting.get().toString()) : all;
+    return ImmutableList.of("--" + ConfigFile.OPTION, all.toJson().toString());
+  }
+
+  /**
+   * This slot's file in {@code --credentials}; empty for plain text. A mounted Secret belongs to
+   * root, so its owner is not checked.
+   */
+  Optional<Credentials> mountedCredentials() {
+    if (isInsecure()) {
+      return Optional.empty();
+    }
+    String name = slot.fileName(CREDENTIALS);
+    Path file =
+        OptionValues.path(
+                CREDENTIALS,
+                run.required(
+                    CREDENTIALS, "name the folder with " + name + ", see docs/kubernetes.md"))
+            .resolve(name);
+    try (InputStream in = Files.newInputStream(file)) {
+      return Optional.of(Credentials.read(in));
+    } catch (IOException e) {
+      throw UserException.option(CREDENTIALS, file, Reason.of(e)).because(e);
+    }
+  }
+}

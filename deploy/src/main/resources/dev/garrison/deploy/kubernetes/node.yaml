@@ -1,0 +1,36 @@
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: "${slot}"
+spec:
+  serviceName: "${name}"
+  replicas: 1
+  selector:
+    matchLabels: {garrison/slot: "${slot}"}
+  template:
+    metadata:
+      labels: {garrison/cluster: "${name}", garrison/role: node, garrison/slot: "${slot}"}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: garrison
+          image: ${image}
+          args: ["--credentials", "/etc/garrison", "--config", ${run}]
+          env: ${env}
+          resources:
+            requests: {cpu: "1", memory: 2Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: credentials, mountPath: /etc/garrison, readOnly: true}
+      volumes:
+        - name: credentials
+          secret: {secretName: "${slot}", defaultMode: 288} # r--r-----

@@ -1,0 +1,7 @@
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: "${slot}"
+data:
+  ${file}: ${contents}

@@ -1,0 +1,81 @@
+package dev.garrison.deploy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.deploy.launchers.CommandLauncher;
+import dev.garrison.deploy.launchers.LocalLauncher;
+import dev.garrison.testing.Outcome;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DoctorCommandTest {
+  @Test
+  void everythingThatAHostLacksIsAProblem() {
+    Map<String, String> facts =
+        Map.of(
+            "platform",
+            "Linux aarch64",
+            "java",
+            "11",
+            "missing",
+            "tar",
+            "memory",
+            "200",
+            "files",
+            "256",
+            "clock",
+            "100");
+    assertEquals(
+        List.of(
+            "Linux aarch64",
+            "Java 11",
+            "no tar",
+            "200 MiB of memory available",
+            "up to 256 open files",
+            "clock is 900 s off this machine's"),
+        HostCheck.judge(facts, "Linux x86_64", 1000, 1005).stream()
+            .filter(finding -> !finding.fine())
+            .map(Finding::fact)
+            .toList());
+  }
+
+  @Test
+  void aTakenPortIsFound() throws Exception {
+    try (ServerSocket taken = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
+      HostAndPort node = HostAndPort.fromParts("127.0.0.1", taken.getLocalPort());
+      Outcome outcome =
+          Outcome.of(
+              () ->
+                  new DoctorCommand(
+                          ImmutableMap.of(new TaskId("workers", 0), node), new LocalLauncher())
+                      .run(new Signals(), Path.of("")));
+      assertEquals(1, outcome.status());
+      assertTrue(outcome.out().contains("ok       bash, tar, gzip"), outcome.out());
+      assertTrue(
+          outcome.out().contains("PROBLEM  port " + node.getPort() + " is taken; "), outcome.out());
+    }
+  }
+
+  @Test
+  void aHostWithoutAShellSaysWhy() {
+    assertEquals(
+        "no shell: denied",
+        HostCheck.of(
+                new CommandLauncher("sh -c 'echo denied >&2; exit 1'"),
+                TaskId.CLIENT,
+                "a",
+                "",
+                Optional.empty())
+            .get(0)
+            .fact());
+  }
+}

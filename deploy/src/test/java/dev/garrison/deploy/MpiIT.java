@@ -1,0 +1,90 @@
+package dev.garrison.deploy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dev.garrison.testing.Engines;
+import dev.garrison.testing.RunningProgram;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MpiIT extends EngineSuite {
+  private static String mpirun(String kind) {
+    Engines.assume("mpirun." + kind);
+    return "mpirun." + kind + (kind.equals("openmpi") ? " --oversubscribe --bind-to none" : "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"openmpi, ''", "mpich, ''", "mpich, --MPI"})
+  void oneCommandForAllRanksGivesTheSameBits(String kind, String transport) throws Exception {
+    String said =
+        assertSameBits(mpirun(kind) + " -np 3 BIN/garrison-task " + transport + " " + THIRTY);
+    assertEquals(!transport.isEmpty(), said.contains("a rank that dies ends the whole job"), said);
+  }
+
+  @Test
+  void theDeployersJobGivesTheSameBits() throws Exception {
+    mpirun("openmpi");
+    assertSameBits(
+        deploy(2, 3) + "--MPI --launcher mpirun,command:mpirun.openmpi --runner '" + THIRTY + "'");
+  }
+
+  /** With the options of AggregaThor's README. */
+  @Test
+  void aJobOutlivesARankAndEndsWithItsDeployer() throws Exception {
+    mpirun("openmpi");
+    RunningProgram job =
+        start(
+            deploy(2, 3, 4)
+                + "--MPI --UDP 1 --launcher mpirun,command:mpirun.openmpi --runner '"
+                + ENDLESS
+                + " --ev-job-name ps --no-wait --MPI'");
+    job.await("the workers of a rank that dies are missing");
+    awaitStep("run", true);
+    kill(3);
+    awaitStep("run", false);
+    job.terminate();
+    assertEquals(0, job.status(), job::text);
+    assertEndedInOrder("run");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"openmpi", "mpich"})
+  void theRunIsSavedWhenMpirunAborts(String kind) throws Exception {
+    RunningProgram job = start(mpirun(kind) + " -np 3 BIN/garrison-task " + ENDLESS);
+    awaitStep("run", true);
+    assertNoSecretShows(job.text());
+    kill(2);
+    assertNotEquals(0, job.status());
+    assertEndedInOrder("run");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"openmpi", "mpich"})
+  void aNodeWithAnMpirunOfItsOwnComesBack(String kind) throws Throwable {
+    mpirun(kind);
+    RunningProgram job =
+        start(
+            deploy(0, 0, 0)
+                + "--launcher mpirun,command:mpirun."
+                + kind
+                + " --runner '"
+                + ENDLESS
+                + "'");
+    job.await("cluster is up");
+    awaitLossAndReturn("run", () -> processes("NodeMain").get(0).destroyForcibly());
+    job.terminate();
+    assertEquals(0, job.status(), job::text);
+    assertEndedInOrder("run");
+  }
+
+  private void kill(int rank) {
+    processes("TaskMain").stream()
+        .filter(process -> proc(process, "environ").contains("_RANK=" + rank + "\0"))
+        .findFirst()
+        .orElseThrow()
+        .destroyForcibly();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.garrison.deploy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.garrison.testing.Engines;
+import dev.garrison.testing.FreePorts;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A real Slurm of four nodes, whose names are loopback addresses. */
+class SlurmIT extends EngineSuite {
+  @BeforeEach
+  void startSlurm() throws Exception {
+    Engines.assume("slurmctld", "slurmd", "munged", "sbatch");
+    assumeTrue(System.getProperty("user.name").equals("root"), "Slurm's daemons need root");
+    int[] ports = FreePorts.take(5);
+    StringBuilder conf =
+        new StringBuilder(
+            """
+    ClusterName=test
+    SlurmctldHost=localhost(127.0.0.1)
+    SlurmctldPort=%2$d
+    AuthInfo=socket=%1$s/munge.socket,cred_expire=5
+    StateSaveLocation=%1$s/state
+    SlurmdSpoolDir=%1$s/spool-%%n
+    SlurmctldPidFile=%1$s/controller.pid
+    SlurmdPidFile=%1$s/%%n.pid
+    SlurmctldLogFile=%1$s/controller.log
+    SlurmdLogFile=%1$s/%%n.log
+    ProctrackType=proctrack/linuxproc
+    SelectType=select/cons_tres
+    SelectTypeParameters=CR_CPU
+    SchedulerParameters=sched_interval=1,batch_sched_delay=0
+    SlurmdParameters=config_overrides
+    CommunicationParameters=NoInAddrAny,NoCtldInAddrAny
+    PartitionName=all Nodes=ALL Default=YES
+    """
+                .formatted(folder, ports[0]));
+    for (int k = 1; k <= 4; k++) {
+      conf.append(
+          "NodeName=127.0.0.%d NodeHostname=localhost NodeAddr=127.0.0.1 Port=%d CPUs=2%n"
+              .formatted(k, ports[k]));
+    }
+    variables.put("SLURM_CONF", Files.writeString(folder.resolve("slurm.conf"), conf).toString());
+    Files.writeString(folder.resolve("munge.key"), UUID.randomUUID().toString());
+    run(
+        "munged --force --socket=$PWD/munge.socket --key-file=$PWD/munge.key --pid-file=$PWD/munge.pid --log-file=$PWD/munge.log --seed-file=$PWD/munge.seed");
+    run("slurmctld");
+    for (int k = 1; k <= 4; k++) {
+      run("slurmd -N 127.0.0.%d".formatted(k));
+    }
+  }
+
+  @Test
+  void oneCommandForAllRanksGivesTheSameBits() throws Exception {
+    assertSameBits("srun -N 2 -n 3 BIN/garrison-task " + THIRTY);
+  }
+
+  @Test
+  void aHeterogeneousJobGivesTheSameBits() throws Exception {
+    assertSameBits(
+        "salloc -N 1 : -N 1 -n 2 -c 1 BIN/deploy --cluster slurm:0 --deploy --id ps:0 --omit --runner '"
+            + THIRTY
+            + "'");
+  }
+
+  @Test
+  void theExampleOutlivesAStepAndItsTimeAndSavesWhenItIsCancelled() throws Throwable {
+    String job =
+        run("sbatch --parsable $GARRISON_HOME/examples/slurm/train.sbatch 10000000 " + LIGHT);
+    String run = "runs/slurm-" + job;
+    awaitLossAndReturn(run, () -> run("scancel " + job + ".1"));
+    assertNoSecretShows(run("scontrol show job " + job));
+    run("scancel --batch --signal=USR1 " + job);
+    assertEndedInOrder(run);
+    int before = steps(run).size();
+    until("the job goes on", () -> steps(run).size() > before);
+    run("scancel " + job);
+    assertEndedInOrder(run);
+    String log = Files.readString(folder.resolve("slurm-" + job + ".out"));
+    assertTrue(log.contains("going on from the checkpoint of step " + before), log);
+    assertFalse(log.contains("sending the distribution"), log);
+  }
+
+  @Test
+  void eachTaskOfAnArrayMakesOneRun() throws Exception {
+    Files.write(
+        folder.resolve("grid"), List.of(LIGHT + " --until-step 2", LIGHT + " --until-step 3"));
+    run("sbatch --wait --array=1-2 $GARRISON_HOME/examples/slurm/sweep.sbatch grid");
+    assertEquals(List.of(2, 3), List.of(steps("runs/grid/1").size(), steps("runs/grid/2").size()));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.garrison.deploy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.RunningProgram;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class TensorFlowServersIT extends EngineSuite {
+  private static String servers(int count, String run) throws IOException {
+    return deploy(FreePorts.take(count))
+        + "--launcher local --transport tensorflow --insecure --runner '"
+        + run
+        + "'";
+  }
+
+  @Test
+  void giveTheSameBitsAndAWarning() throws Exception {
+    assertTrue(assertSameBits(servers(2, THIRTY)).contains("no TLS and no authentication"));
+  }
+
+  @Test
+  void aKilledServerIsMissingAndComesBack() throws Throwable {
+    RunningProgram job = start(servers(3, ENDLESS));
+    job.await("cluster is up");
+    awaitLossAndReturn("run", () -> processes("TensorFlowMain").get(0).destroyForcibly());
+    job.terminate();
+    assertEquals(0, job.status(), job::text);
+    assertEndedInOrder("run");
+  }
+}

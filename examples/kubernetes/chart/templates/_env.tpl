@@ -1,0 +1,12 @@
+{{/* A pod's variables, given the chart's context, the type of its task and its index */}}
+{{- define "garrison.env" -}}
+{{- $top := index . 0 -}}
+{{- $name := $top.Release.Name -}}
+{{- $workers := list -}}
+{{- range until (int $top.Values.nodes) -}}
+{{- $workers = append $workers (printf "%s-workers-%d-0.%s:7000" $name . $name) -}}
+{{- end -}}
+{{- $cluster := dict "ps" (list (printf "%s-ps-0-0.%s:7000" $name $name)) "worker" $workers -}}
+{{- $config := dict "cluster" $cluster "task" (dict "type" (index . 1) "index" (index . 2)) -}}
+{{- append $top.Values.env (dict "name" "TF_CONFIG" "value" (toJson $config)) | toJson -}}
+{{- end -}}

@@ -1,0 +1,38 @@
+{{ range $index := until (int .Values.nodes) }}
+{{ $slot := printf "%s-workers-%d" $.Release.Name $index }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: "{{ $slot }}"
+spec:
+  serviceName: "{{ $.Release.Name }}"
+  replicas: 1
+  selector:
+    matchLabels: {garrison/slot: "{{ $slot }}"}
+  template:
+    metadata:
+      labels: {garrison/cluster: "{{ $.Release.Name }}", garrison/role: node, garrison/slot: "{{ $slot }}"}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: garrison
+          image: {{ required "image: name the one built from the Dockerfile" $.Values.image | toJson }}
+          args: ["--credentials", "/etc/garrison", "--config", {{ $.Values.run | toJson | toJson }}]
+          env: {{ include "garrison.env" (list $ "worker" $index) }}
+          resources: {{ $.Values.resources | toJson }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: credentials, mountPath: /etc/garrison, readOnly: true}
+      volumes:
+        - name: credentials
+          secret: {secretName: "{{ $slot }}", defaultMode: 288} # r--r-----
+{{ end }}

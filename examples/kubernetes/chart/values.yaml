@@ -1,0 +1,17 @@
+# The chart holds no keys. Apply secrets.yaml of bin/deploy --export kubernetes first, for a cluster whose
+# id is the release's name and which has as many worker nodes.
+image: ""
+nodes: 3
+# The options of bin/runner
+run:
+  experiment: digits
+  aggregator: multi-krum
+  nb-workers: 11
+  nb-decl-byz-workers: 2
+  learning-rate-args: initial-rate:0.1
+  until-step: 300
+  checkpoint-dir: run
+env: []
+resources:
+  requests: {cpu: "1", memory: 2Gi}
+storage: 10Gi

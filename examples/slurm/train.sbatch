@@ -1,0 +1,27 @@
+#!/bin/bash
+# From Garrison's folder: sbatch examples/slurm/train.sbatch [STEPS [RUNNER'S OPTION...]]
+# The first task is the parameter server, every other one a node. The run is in runs/slurm-JOB.
+#SBATCH --job-name=garrison --nodes=4 --ntasks-per-node=1 --time=04:00:00
+# The job outlives a machine that fails, and is warned two minutes before its time is over
+#SBATCH --no-kill --requeue --signal=B:USR1@120 --open-mode=append
+
+steps=${1:-300}
+[ $# -gt 1 ] || set -- "$steps" --experiment digits --aggregator multi-krum --nb-workers 11 \
+  --nb-decl-byz-workers 2 --learning-rate-args initial-rate:0.1
+run=runs/slurm-$SLURM_JOB_ID
+
+"${GARRISON_HOME:-.}/bin/deploy" --cluster slurm:0 --deploy --id ps:0 --omit --require quorum \
+  --runner "$(printf '%q ' "${@:2}") --until-step $steps --checkpoint-dir $run" &
+deploy=$!
+warned=
+trap 'warned=yes; kill $deploy' USR1
+# scancel and preemption: the job must last until the run has saved
+trap 'kill $deploy' TERM
+while kill -0 $deploy 2>/dev/null; do wait $deploy; done
+wait $deploy
+status=$?
+
+if [ -n "$warned" ] && [ $status -eq 0 ] && [ ! -e "$run/model.ckpt-$steps.index" ]; then
+  scontrol requeue "$SLURM_JOB_ID"
+fi
+exit $status

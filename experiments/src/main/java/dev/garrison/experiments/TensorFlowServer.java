@@ -1,0 +1,45 @@
+package dev.garrison.experiments;
+
+import com.google.common.net.HostAndPort;
+import dev.garrison.core.UserException;
+import org.tensorflow.Server;
+import org.tensorflow.exceptions.TensorFlowException;
+import org.tensorflow.proto.ClusterDef;
+import org.tensorflow.proto.ConfigProto;
+import org.tensorflow.proto.JobDef;
+import org.tensorflow.proto.ServerDef;
+
+/**
+ * A stock TensorFlow server. It listens on all interfaces and runs any graph for anybody.
+ * TensorFlow cannot stop it: it ends with the process.
+ */
+public final class TensorFlowServer {
+  private TensorFlowServer() {}
+
+  /**
+   * Starts one task, which knows of no other.
+   *
+   * @param threads of one operation, see {@link ReplicaOptions#workerThreads}
+   * @throws UserException if it cannot listen
+   */
+  public static void start(String job, int index, HostAndPort address, int threads) {
+    ServerDef definition =
+        ServerDef.newBuilder()
+            .setProtocol("grpc")
+            .setJobName(job)
+            .setTaskIndex(index)
+            .setCluster(
+                ClusterDef.newBuilder()
+                    .addJob(JobDef.newBuilder().setName(job).putTasks(index, address.toString())))
+            .setDefaultSessionConfig(ConfigProto.newBuilder().setIntraOpParallelismThreads(threads))
+            .build();
+    try {
+      new Server(definition).start();
+    } catch (TensorFlowException e) {
+      throw new UserException(
+          "no TensorFlow server on port %d: %s; is the port taken?"
+              .formatted(address.getPort(), e.getMessage()),
+          e);
+    }
+  }
+}

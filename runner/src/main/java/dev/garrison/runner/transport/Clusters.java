@@ -1,0 +1,58 @@
+package dev.garrison.runner.transport;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.cluster.ArrivalWindow;
+import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.remote.RemotePool;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.config.ClusterConfig;
+import dev.garrison.runner.config.RunConfig;
+
+/** What the transports of clusters have in common. */
+final class Clusters {
+  private Clusters() {}
+
+  /**
+   * The run's cluster.
+   *
+   * @param others options that have no meaning with the transport
+   * @throws UserException if there is no cluster, or one of these options
+   */
+  static ClusterConfig of(RunConfig config, String... others) {
+    String name = config.transport().name();
+    for (String option : others) {
+      if (config.options().has(option)) {
+        throw UserException.option(
+            option, "has no meaning with --transport " + name + "; leave it out");
+      }
+    }
+    return config
+        .cluster()
+        .orElseThrow(() -> new UserException(name + ": needs a cluster; name one with --server"));
+  }
+
+  /** Refuses a job that evaluates. */
+  static void evaluateHere(RunConfig config) {
+    if (of(config).evaluator().isPresent()) {
+      throw new UserException(
+          "%s: the parameter server evaluates; give --ev-job-name %s"
+              .formatted(config.transport().name(), of(config).serverJob()));
+    }
+  }
+
+  /** The pool of Garrison's own nodes. */
+  static WorkerPool pool(RunConfig config, TransportRun run, ImmutableList<Route> nodes) {
+    ClusterConfig cluster = of(config);
+    return new RemotePool(
+        nodes,
+        run.setup(),
+        config.behaviour().stepWait().timeout(),
+        run.needed(),
+        cluster.resync(),
+        cluster.udp(),
+        run.stopAsked(),
+        config.behaviour().longestWait(),
+        config.arrivals().map(some -> new ArrivalWindow(some.buffer(), some::weight)));
+  }
+}

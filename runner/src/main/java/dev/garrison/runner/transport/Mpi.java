@@ -1,0 +1,62 @@
+package dev.garrison.runner.transport;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.mpi.MpiWorld;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.config.RunConfig;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Runs the workers on the other ranks of an MPI job, of which this process is rank 0. */
+@Plugin(name = "mpi", summary = "workers on the other ranks of an MPI job, point to point")
+public final class Mpi implements Transport {
+  private static final Logger LOG = LogManager.getLogger();
+
+  /** What Open MPI 4 and 5 set for --enable-recovery and for ULFM. */
+  private static final ImmutableList<String> RECOVERY =
+      ImmutableList.of(
+          "OMPI_MCA_orte_enable_recovery",
+          "PRTE_MCA_prte_enable_recovery",
+          "OMPI_MCA_mpi_ft_enable");
+
+  private final RunConfig config;
+  private final MpiWorld world;
+
+  /**
+   * Joins the other ranks.
+   *
+   * @throws UserException if this is not rank 0 of a job with a rank for each node
+   */
+  public Mpi(RunConfig config) {
+    this.config = config;
+    this.world = MpiWorld.get();
+    if (world.rank().rank() != 0 || config.cluster().isEmpty()) {
+      throw UserException.option(
+          "MPI", "have mpirun start bin/garrison-task in place of bin/runner");
+    }
+    int nodes = Clusters.of(config, "credentials", "address-book").workers().size();
+    Clusters.evaluateHere(config);
+    if (world.rank().size() != nodes + 1) {
+      throw UserException.option(
+          "server",
+          "has %d worker nodes, and there are %d ranks; start %d"
+              .formatted(nodes, world.rank().size(), nodes + 1));
+    }
+    boolean recovers =
+        RECOVERY.stream()
+            .map(System::getenv)
+            .anyMatch(value -> "1".equals(value) || "true".equals(value));
+    LOG.warn(
+        "MPI: {}; messages are neither encrypted nor authenticated",
+        recovers
+            ? "the workers of a rank that dies are missing from then on"
+            : "a rank that dies ends the whole job, unless Open MPI runs with --enable-recovery or ULFM");
+  }
+
+  @Override
+  public WorkerPool open(TransportRun run) {
+    return Clusters.pool(config, run, world.routes());
+  }
+}

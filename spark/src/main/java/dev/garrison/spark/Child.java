@@ -1,0 +1,85 @@
+package dev.garrison.spark;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A program of Garrison's distribution. It ends in order when its standard input does, which
+ * happens however this JVM ends. Any thread.
+ */
+final class Child implements AutoCloseable {
+  private static final int GLANCE_MILLIS = 500;
+
+  private final Process process;
+  private final Thread reader;
+  private volatile String outcome = "";
+
+  /**
+   * @param program in the distribution's {@code bin}
+   * @param variables beside those of this process
+   */
+  Child(String program, List<String> words, Map<String, String> variables) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of("/bin/sh", Archive.home().resolve("bin").resolve(program).toString()));
+    command.addAll(words);
+    command.add("--end-with-stdin");
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    // A node has no use for Spark's secret
+    builder.environment().remove("_SPARK_AUTH_SECRET");
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().putAll(variables);
+    process = builder.start();
+    reader = new Thread(this::forward, "output of " + program);
+    reader.setDaemon(true);
+    reader.start();
+  }
+
+  private void forward() {
+    process
+        .inputReader(UTF_8)
+        .lines()
+        .forEach(
+            line -> {
+              System.out.println(line);
+              if (line.startsWith("result: ") || line.startsWith("error: ")) {
+                outcome = line;
+              }
+            });
+  }
+
+  /** Waits a moment; returns whether the program has ended. */
+  boolean awaitBriefly() throws InterruptedException {
+    return process.waitFor(GLANCE_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** The exit status, once it has ended. */
+  int status() {
+    return process.exitValue();
+  }
+
+  /** Its line with the result or the error, once it is closed. */
+  String outcome() {
+    return outcome;
+  }
+
+  /** Asks the program to end, and waits for that. */
+  @Override
+  public void close() {
+    try {
+      process.getOutputStream().close();
+      process.waitFor();
+      reader.join();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package dev.garrison.spark;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.io.Resources;
+import dev.garrison.deploy.EngineSuite;
+import dev.garrison.testing.Engines;
+import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.RunningProgram;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A real standalone Spark with a master and a worker, with authentication and encryption. */
+class SparkIT extends EngineSuite {
+  private String java;
+  private String master;
+  private int page;
+
+  private void startSpark(String version) throws Exception {
+    Path home = Engines.installed("spark-" + version);
+    variables.putAll(
+        Map.of(
+            "SPARK_HOME",
+            home.toString(),
+            "SPARK_SCALA_VERSION",
+            "2.13",
+            "SPARK_LOCAL_IP",
+            "127.0.0.1",
+            "SPARK_LOCAL_DIRS",
+            folder + "/local"));
+    int[] ports = FreePorts.take(2);
+    master = "spark://127.0.0.1:" + ports[0];
+    page = ports[1];
+    Files.writeString(
+        folder.resolve("spark.conf"),
+        """
+    spark.authenticate true
+    spark.authenticate.secret %s
+    spark.network.crypto.enabled true
+    spark.master.rest.enabled false
+    spark.executor.cores 1
+    spark.executor.extraJavaOptions -XX:TieredStopAtLevel=1
+    spark.ui.port %d
+    """
+            .formatted(UUID.randomUUID(), page));
+    java =
+        "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=$PWD"
+            + Stream.of("sun.nio.ch", "java.nio", "java.lang.invoke", "java.util")
+                .map(name -> " --add-opens=java.base/" + name + "=ALL-UNNAMED")
+                .collect(Collectors.joining())
+            + " -cp \"$SPARK_HOME/jars/*\" org.apache.spark.deploy.";
+    String daemon = " --properties-file spark.conf --host 127.0.0.1 --webui-port 0 ";
+    RunningProgram first = start(java + "master.Master" + daemon + "--port " + ports[0]);
+    run("BIN/deploy --export archive --to garrison.tar.gz");
+    first.await("ALIVE");
+    start(java + "worker.Worker" + daemon + "--cores 3 --memory 4g --work-dir $PWD/work " + master)
+        .await("Successfully registered");
+  }
+
+  private String submit(int nodes, String options, String words) {
+    return java
+        + "SparkSubmit --properties-file spark.conf --master %s --archives garrison.tar.gz#garrison --total-executor-cores %d --conf spark.garrison.nodes=%d %s $GARRISON_HOME/spark/target/garrison-spark.jar %s"
+            .formatted(master, nodes, nodes, options, words);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5", "4"})
+  void givesTheSameBitsButNotWithoutEncryption(String version) throws Exception {
+    startSpark(version);
+    RunningProgram open = start(submit(2, "--conf spark.network.crypto.enabled=false", THIRTY));
+    assertEquals(2, open.status(), open::text);
+    assertEquals(1, open.count("error: anybody could ask"), open::text);
+    assertSameBits(submit(2, "", THIRTY));
+  }
+
+  @Test
+  void theNodeOfAKilledExecutorComesBackAndSigtermSaves() throws Throwable {
+    startSpark("4");
+    RunningProgram job = start(submit(3, "", ENDLESS));
+    job.await(": ready");
+    awaitLossAndReturn(
+        "run", () -> processes("CoarseGrainedExecutorBackend").get(0).destroyForcibly());
+    assertNoSecretShows(job.text(), page("environment"), page("jobs"), page("stages"));
+    job.terminate();
+    job.status();
+    assertEndedInOrder("run");
+  }
+
+  @Test
+  void aSweepTriesAKilledRunAgainButNoMistake() throws Exception {
+    startSpark("3.5");
+    Files.write(folder.resolve("grid"), List.of(LIGHT + " --max-step 3", "", "--aggregator"));
+    RunningProgram job = start(submit(1, "--class dev.garrison.spark.Sweep", "grid"));
+    until(
+        "a run has begun",
+        () ->
+            processes("dev.garrison.runner.Main").stream()
+                .filter(process -> proc(process, "comm").startsWith("java"))
+                .anyMatch(ProcessHandle::destroyForcibly));
+    job.await("the run ended with status 137");
+    job.await("line 1: result: step=3 ");
+    job.await("line 3: error: --aggregator");
+    assertEquals(1, job.status());
+  }
+
+  private String page(String name) throws IOException {
+    return Resources.toString(
+        URI.create("http://127.0.0.1:%d/%s/".formatted(page, name)).toURL(), UTF_8);
+  }
+}
