@@ -15,6 +15,9 @@ import java.util.Arrays;
  * that overflows.
  */
 public final class PairwiseDistances {
+  /** Rows whose segments stay in the second-level cache while all others pass by; even. */
+  private static final int TILE = 24;
+
   private int n;
   private int pairs;
   private double[] partial = {};
@@ -115,23 +118,38 @@ public final class PairwiseDistances {
     }
   }
 
-  /** Adds a segment's distances to the block's; returns their sum. Two rows by two rows. */
+  /** Adds a segment's distances to the block's; returns their sum. */
   private double segment(float[][] rows, int from, int length, int at, float[] scratch) {
-    Kernels kernels = Vectors.kernels();
     double sum = 0;
-    for (int i = 0; i + 1 < n; i += 2) {
+    for (int first = 0; first < n; first += TILE) {
+      sum += tile(rows, first, from, length, at, scratch);
+    }
+    return sum;
+  }
+
+  /**
+   * The same for the pairs whose later row is in the tile that begins at {@code first}. Two rows by
+   * two rows.
+   */
+  private double tile(float[][] rows, int first, int from, int length, int at, float[] scratch) {
+    Kernels kernels = Vectors.kernels();
+    int end = Math.min(n, first + TILE);
+    double sum = 0;
+    for (int i = 0; i + 1 < end; i += 2) {
       float[] a = rows[i];
       float[] b = rows[i + 1];
-      sum += add(at + pair(i, i + 1), kernels.squaredDistance(a, from, b, from, length, scratch));
-      int j = i + 2;
-      for (; j + 1 < n; j += 2) {
+      if (i >= first) {
+        sum += add(at + pair(i, i + 1), kernels.squaredDistance(a, from, b, from, length, scratch));
+      }
+      int j = Math.max(first, i + 2);
+      for (; j + 1 < end; j += 2) {
         kernels.squaredDistances(a, b, rows[j], rows[j + 1], from, length, scratch);
         sum += add(at + pair(i, j), scratch[0]);
         sum += add(at + pair(i, j + 1), scratch[1]);
         sum += add(at + pair(i + 1, j), scratch[2]);
         sum += add(at + pair(i + 1, j + 1), scratch[3]);
       }
-      if (j < n) {
+      if (j < end) {
         float[] last = rows[j];
         sum += add(at + pair(i, j), kernels.squaredDistance(a, from, last, from, length, scratch));
         sum +=

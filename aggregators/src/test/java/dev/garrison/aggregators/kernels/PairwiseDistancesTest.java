@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PairwiseDistancesTest {
   private final PairwiseDistances distances = new PairwiseDistances();
@@ -111,5 +113,21 @@ class PairwiseDistancesTest {
     distances.compute(others);
     assertTrue(distances.isFinite(1));
     assertEquals(Vectors.squaredDistance(others[1], others[3]), distances.squared(1, 3), 1e-12);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {23, 24, 25, 26, 49, 75})
+  void everyPairIsMeasuredOnceAcrossTiles(int count) {
+    float[][] rows = new float[count][64];
+    for (int i = 0; i < count; i++) {
+      Arrays.fill(rows[i], (float) i);
+    }
+    PairwiseDistances all = new PairwiseDistances();
+    all.compute(rows);
+    for (int i = 0; i < count; i++) {
+      for (int j = 0; j < count; j++) {
+        assertEquals(64.0 * (i - j) * (i - j), all.squared(i, j));
+      }
+    }
   }
 }
