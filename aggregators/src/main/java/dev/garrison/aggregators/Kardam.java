@@ -3,6 +3,7 @@ package dev.garrison.aggregators;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.Plugin;
@@ -13,6 +14,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Kardam's filter for an asynchronous server: drops gradients that change faster than most workers'
@@ -26,7 +29,8 @@ import java.util.Map;
  * computes at the parameters that followed its previous proposal.
  *
  * <p>Requirement: N ≥ 3f + 1. The rule behind it is told f = 0. Until N − f workers have a
- * coefficient, every ratio passes. Rows with a non-finite entry are dropped.
+ * coefficient, the f longest rows of each step are dropped instead. Rows with a non-finite entry
+ * are dropped.
  *
  * <p>Inputs are not modified; one call at a time, for consecutive steps. Cost: O(nd); it keeps 2N +
  * 2 vectors.
@@ -90,14 +94,16 @@ public final class Kardam implements PreAggregator, Stateful {
             .mapToDouble(GradientHistory::coefficient)
             .sorted()
             .toArray()[workers.length - f - 1];
+    IntPredicate plausible =
+        Double.isFinite(limit)
+            ? i -> ratio(proposals.row(i), workers[proposals.worker(i)].parameters()) <= limit
+            : notAmongTheLongest(proposals);
     List<Integer> accepted = new ArrayList<>();
     int last = -1;
     for (int i = 0; i < proposals.count(); i++) {
       int id = proposals.worker(i);
       float[] row = proposals.row(i);
-      if (Vectors.allFinite(row)
-          && !recent.contains(id)
-          && ratio(row, workers[id].parameters()) <= limit) {
+      if (Vectors.allFinite(row) && !recent.contains(id) && plausible.test(i)) {
         Vectors.scale(1f / (1 + workers[id].staleness()), row, own[accepted.size()], 0, row.length);
         accepted.add(id);
         recent.add(id);
@@ -112,6 +118,15 @@ public final class Kardam implements PreAggregator, Stateful {
         GradientHistory.copy(workers[proposals.worker(last)].parameters(), lastParameters);
     return new Proposals(
         proposals.step(), Ints.toArray(accepted), Arrays.copyOf(own, accepted.size()));
+  }
+
+  /** Without a limit, the published filter lets a first row of any length through. */
+  private IntPredicate notAmongTheLongest(Proposals proposals) {
+    RowNorms norms = new RowNorms();
+    norms.compute(proposals.rows());
+    double[] sorted =
+        IntStream.range(0, proposals.count()).mapToDouble(norms::squared).sorted().toArray();
+    return i -> sorted.length > f && norms.squared(i) <= sorted[sorted.length - f - 1];
   }
 
   private double ratio(float[] gradient, float[] parameters) {

@@ -45,8 +45,13 @@ class KardamTest {
   @Test
   void aWorkerWaitsForTwoOthersAndStaleRowsAreDampened() {
     step(0, Map.of(0, 1f, 1, 1f));
-    assertThrows(NotEnoughProposalsException.class, () -> step(1, Map.of(0, 1f)));
-    assertEquals(Map.of(2, 1f), step(1, Map.of(1, 1f, 2, 3f)));
+    assertThrows(NotEnoughProposalsException.class, () -> step(1, Map.of(0, 1f, 1, 1f)));
+    assertEquals(Map.of(2, 1f), step(1, Map.of(1, 3f, 2, 3f)));
     assertEquals(Map.of(0, 4f, 3, 2f), step(2, Map.of(0, 8f, 3, 8f)));
+  }
+
+  @Test
+  void aHugeRowDoesNotPassBeforeThereIsALimit() {
+    assertEquals(Map.of(1, 1f, 2, 2f), step(0, Map.of(0, 1e30f, 1, 1f, 2, 2f)));
   }
 }

@@ -21,8 +21,6 @@ import dev.garrison.deploy.remote.Deployment;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.deploy.remote.Node;
 import dev.garrison.deploy.remote.Progress;
-import dev.garrison.runner.cli.Request;
-import dev.garrison.runner.config.ConfigFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -229,13 +227,7 @@ final class DeployCommand {
 
   /** A TensorFlow server fixes them when it starts, and they decide the bits. */
   private String workerThreads() {
-    return request
-        .runner()
-        .flatMap(
-            words ->
-                ConfigFile.complete(Request.arguments(words.toArray(String[]::new)))
-                    .text("worker-threads"))
-        .orElse("1");
+    return request.runnerOption("worker-threads").orElse("1");
   }
 
   private Optional<Credentials> credentials(TaskId slot) {

@@ -10,6 +10,8 @@ import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -127,6 +129,12 @@ record DeployRequest(
         NodeQuorum.parse(arguments.text("require").orElse("all")),
         !arguments.has("no-restart"),
         choice.plugins());
+  }
+
+  /** The value of one of the runner's options; empty without it, or without a runner. */
+  Optional<String> runnerOption(String name) {
+    return runner.flatMap(
+        words -> ConfigFile.complete(Request.arguments(words.toArray(String[]::new))).text(name));
   }
 
   /** Whether this deployment starts the node of a slot. */

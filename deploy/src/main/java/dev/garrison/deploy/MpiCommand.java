@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs {@code --runner} as one MPI job with a rank for each node. This machine has rank 0. One
@@ -23,6 +24,9 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
    */
   private static final String RANK =
       "\"$@\"; s=$?; [ \"${OMPI_COMM_WORLD_RANK:-$PMI_RANK}\" != 0 ] || echo $s >\"$0\"; exit $s";
+
+  /** The runner gives itself a minute after the end of its input. Then mpirun is told to abort. */
+  private static final int END_SECONDS = 75;
 
   /**
    * @throws UserException for options that do not go with one MPI job
@@ -57,7 +61,8 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
   @Override
   public int run(Signals signals, Path home) throws IOException, InterruptedException {
     List<String> hosts = new ArrayList<>(List.of("localhost"));
-    request.remote().forEach(slot -> hosts.add(request.roster().addresses().get(slot).getHost()));
+    String workers = request.runnerOption("wk-job-name").orElse("workers");
+    request.roster().spec().job(workers).forEach(node -> hosts.add(node.getHost()));
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       Path status = folder.path().resolve("status");
       List<String> words = new ArrayList<>(mpirun.job(hosts));
@@ -68,7 +73,9 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
       words.add("--end-with-stdin");
       try (RunnerProcess job = RunnerProcess.start(ShieldedProcess.apart(words))) {
         DeployCommand.await(CompletableFuture.anyOf(job.ended(), signals.asked()));
-        int ended = job.finish();
+        job.close();
+        job.ended().copy().completeOnTimeout(0, END_SECONDS, TimeUnit.SECONDS).join();
+        int ended = job.stop();
         return Files.exists(status)
             ? Integer.parseInt(Files.readString(status).strip())
             : Math.max(1, ended);

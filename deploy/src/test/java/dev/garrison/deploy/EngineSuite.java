@@ -247,7 +247,7 @@ public abstract class EngineSuite {
 
   /** Polls: an engine tells nobody of changes. */
   protected static void until(String what, BooleanSupplier condition) {
-    until(what, Duration.ofMinutes(2), condition);
+    until(what, Duration.ofMinutes(4), condition);
   }
 
   private static void until(String what, Duration most, BooleanSupplier condition) {

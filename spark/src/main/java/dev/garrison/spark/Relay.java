@@ -2,8 +2,11 @@ package dev.garrison.spark;
 
 import java.io.IOException;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.apache.spark.api.plugin.DriverPlugin;
 import org.apache.spark.api.plugin.ExecutorPlugin;
 import org.apache.spark.api.plugin.PluginContext;
@@ -18,31 +21,50 @@ public final class Relay implements SparkPlugin {
   private static final AtomicReference<PluginContext> EXECUTOR = new AtomicReference<>();
   private static final AtomicReference<Desk> DRIVER = new AtomicReference<>();
 
+  /**
+   * A task's own data, which Spark gives to its executor alone. The token proves the slot, so that
+   * one hostile executor cannot ask for all certificates.
+   */
+  record Ticket(int node, UUID token) implements Serializable {
+    @Override
+    public String toString() {
+      return "node " + node;
+    }
+  }
+
   /** What a task sends. */
   @SuppressWarnings("ArrayRecordComponent")
-  record Post(int node, long attempt, String[] texts) implements Serializable {}
+  record Post(Ticket ticket, long attempt, String[] texts) implements Serializable {}
 
   /** The driver's end. Any thread. */
   static final class Desk {
     private final Meeting meeting;
     private final long[] latest;
+    private final List<Ticket> tickets;
     private boolean closed;
 
     Desk(Meeting meeting, int nodes) {
       this.meeting = meeting;
       this.latest = new long[nodes];
+      this.tickets =
+          IntStream.range(0, nodes).mapToObj(node -> new Ticket(node, UUID.randomUUID())).toList();
+    }
+
+    List<Ticket> tickets() {
+      return tickets;
     }
 
     /**
      * No texts tell a task to end: the run is over, or Spark has started the task again elsewhere.
      */
     synchronized String[] answer(Post post) throws IOException {
-      if (closed || post.attempt() < latest[post.node()]) {
+      int node = tickets.indexOf(post.ticket());
+      if (closed || node < 0 || post.attempt() < latest[node]) {
         return new String[0];
       }
-      latest[post.node()] = post.attempt();
-      meeting.write(Meeting.fromNode(post.node()), post.texts());
-      return meeting.read(Meeting.toNode(post.node()));
+      latest[node] = post.attempt();
+      meeting.write(Meeting.fromNode(node), post.texts());
+      return meeting.read(Meeting.toNode(node));
     }
 
     synchronized void close() {

@@ -48,6 +48,7 @@ public final class Sweep {
             .filter(k -> !lines.get(k).matches("\\s*(#.*)?"))
             .boxed()
             .toList();
+    runs.forEach(k -> Folders.checkLasting(lines.get(k)));
     SparkConf conf = new SparkConf().set("spark.speculation", "false");
     Archive.check(conf);
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {

@@ -1,16 +1,19 @@
 package dev.garrison.spark;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaFutureAction;
 import org.apache.spark.api.java.JavaSparkContext;
+import sun.misc.Signal;
 
 /**
  * One run on Spark. The driver runs the parameter server. Each node is an ordinary task, which
@@ -31,7 +34,7 @@ public final class Train {
   public static void main(String[] words) throws IOException, InterruptedException {
     int status;
     try {
-      status = run(List.of(words));
+      status = run(withConfigInline(words));
     } catch (Refusal e) {
       status = e.report();
     }
@@ -45,6 +48,9 @@ public final class Train {
     SparkConf conf = new SparkConf();
     Archive.check(conf);
     int nodes = nodes(conf);
+    if (conf.get("spark.submit.deployMode", "").equals("cluster")) {
+      Folders.checkLasting(String.join(" ", words));
+    }
     boolean encrypted =
         conf.getBoolean("spark.network.crypto.enabled", false)
             || conf.getBoolean("spark.ssl.rpc.enabled", false);
@@ -60,6 +66,23 @@ public final class Train {
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
       return train(spark, nodes, words);
     }
+  }
+
+  /** Executors do not see the driver's files. */
+  private static List<String> withConfigInline(String... words) {
+    List<String> all = new ArrayList<>();
+    for (String word : words) {
+      all.addAll(word.startsWith("--config=") ? List.of(word.split("=", 2)) : List.of(word));
+    }
+    int at = all.indexOf("--config") + 1;
+    if (at > 0 && at < all.size() && !all.get(at).strip().startsWith("{")) {
+      try {
+        all.set(at, Files.readString(Path.of(all.get(at))));
+      } catch (IOException e) {
+        throw new Refusal("--config " + all.get(at) + ": cannot be read on the driver: " + e);
+      }
+    }
+    return all;
   }
 
   private static int nodes(SparkConf conf) {
@@ -79,11 +102,13 @@ public final class Train {
     Relay.open(desk);
     JavaFutureAction<Void> tasks =
         spark
-            .parallelize(IntStream.range(0, nodes).boxed().toList(), nodes)
-            .foreachAsync(node -> serve(node, nodes, words));
+            .parallelize(desk.tickets(), nodes)
+            .foreachAsync(ticket -> serve(ticket, nodes, words));
     Child server = meeting.start(0, nodes + 1, spark.getConf().get("spark.driver.host"), words);
-    // After SIGTERM, the driver lasts until the run has saved
-    Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+    // In place of the JVM's shutdown, in which Spark would end the nodes before the run has saved
+    for (String name : List.of("INT", "TERM")) {
+      Signal.handle(new Signal(name), signal -> server.close());
+    }
     try (server) {
       while (!server.awaitBriefly() && !tasks.isDone()) {}
     }
@@ -102,7 +127,8 @@ public final class Train {
   }
 
   /** A task. It throws if its node ends before the run does, so that Spark starts it again. */
-  private static void serve(int node, int nodes, List<String> words) throws Exception {
+  private static void serve(Relay.Ticket ticket, int nodes, List<String> words) throws Exception {
+    int node = ticket.node();
     Meeting meeting = Meeting.create();
     TaskContext task = TaskContext.get();
     String host = SparkEnv.get().blockManager().blockManagerId().host();
@@ -114,7 +140,7 @@ public final class Train {
                 Relay.executor()
                     .ask(
                         new Relay.Post(
-                            node, task.taskAttemptId(), meeting.read(Meeting.fromNode(node))));
+                            ticket, task.taskAttemptId(), meeting.read(Meeting.fromNode(node))));
         if (answer.length == 0) {
           return;
         }

@@ -93,14 +93,19 @@ class SparkIT extends EngineSuite {
         "run", () -> processes("CoarseGrainedExecutorBackend").get(0).destroyForcibly());
     assertNoSecretShows(job.text(), page("environment"), page("jobs"), page("stages"));
     job.terminate();
-    job.status();
+    assertEquals(0, job.status(), job::text);
     assertEndedInOrder("run");
   }
 
   @Test
   void aSweepTriesAKilledRunAgainButNoMistake() throws Exception {
     startSpark("3.5");
-    Files.write(folder.resolve("grid"), List.of(LIGHT + " --max-step 3", "", "--aggregator"));
+    Files.write(
+        folder.resolve("grid"),
+        List.of(
+            LIGHT + " --until-step 3 --checkpoint-dir " + folder + "/run",
+            "",
+            "--checkpoint-dir - --aggregator"));
     RunningProgram job = start(submit(1, "--class dev.garrison.spark.Sweep", "grid"));
     until(
         "a run has begun",

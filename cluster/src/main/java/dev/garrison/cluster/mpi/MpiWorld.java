@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -40,6 +42,7 @@ public final class MpiWorld implements AutoCloseable {
   private static final long LONGEST_PAUSE = 2_000_000;
 
   private static final int LEASE_SECONDS = 40;
+  private static final int JOIN_MINUTES = 5;
   private static final Duration FAREWELL = Duration.ofSeconds(10);
 
   /** A process can join MPI only once. */
@@ -59,8 +62,15 @@ public final class MpiWorld implements AutoCloseable {
     thread.setDaemon(true);
     thread.start();
     try {
-      rank.join();
+      rank.orTimeout(JOIN_MINUTES, TimeUnit.MINUTES).join();
     } catch (CompletionException e) {
+      if (e.getCause() instanceof TimeoutException) {
+        throw UserException.option(
+                "MPI",
+                "not all ranks have joined within %d minutes; see what the others say"
+                    .formatted(JOIN_MINUTES))
+            .because(e);
+      }
       Throwables.throwIfUnchecked(e.getCause());
       throw e;
     }
@@ -108,6 +118,9 @@ public final class MpiWorld implements AutoCloseable {
               problem -> {
                 throw new UserException(problem);
               });
+      if (!link.isReady()) {
+        throw new UserException("it takes no messages");
+      }
       return new RankChannel(link, ThisHost.name());
     }
 

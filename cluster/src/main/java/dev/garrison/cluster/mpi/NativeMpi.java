@@ -27,6 +27,9 @@ final class NativeMpi implements Communicator {
   private static final int THREAD_FUNNELED = 1;
   private static final int TAG = 0;
 
+  /** A message that matched no receive would stay in the library's memory. */
+  private static final int ANY_TAG = -1;
+
   private final long world;
   private final long bytes;
   private final Rank rank;
@@ -119,7 +122,7 @@ final class NativeMpi implements Communicator {
             room.capacity(),
             bytes,
             from,
-            TAG,
+            ANY_TAG,
             world,
             request));
     receiving.add(request);

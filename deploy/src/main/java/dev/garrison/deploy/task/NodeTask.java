@@ -35,6 +35,8 @@ final class NodeTask {
   private final TaskRequest task;
   private final StopSignal stop;
   private int stopping;
+  private boolean served;
+  private int absent;
 
   /** The words of the lease's file as it was last read; empty if there was none. */
   private List<String> heard = List.of();
@@ -44,7 +46,8 @@ final class NodeTask {
     this.stop = stop;
   }
 
-  void run() throws IOException, InterruptedException {
+  /** Returns the exit status. */
+  int run() throws IOException, InterruptedException {
     if (task.meeting().isEmpty()) {
       try (NodeService node =
           start(
@@ -52,13 +55,15 @@ final class NodeTask {
               task.mountedCredentials())) {
         serve(node, lease -> {});
       }
-      return;
+      // With 0, Kubeflow would take a job whose server never came for a success
+      return served || stop.isAsked() ? 0 : 1;
     }
     PrivateFolder folder = new PrivateFolder(task.meeting().get());
     boolean again = true;
     while (again) {
       again = join(folder);
     }
+    return 0;
   }
 
   /** Serves one session of rank 0; returns whether another has taken its place. */
@@ -120,8 +125,10 @@ final class NodeTask {
   private boolean listen(PrivateFolder folder) {
     List<String> before = heard;
     try {
-      heard =
-          folder.readText(Rendezvous.LEASE).map(Splitter.on(' ')::splitToList).orElse(List.of());
+      Optional<String> text = folder.readText(Rendezvous.LEASE);
+      // NFS may miss a file once while it is replaced
+      absent = text.isPresent() ? 0 : absent + 1;
+      heard = text.map(Splitter.on(' ')::splitToList).orElse(absent > 1 ? List.of() : heard);
     } catch (IOException e) {
       // As NFS does when a file is replaced; if it lasts, the lease runs out
       LOG.debug("the lease cannot be read", e);
@@ -146,6 +153,7 @@ final class NodeTask {
     lease.await(
         () -> {
           if (node.isServing()) {
+            served = true;
             lease.renew();
           }
           if (stop.isAsked() && (!node.isServing() || ++stopping > LAST_SECONDS)) {

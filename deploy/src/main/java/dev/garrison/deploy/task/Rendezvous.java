@@ -45,6 +45,7 @@ final class Rendezvous implements AutoCloseable {
   private final CertificateAuthority authority = CertificateAuthority.create(session);
   private final Map<TaskId, String> answered = new HashMap<>();
   private long beats;
+  private boolean warned;
 
   /**
    * Makes the folder, or takes over one that a killed job has left.
@@ -82,18 +83,31 @@ final class Rendezvous implements AutoCloseable {
     return authority.issue(TaskRequest.SERVER);
   }
 
-  /** Renews the lease and answers new requests. */
-  void beat() throws IOException {
+  /** Renews the lease and answers new requests. Nodes that serve the run stay if that fails. */
+  void beat() {
+    try {
+      answer();
+    } catch (IOException e) {
+      if (!warned) {
+        LOG.warn("no node can join at the moment: {}", Reason.withFile(e));
+      }
+      warned = true;
+    }
+  }
+
+  private void answer() throws IOException {
     folder.writeText(LEASE, ThisHost.name() + " " + session + " " + beats++);
     for (TaskId slot : slots) {
+      Optional<String> request = folder.readText(slot.fileName(REQUEST));
       try {
-        Optional<String> request = folder.readText(slot.fileName(REQUEST));
-        if (request.isPresent() && !request.get().equals(answered.put(slot, request.get()))) {
+        if (request.isPresent() && !request.get().equals(answered.get(slot))) {
           folder.writeText(
               slot.fileName(CERTIFICATE),
               request.get() + "\n" + authority.certify(slot, request.get()));
+          answered.put(slot, request.get());
         }
       } catch (IllegalArgumentException e) {
+        answered.put(slot, request.orElseThrow());
         LOG.warn("{}: {}", slot, e.getMessage());
       }
     }
@@ -110,8 +124,14 @@ final class Rendezvous implements AutoCloseable {
 
   /** Removes the folder, which ends the nodes. */
   @Override
-  public void close() throws IOException {
-    lock.close();
-    MoreFiles.deleteRecursively(folder.path(), RecursiveDeleteOption.ALLOW_INSECURE);
+  public void close() {
+    try {
+      lock.close();
+      Files.deleteIfExists(folder.path().resolve(LEASE));
+      MoreFiles.deleteRecursively(folder.path(), RecursiveDeleteOption.ALLOW_INSECURE);
+    } catch (IOException e) {
+      // The run's status is not about this
+      LOG.warn("{} is left behind: {}", folder.path(), Reason.of(e));
+    }
   }
 }

@@ -1,7 +1,6 @@
 package dev.garrison.deploy.task;
 
 import dev.garrison.cluster.tls.Credentials;
-import dev.garrison.core.Reason;
 import dev.garrison.deploy.RunnerProcess;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
@@ -43,7 +42,7 @@ record ServerTask(TaskRequest task, StopSignal stop) {
     }
   }
 
-  private void gather(Rendezvous meeting) throws IOException, InterruptedException {
+  private void gather(Rendezvous meeting) throws InterruptedException {
     long start = System.nanoTime();
     do {
       meeting.beat();
@@ -62,22 +61,12 @@ record ServerTask(TaskRequest task, StopSignal stop) {
     try (RunnerProcess runner = RunnerProcess.apart(task.runner(), own)) {
       CountDownLatch ended = new CountDownLatch(1);
       runner.ended().thenRun(ended::countDown);
-      boolean warned = false;
+
       while (!ended.await(BEAT.toMillis(), TimeUnit.MILLISECONDS)) {
         if (stop.isAsked()) {
           runner.close();
         }
-        try {
-          if (meeting.isPresent()) {
-            meeting.get().beat();
-          }
-        } catch (IOException e) {
-          // Nodes that serve the run stay without it
-          if (!warned) {
-            LOG.warn("no node can join at the moment: {}", Reason.withFile(e));
-          }
-          warned = true;
-        }
+        meeting.ifPresent(Rendezvous::beat);
       }
       return runner.finish();
     }

@@ -48,11 +48,12 @@ public final class TaskMain {
       dev.garrison.runner.Main.main(new String[] {"--version"});
     }
     TaskRequest task = TaskRequest.read(arguments, System.getenv());
-    StopSignal stop = StopSignal.install();
+
     if (task.isMpi()) {
       overMpi(task);
       return 0;
     }
+    StopSignal stop = StopSignal.install();
     if (arguments.has("end-with-stdin")) {
       EndOfInput.watch(stop::ask);
     }
@@ -61,8 +62,7 @@ public final class TaskMain {
     }
     // The server needs its nodes to save
     EndSignals.ignoreWarnings();
-    new NodeTask(task, stop).run();
-    return 0;
+    return new NodeTask(task, stop).run();
   }
 
   /** Nodes heed no first signal: they end when rank 0 has saved and left. */
@@ -71,6 +71,7 @@ public final class TaskMain {
     if (task.isServer()) {
       dev.garrison.runner.Main.main(task.runner().toArray(String[]::new));
     } else {
+      StopSignal.install();
       try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, task.plugins())) {
         world.serve(registry);
       }

@@ -122,7 +122,12 @@ record TaskRequest(
   }
 
   private static Path meeting(OptionValues given, Map<String, String> environment) {
-    String all = JOB.stream().map(environment::get).toList() + given.toJson().toString();
+    // Under mpirun, the ranks on its own host are in no step
+    String step =
+        environment.containsKey("OMPI_COMM_WORLD_RANK") || environment.containsKey("PMI_RANK")
+            ? ""
+            : environment.getOrDefault("SLURM_STEP_ID", "");
+    String all = JOB.stream().map(environment::get).toList() + step + given.toJson();
     String job =
         environment.getOrDefault(
             "GARRISON_JOB", Hashing.sha256().hashString(all, UTF_8).toString().substring(0, 16));

@@ -8,6 +8,8 @@ import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
+import java.time.Duration;
+import java.util.Optional;
 
 /** What the transports of clusters have in common. */
 final class Clusters {
@@ -41,8 +43,13 @@ final class Clusters {
     }
   }
 
-  /** The pool of Garrison's own nodes. */
-  static WorkerPool pool(RunConfig config, TransportRun run, ImmutableList<Route> nodes) {
+  /**
+   * The pool of Garrison's own nodes.
+   *
+   * @param longest wait for enough of them, unless the user says another; empty for no limit
+   */
+  static WorkerPool pool(
+      RunConfig config, TransportRun run, ImmutableList<Route> nodes, Optional<Duration> longest) {
     ClusterConfig cluster = of(config);
     return new RemotePool(
         nodes,
@@ -52,7 +59,7 @@ final class Clusters {
         cluster.resync(),
         cluster.udp(),
         run.stopAsked(),
-        config.behaviour().longestWait(),
+        config.behaviour().longestWait().or(() -> longest),
         config.arrivals().map(some -> new ArrivalWindow(some.buffer(), some::weight)));
   }
 }

@@ -91,7 +91,8 @@ public final class Grpc implements Transport {
     return Clusters.pool(
         config,
         run,
-        cluster().workers().stream().map(this::route).collect(ImmutableList.toImmutableList()));
+        cluster().workers().stream().map(this::route).collect(ImmutableList.toImmutableList()),
+        Optional.empty());
   }
 
   private Route route(NodeAddress node) {

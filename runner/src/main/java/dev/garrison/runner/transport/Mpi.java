@@ -6,6 +6,8 @@ import dev.garrison.cluster.mpi.MpiWorld;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import java.time.Duration;
+import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -20,6 +22,9 @@ public final class Mpi implements Transport {
           "OMPI_MCA_orte_enable_recovery",
           "PRTE_MCA_prte_enable_recovery",
           "OMPI_MCA_mpi_ft_enable");
+
+  /** A dead rank never comes back, so a run with too few must not wait for ever. */
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
   private final RunConfig config;
   private final MpiWorld world;
@@ -52,11 +57,11 @@ public final class Mpi implements Transport {
         "MPI: {}; messages are neither encrypted nor authenticated",
         recovers
             ? "the workers of a rank that dies are missing from then on"
-            : "a rank that dies ends the whole job, unless Open MPI runs with --enable-recovery or ULFM");
+            : "a rank that dies ends the whole job at its latest checkpoint, unless Open MPI runs with --enable-recovery or ULFM");
   }
 
   @Override
   public WorkerPool open(TransportRun run) {
-    return Clusters.pool(config, run, world.routes());
+    return Clusters.pool(config, run, world.routes(), Optional.of(LONGEST_WAIT));
   }
 }
