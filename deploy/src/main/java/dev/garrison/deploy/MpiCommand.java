@@ -8,11 +8,11 @@ import dev.garrison.deploy.launchers.ShieldedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs {@code --runner} as one MPI job with a rank for each node. This machine has rank 0. One
@@ -73,8 +73,8 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
       words.add("--end-with-stdin");
       try (RunnerProcess job = RunnerProcess.start(ShieldedProcess.apart(words))) {
         DeployCommand.await(CompletableFuture.anyOf(job.ended(), signals.asked()));
-        job.close();
-        job.ended().copy().completeOnTimeout(0, END_SECONDS, TimeUnit.SECONDS).join();
+        job.endInput();
+        job.awaitEnd(Duration.ofSeconds(END_SECONDS));
         int ended = job.stop();
         return Files.exists(status)
             ? Integer.parseInt(Files.readString(status).strip())

@@ -5,9 +5,11 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.deploy.launchers.ShieldedProcess;
 import dev.garrison.runner.internal.ChildJvm;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The runner as a child process, on the same terminal. It stops when its standard input ends, and
@@ -73,18 +75,18 @@ public final class RunnerProcess implements AutoCloseable {
     return process.waitFor();
   }
 
-  /**
-   * As {@link #stop}, without a signal: an engine may have sent one, and a second ends the runner
-   * at once.
-   */
-  public int finish() throws IOException, InterruptedException {
-    close();
-    return process.waitFor();
+  /** Waits for the end, at most for some time; returns whether it has come. */
+  public boolean awaitEnd(Duration most) throws InterruptedException {
+    return process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Ends its standard input. */
   @Override
   public void close() throws IOException {
+    endInput();
+  }
+
+  /** Ends its standard input, which asks the runner to end. */
+  public void endInput() throws IOException {
     process.getOutputStream().close();
   }
 }

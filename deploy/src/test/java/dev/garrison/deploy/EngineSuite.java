@@ -141,7 +141,11 @@ public abstract class EngineSuite {
   /** Runs a command with {@link #THIRTY}, compares its checkpoint, and returns its output. */
   protected final String assertSameBits(String command) throws Exception {
     trainInOneProcess();
+    double start = System.currentTimeMillis() / 1e3;
     String said = run(command);
+    System.out.printf(
+        "first step after %.0f s: %s%n",
+        steps("run").get(0).wallTime() - start, command.replace(THIRTY, "..."));
     assertTrue(said.contains("traffic: "), said);
     assertArrayEquals(
         inOneProcess, Files.readAllBytes(folder.resolve("run").resolve(THIRTIETH)), said);

@@ -60,7 +60,7 @@ final class Envelope {
       }
       buffer
           .clear()
-          .putInt(kind.ordinal())
+          .putInt(KINDS.indexOf(kind))
           .putInt(call)
           .putInt(out.writtenBytes())
           .limit(HEADER + out.writtenBytes());

@@ -6,8 +6,6 @@ import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -59,16 +57,14 @@ record ServerTask(TaskRequest task, StopSignal stop) {
   private int train(Optional<Credentials> own, Optional<Rendezvous> meeting)
       throws IOException, InterruptedException {
     try (RunnerProcess runner = RunnerProcess.apart(task.runner(), own)) {
-      CountDownLatch ended = new CountDownLatch(1);
-      runner.ended().thenRun(ended::countDown);
-
-      while (!ended.await(BEAT.toMillis(), TimeUnit.MILLISECONDS)) {
+      while (!runner.awaitEnd(BEAT)) {
         if (stop.isAsked()) {
-          runner.close();
+          // No signal: the engine may have sent it one, and a second ends it at once
+          runner.endInput();
         }
         meeting.ifPresent(Rendezvous::beat);
       }
-      return runner.finish();
+      return runner.ended().join();
     }
   }
 }

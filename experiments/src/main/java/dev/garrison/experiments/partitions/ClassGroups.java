@@ -41,18 +41,18 @@ public final class ClassGroups implements Partition {
     Shards.check("class-groups", data, workers);
     Shards.checkClasses("class-groups", data);
     int[][] members = Shards.byClass(data);
-    int count = Math.min(groups, workers);
+    int parts = Math.min(groups, workers);
     SplittableRandom random = seed.random();
     int[][] shards = new int[workers][];
-    for (int group = 0; group < count; group++) {
+    for (int group = 0; group < parts; group++) {
       int[] all =
           Ints.concat(
               Arrays.copyOfRange(
                   members,
-                  Shards.cut(members.length, count, group),
-                  Shards.cut(members.length, count, group + 1)));
-      int first = Shards.cut(workers, count, group);
-      int holders = Shards.cut(workers, count, group + 1) - first;
+                  Shards.cut(members.length, parts, group),
+                  Shards.cut(members.length, parts, group + 1)));
+      int first = Shards.cut(workers, parts, group);
+      int holders = Shards.cut(workers, parts, group + 1) - first;
       if (all.length < holders) {
         throw new IllegalArgumentException(
             "class-groups: group %d has %d examples for %d workers; take fewer groups"
