@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -60,7 +61,13 @@ public final class ClusterSource {
     return switch (text) {
       case "G5k" -> hosts(text, oarNodes(environment));
       case TfConfig.VARIABLE -> TfConfig.read(environment).cluster();
-      default -> ClusterSpec.parse(text);
+      default -> {
+        if (new File(text).isFile()) {
+          throw new UserException(
+              "cluster specification: %s is a file; write @%s".formatted(text, text));
+        }
+        yield ClusterSpec.parse(text);
+      }
     };
   }
 

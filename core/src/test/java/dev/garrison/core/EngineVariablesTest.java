@@ -3,6 +3,7 @@ package dev.garrison.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
@@ -106,5 +107,14 @@ class EngineVariablesTest {
     assertEquals(here.id(), ClusterSpec.parse("{\"ps\":[\"b:1\"],\"id\":\"lab\"}").id());
     assertNotEquals(here.id(), new ClusterSpec(here.jobs()).id());
     assertEquals(here, ClusterSpec.parse(here.canonical()));
+  }
+
+  @Test
+  void aFileWithoutItsSignIsPointedOut(@TempDir Path folder) throws IOException {
+    Path file = Files.createFile(folder.resolve("c.json"));
+    assertTrue(
+        assertThrows(UserException.class, () -> ClusterSource.read(file.toString(), Map.of()))
+            .getMessage()
+            .endsWith("write @" + file));
   }
 }

@@ -22,7 +22,8 @@ final class DeployOptions {
     set.one(
         "cluster",
         ClusterSource.FORMS,
-        "the whole cluster, like '{\"ps\": [\"a:7000\"], \"workers\": [\"b:7000\", \"c:7000\"]}'");
+        "the whole cluster, like '{\"ps\": [\"a:7000\"], \"workers\": [\"b:7000\", \"c:7000\"]}';"
+            + " also slurm:PORT, hostfile:FILE, TF_CONFIG");
     set.flag("deploy", "start every node of the cluster on its host");
     set.one("id", "JOB:INDEX", "this process's node; --deploy does not start it");
     set.flag("omit", "with --deploy and --id: do not start that node at all");

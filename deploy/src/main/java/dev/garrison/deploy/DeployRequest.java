@@ -8,6 +8,7 @@ import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tls.LoopbackPolicy;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSource;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.cli.Request;
@@ -133,8 +134,21 @@ record DeployRequest(
 
   /** The value of one of the runner's options; empty without it, or without a runner. */
   Optional<String> runnerOption(String name) {
-    return runner.flatMap(
-        words -> ConfigFile.complete(Request.arguments(words.toArray(String[]::new))).text(name));
+    return runnerOptions().flatMap(run -> run.text(name));
+  }
+
+  private Optional<OptionValues> runnerOptions() {
+    return runner.map(
+        words -> ConfigFile.complete(Request.arguments(words.toArray(String[]::new))));
+  }
+
+  /** Refuses misspelt plugins in the runner's options. */
+  void checkPlugins() {
+    try {
+      runnerOptions().ifPresent(PluginNames::check);
+    } catch (UserException e) {
+      throw e.inOption("runner");
+    }
   }
 
   /** Whether this deployment starts the node of a slot. */
@@ -201,6 +215,7 @@ record DeployRequest(
 
   @Override
   public int run(Signals signals, Path home) throws IOException, InterruptedException {
+    checkPlugins();
     return new DeployCommand(this, signals, home).run();
   }
 }

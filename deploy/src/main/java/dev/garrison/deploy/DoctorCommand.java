@@ -53,16 +53,14 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Launcher launcher)
 
   static DoctorCommand read(
       Arguments arguments, Map<String, String> environment, Closer resources) {
-    if (!arguments.has("cluster")) {
-      Command.refuseOthers(arguments, "doctor");
+    Command.refuseOthers(arguments, "doctor", "cluster", "launcher", "ssh", "plugins");
+    if (arguments.given().size() == 1) {
       return new DoctorCommand(ImmutableMap.of(), new LocalLauncher());
     }
-    Command.refuseOthers(arguments, "doctor", "cluster", "launcher", "ssh", "plugins");
+    String cluster = arguments.required("cluster", "name the hosts that the launcher is to reach");
     ImmutableMap<TaskId, HostAndPort> nodes;
     try {
-      nodes =
-          ClusterMembers.addresses(
-              ClusterSource.read(arguments.text("cluster").orElseThrow(), environment));
+      nodes = ClusterMembers.addresses(ClusterSource.read(cluster, environment));
     } catch (UserException e) {
       throw e.inOption("cluster");
     }

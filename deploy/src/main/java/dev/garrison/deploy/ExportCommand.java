@@ -56,6 +56,10 @@ record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path>
     try {
       run =
           ConfigFile.complete(Request.arguments(CommandWords.split(runner).toArray(String[]::new)));
+      // The user's own plugins are in the image
+      if (!run.has("plugins")) {
+        PluginNames.check(run);
+      }
     } catch (UserException e) {
       throw e.inOption("runner");
     }

@@ -90,7 +90,7 @@ final class HostCheck {
     all.add(
         new Finding(
             java >= 17,
-            java == 0 ? "no Java found" : "Java " + java,
+            java == 0 ? "no Java found" : "the newest Java is " + java,
             "install a JDK, 17 or newer, or deploy with --java"));
     String missing = facts.getOrDefault("missing", "");
     all.add(
@@ -124,7 +124,7 @@ final class HostCheck {
                 all.add(
                     new Finding(
                         skew <= MOST_SKEW_SECONDS,
-                        "clock is " + skew + " s off this machine's",
+                        "clock is " + skew + " s off",
                         "set the clocks: certificates stand a day at most")));
     return all;
   }
@@ -140,8 +140,7 @@ final class HostCheck {
           "port " + node.getPort() + " is taken",
           "end what has it, choose another, or give port 0");
     } catch (ConnectException e) {
-      return Finding.fine(
-          "port " + node.getPort() + " refuses this machine at once, as a free one does");
+      return Finding.fine("port " + node.getPort() + " looks free and reachable");
     } catch (IOException e) {
       return new Finding(
           false,

@@ -37,11 +37,11 @@ class DoctorCommandTest {
     assertEquals(
         List.of(
             "Linux aarch64",
-            "Java 11",
+            "the newest Java is 11",
             "no tar",
             "200 MiB of memory available",
             "up to 256 open files",
-            "clock is 900 s off this machine's"),
+            "clock is 900 s off"),
         HostCheck.judge(facts, "Linux x86_64", 1000, 1005).stream()
             .filter(finding -> !finding.fine())
             .map(Finding::fact)

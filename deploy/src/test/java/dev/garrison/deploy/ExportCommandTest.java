@@ -70,6 +70,7 @@ class ExportCommandTest {
 
   @ParameterizedTest
   @CsvSource({
+    "lab, --max-step 9 --optimizer adm, unknown optimizer",
     "Lab, --max-step 9, --cluster: expected an id",
     "lab, '', --until-step: missing",
     "lab, --max-step 9 --udp 1, --udp: does not go"

@@ -46,7 +46,7 @@ record ServerTask(TaskRequest task, StopSignal stop) {
       meeting.beat();
       if (System.nanoTime() - start > GATHERING.toNanos()) {
         LOG.warn(
-            "{} nodes are not there yet; has the engine started them, and do they see {}?",
+            "nodes that are not there yet: {}; has the engine started them, and do they see {}?",
             meeting.missing(),
             task.meeting().orElseThrow());
         return;

@@ -5,6 +5,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.Program;
+import dev.garrison.deploy.PluginNames;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.EndSignals;
@@ -49,6 +50,8 @@ public final class TaskMain {
     }
     TaskRequest task = TaskRequest.read(arguments, System.getenv());
 
+    // In every rank, so that none waits for another that has given up
+    PluginNames.check(task.run());
     if (task.isMpi()) {
       overMpi(task);
       return 0;
