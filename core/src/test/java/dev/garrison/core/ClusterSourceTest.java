@@ -93,7 +93,9 @@ class ClusterSourceTest {
         "slurm",
         Map.of("SLURM_JOB_NODELIST", "a"));
     assertRefused(
-        "slurm: expected \"host:port\", got \"-b\"", "slurm", Map.of("SLURM_JOB_NODELIST", "a,-b"));
+        "slurm: expected \"host:port\", got \"-b:7000\"",
+        "slurm",
+        Map.of("SLURM_JOB_NODELIST", "a,-b"));
   }
 
   @ParameterizedTest

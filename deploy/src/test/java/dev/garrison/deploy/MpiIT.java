@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.garrison.testing.Engines;
 import dev.garrison.testing.RunningProgram;
+import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,12 +37,16 @@ class MpiIT extends EngineSuite {
   @Test
   void aJobOutlivesARankAndEndsWithItsDeployer() throws Exception {
     mpirun("openmpi");
+    Files.write(
+        folder.resolve("cluster.json"),
+        List.of(
+            "{\"ps\":[\"127.0.0.1:1\"],\"workers\":[\"127.0.0.1:2\",\"127.0.0.1:3\",\"127.0.0.1:4\"]}"));
     RunningProgram job =
         start(
             deploy(2, 3, 4)
                 + "--MPI --UDP 1 --launcher mpirun,command:mpirun.openmpi --runner '"
                 + ENDLESS
-                + " --ev-job-name ps --no-wait --MPI'");
+                + " --ev-job-name ps --no-wait --MPI --server @cluster.json'");
     job.await("the workers of a rank that dies are missing");
     awaitStep("run", true);
     kill(3);

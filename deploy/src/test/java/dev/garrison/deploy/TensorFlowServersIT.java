@@ -26,6 +26,10 @@ class TensorFlowServersIT extends EngineSuite {
     RunningProgram job = start(servers(3, ENDLESS));
     job.await("cluster is up");
     awaitLossAndReturn("run", () -> processes("TensorFlowMain").get(0).destroyForcibly());
+    // Without any server, the step waits
+    processes("TensorFlowMain").forEach(ProcessHandle::destroyForcibly);
+    int before = steps("run").size();
+    until("the run goes on", () -> steps("run").size() > before + 20);
     job.terminate();
     assertEquals(0, job.status(), job::text);
     assertEndedInOrder("run");
