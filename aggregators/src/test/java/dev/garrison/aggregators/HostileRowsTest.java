@@ -76,6 +76,8 @@ class HostileRowsTest {
     return REGISTRY.list(kind).stream()
         .filter(plugin -> !plugin.provided().contains(Copies.class))
         .filter(plugin -> !plugin.provided().contains(PluginRegistry.class))
+        // Its means are those of bucketing, and its number of rows depends on the workers' ids
+        .filter(plugin -> plugin.type() != Buffers.class)
         .map(PluginDescription::name)
         .toList();
   }
@@ -119,13 +121,14 @@ class HostileRowsTest {
   private static int leastN(List<String> pipeline) {
     String rule = pipeline.get(pipeline.size() - 1);
     Requirement requirement = Requirement.of(REGISTRY.describe(Aggregator.KIND, rule).type());
-    for (int n = LEAST_N; ; n++) {
+    for (int n = LEAST_N; n < 1000; n++) {
       Cohort seen = Pipeline.after(new Cohort(n, F), steps(pipeline, n));
       // No rule is asked for more than the good majority it can go by
       if (seen.n() > 2 * seen.f() && requirement.holds(seen.n(), seen.f())) {
         return n;
       }
     }
+    throw new AssertionError("no n is enough for " + pipeline);
   }
 
   private static Aggregator build(List<String> pipeline, int n) {
