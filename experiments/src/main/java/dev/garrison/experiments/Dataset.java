@@ -65,11 +65,11 @@ public interface Dataset {
   }
 
   /**
-   * Some of the examples as they are, for evaluations.
+   * Some of the examples.
    *
    * @param indices at least one; copied
    */
   default Dataset subset(int[] indices) {
-    return new Subset(this, indices);
+    return new Subset(this, indices.clone());
   }
 }

@@ -2,17 +2,16 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.Seed;
 
-/** Some examples of a dataset, without augmentation. Immutable, any thread. */
-final class Subset implements Dataset {
-  private final Dataset all;
-  private final int[] indices;
-
-  Subset(Dataset all, int[] indices) {
-    this.all = all;
-    this.indices = indices.clone();
-  }
-
+/**
+ * A subset of a data set's examples, streamed by that data set. Immutable, any thread.
+ *
+ * @param all the whole data set
+ * @param indices places of the subset's examples in it; must not be modified
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record Subset(Dataset all, int[] indices) implements Dataset {
   @Override
   public DataShape shape() {
     return all.shape();
@@ -24,6 +23,11 @@ final class Subset implements Dataset {
   }
 
   @Override
+  public BatchStream stream(BatchPlan plan) {
+    return all.stream(new Translated(plan, indices));
+  }
+
+  @Override
   public void read(int index, Batch batch, int slot) {
     all.read(indices[index], batch, slot);
   }
@@ -31,5 +35,26 @@ final class Subset implements Dataset {
   @Override
   public float target(int index) {
     return all.target(indices[index]);
+  }
+
+  /** Translates a plan for the subset into one for the whole data set. */
+  private record Translated(BatchPlan plan, int[] shard) implements BatchPlan {
+    @Override
+    public long count() {
+      return plan.count();
+    }
+
+    @Override
+    public void examples(long number, int[] places) {
+      plan.examples(number, places);
+      for (int i = 0; i < places.length; i++) {
+        places[i] = shard[places[i]];
+      }
+    }
+
+    @Override
+    public Seed seed(long number) {
+      return plan.seed(number);
+    }
   }
 }

@@ -99,9 +99,7 @@ final class EpochRecorder implements Observer, AutoCloseable {
   private Evaluation training(Parameters parameters, int[] shard) {
     return run.replica()
         .evaluate(
-            parameters,
-            new ShardExamples(run.experiment().train(), shard),
-            run.experiment().evalBatchSize());
+            parameters, run.experiment().train().subset(shard), run.experiment().evalBatchSize());
   }
 
   private void print(SortedMap<Integer, Scores> workers) {

@@ -1,4 +1,4 @@
-package dev.garrison.tools.signsgd;
+package dev.garrison.experiments;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,12 +7,9 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.BatchPlan;
-import dev.garrison.experiments.BatchStream;
-import dev.garrison.experiments.Dataset;
 import org.junit.jupiter.api.Test;
 
-class ShardExamplesTest {
+class SubsetTest {
   private static final DataShape SHAPE = new DataShape(ImmutableList.of(1), 0);
 
   /** Example i is i; a stream adds its batch's seed. */
@@ -69,7 +66,7 @@ class ShardExamplesTest {
         }
       };
 
-  private final ShardExamples shard = new ShardExamples(new Numbers(), new int[] {40, 50, 60});
+  private final Dataset shard = new Numbers().subset(new int[] {40, 50, 60});
 
   @Test
   void hasTheShardsExamplesInItsOrder() {
