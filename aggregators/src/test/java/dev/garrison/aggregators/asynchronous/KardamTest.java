@@ -1,9 +1,12 @@
-package dev.garrison.aggregators;
+package dev.garrison.aggregators.asynchronous;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.NotEnoughProposalsException;
+import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.redundancy.Distinct;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,4 +1,4 @@
-package dev.garrison.aggregators;
+package dev.garrison.aggregators.asynchronous;
 
 import com.google.common.collect.EvictingQueue;
 import com.google.common.primitives.Floats;

@@ -1,8 +1,12 @@
-package dev.garrison.aggregators;
+package dev.garrison.aggregators.asynchronous;
 
 import com.google.common.collect.EvictingQueue;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.NotEnoughProposalsException;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;

@@ -1,5 +1,6 @@
-package dev.garrison.aggregators;
+package dev.garrison.aggregators.asynchronous;
 
+import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.core.Provided;
 
 /**
