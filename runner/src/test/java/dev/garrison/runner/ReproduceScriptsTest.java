@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,13 +26,13 @@ class ReproduceScriptsTest {
   }
 
   private Outcome run(String script, String... words) throws Exception {
-    for (String file : List.of(script, "study.sh")) {
+    for (String file : List.of(script, "study.sh", "cells.sh")) {
       Files.copy(
           Path.of("..", "bin", file), bin.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
     List<String> command = new ArrayList<>(List.of("bash", bin.resolve(script).toString()));
     command.addAll(List.of(words));
-    return Outcome.of(new ProcessBuilder(command));
+    return Outcome.of(new ProcessBuilder(command).directory(bin.toFile()));
   }
 
   @Test
@@ -68,43 +70,80 @@ class ReproduceScriptsTest {
     assertEquals("error: --nb-workers: too many\n", refused.err());
   }
 
-  @Test
-  void theTableOfPeersHasOursBesideThePublishedNumbers() throws Exception {
+  /** A runner whose last word is its number of steps, and whose nodes end at 0.4 and the seed. */
+  private void stubNodes(String before) throws IOException {
     stub(
         "runner",
-        "case \"$*\" in\n"
-            + "*peer-to-peer*) echo 'nodes: accuracy 0.4700 on average, from 0.4 to 0.5' ;;\n"
-            + "esac\n"
-            + "echo 'result: step=9 top1-X-acc=0.5000 loss=1'");
+        before
+            + """
+
+    for last; do [ "$word" != --seed ] || seed=$last; word=$last; done
+    case "$*" in *peer-to-peer*) echo "nodes: accuracy 0.4$seed on average, from 0 to 1" ;; esac
+    echo "result: step=$last top1-X-acc=0.5000 loss=1"
+    """);
+  }
+
+  @Test
+  void theTableOfPeersHasOursBesideThePublishedNumbersAndIsComputedOnce() throws Exception {
+    stubNodes("");
     Outcome outcome = run("peers-study", "16", "9");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
         outcome
             .out()
             .contains(
-                "| 16 | 0.4700 (.500) | 0.4700 (.491) | 0.4700 (.074) | 0.5000 (.545) |\n"
-                    + "| 9 | 0.4700 | 0.4700 | 0.4700 | 0.5000 |"),
+                "| 16 | 42.0 x3 (50.0) | 42.0 x3 (49.1) | 42.0 x3 (7.4) | 42.0 x3 | 50.0 x3 (54.5) |\n"
+                    + "| 9 | 42.0 x3 | 42.0 x3 | 42.0 x3 | 42.0 x3 | 50.0 x3 |"),
         outcome.out());
+    stub("runner", "exit 1");
+    assertEquals(outcome.out(), run("peers-study", "16", "9").out());
+  }
+
+  @Test
+  void theTasksOfAnArrayComputeEveryCellOnce() throws Exception {
+    stubNodes("");
+    run("peers-study", "--help");
+    for (String task : List.of("1", "2")) {
+      ProcessBuilder one =
+          new ProcessBuilder("bash", "peers-study", "16", "--results", task)
+              .directory(bin.toFile());
+      one.environment()
+          .putAll(
+              Map.of(
+                  "SLURM_ARRAY_TASK_COUNT",
+                  "2",
+                  "SLURM_ARRAY_TASK_MIN",
+                  "1",
+                  "SLURM_ARRAY_TASK_ID",
+                  task));
+      assertEquals(0, Outcome.of(one).status());
+    }
+    List<String> first = Files.readAllLines(bin.resolve("1"));
+    List<String> second = Files.readAllLines(bin.resolve("2"));
+    assertEquals(15, first.size() + second.size());
+    assertTrue(Collections.disjoint(first, second) && !first.isEmpty() && !second.isEmpty());
+  }
+
+  @Test
+  void aRunThatWasStoppedIsNoCell() throws Exception {
+    stub("runner", "echo 'result: step=3 top1-X-acc=0.5000 loss=1'");
+    assertEquals(143, run("peers-study", "16").status());
+    assertEquals("", Files.readString(bin.resolve("runs/ecl-isvr.csv")));
   }
 
   @Test
   void theTableOfGossipHasOursBesideThePublishedNumbers() throws Exception {
-    stub(
-        "runner",
-        "case \"$*\" in\n"
-            + "*gossip*dissensus*) exit 3 ;;\n"
-            + "*7,9*) echo 'nodes: accuracy 0.4700 on average, from 0.4 to 0.5' ;;\n"
-            + "esac");
-    Outcome outcome = run("gossip-study", "9");
+    stubNodes("case \"$*\" in *isolation*) exit 3 ;; esac");
+    Outcome outcome = run("gossip-study", "9", "--only", "/gossip/");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
         outcome
             .out()
             .contains(
-                "| gossip | 0.4700 (.9173) | 0.4700 (.1579) | 0.4700 (.4899) | diverged (.1000) |"
-                    + " 0.4700 (.9166) |"),
+                "| gossip | 41.0 (91.7) | 41.0 (15.8) | 41.0 (49.0) | diverged (10.0) | 42.0 x3 (91.7) |"),
         outcome.out());
-    assertEquals(2, run("gossip-study", "ring").status());
+    assertTrue(outcome.out().contains("| ios | - (91.7) |"), outcome.out());
+    assertEquals(2, run("gossip-study", "torus").status());
   }
 
   @Test

@@ -96,8 +96,8 @@ class DatasetExperimentTest {
   @Test
   void anUnknownPartitionListsThePartitions() {
     assertEquals(
-        "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: classes,"
-            + " dirichlet, iid, overlapping-classes, similarity, sorted",
+        "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: class-groups, classes,"
+            + " dirichlet, holdout, iid, overlapping-classes, similarity, sorted",
         failure("linreg,model:for-tables,partition:dirichlett"));
   }
 
