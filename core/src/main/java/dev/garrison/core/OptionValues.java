@@ -15,6 +15,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -251,12 +252,17 @@ public class OptionValues {
   /** As on a command line. */
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
+    return String.join(" ", words());
+  }
+
+  /** The words of a command line that says the same. */
+  public List<String> words() {
+    List<String> words = new ArrayList<>();
     values.forEach(
         (option, given) -> {
-          text.append(text.isEmpty() ? "--" : " --").append(option);
-          given.forEach(value -> text.append(' ').append(value));
+          words.add("--" + option);
+          words.addAll(given);
         });
-    return text.toString();
+    return words;
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.jar.JarFile;
 import javax.lang.model.SourceVersion;
 
@@ -29,6 +30,7 @@ public final class PluginRegistry implements AutoCloseable {
   private final ImmutableList<PluginKind<?>> kinds;
   private final URLClassLoader loader;
   private final boolean loadsClasses;
+  private final Consumer<Class<?>> watcher;
   private final Map<PluginKind<?>, Map<String, Class<?>>> byName;
   private final Map<PluginKind<?>, Map<String, Class<?>>> byAnyName;
 
@@ -36,6 +38,7 @@ public final class PluginRegistry implements AutoCloseable {
     this.kinds = ImmutableList.copyOf(kinds);
     this.loader = loader;
     this.loadsClasses = true;
+    this.watcher = type -> {};
     this.byName = new HashMap<>();
     this.byAnyName = new HashMap<>();
     for (PluginKind<?> kind : kinds) {
@@ -44,7 +47,8 @@ public final class PluginRegistry implements AutoCloseable {
     }
   }
 
-  private PluginRegistry(PluginRegistry other, boolean loadsClasses) {
+  private PluginRegistry(PluginRegistry other, boolean loadsClasses, Consumer<Class<?>> watcher) {
+    this.watcher = watcher;
     this.kinds = other.kinds;
     this.loader = other.loader;
     this.loadsClasses = loadsClasses;
@@ -57,7 +61,25 @@ public final class PluginRegistry implements AutoCloseable {
    * loaded. For names that come from another machine. Closed with this registry.
    */
   public PluginRegistry foundOnly() {
-    return new PluginRegistry(this, false);
+    return new PluginRegistry(this, false, watcher);
+  }
+
+  /**
+   * The same plugins, with a watcher that learns the class of each one that is built. Closed with
+   * this registry.
+   */
+  public PluginRegistry watchedBy(Consumer<Class<?>> other) {
+    return new PluginRegistry(this, loadsClasses, other);
+  }
+
+  /**
+   * A spec with its arguments as the plugin names them, and those of nested plugins in their
+   * places.
+   */
+  public PluginSpec spelled(PluginKind<?> kind, PluginSpec spec) {
+    return spec.args().isEmpty()
+        ? spec
+        : new LooseSpelling(this).of(describe(kind, spec.name()), spec);
   }
 
   /**
@@ -127,7 +149,8 @@ public final class PluginRegistry implements AutoCloseable {
     Named named = resolve(kind, spec.name());
     String name = named.type().getAnnotation(Plugin.class).name();
     Map<String, String> args = new LinkedHashMap<>(named.args());
-    args.putAll(spec.args());
+    args.putAll(spelled(kind, spec).args());
+    watcher.accept(named.type());
     return kind.type().cast(PluginConstructor.of(named.type()).create(name, args, bindings));
   }
 

@@ -1,5 +1,6 @@
 package dev.garrison.core;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,7 +49,7 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
     Map<String, String> all = new LinkedHashMap<>(args);
     for (String token : tokens) {
       checkParentheses(token);
-      int colon = token.indexOf(':');
+      int colon = CharMatcher.anyOf(":=").indexIn(token);
       String key = colon < 0 ? token : token.substring(0, colon).trim();
       if (colon < 0 || !KEY.matcher(key).matches()) {
         throw new UserException(name + ": expected key:value, got \"" + token + "\"");
@@ -114,5 +115,12 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
 
   private static int nesting(char c) {
     return c == '(' ? 1 : c == ')' ? -1 : 0;
+  }
+
+  /** This spec with an argument set, whether it had one of that name or not. */
+  public PluginSpec set(String key, String value) {
+    return new PluginSpec(
+        name,
+        ImmutableMap.<String, String>builder().putAll(args).put(key, value).buildKeepingLast());
   }
 }

@@ -83,7 +83,7 @@ class PluginSpecTest {
 
   @Test
   void theSplitFormNamesWhatIsWrong() {
-    assertRefused("rule: expected key:value, got \"m=5\"", PluginSpec.of("rule"), "m=5");
+    assertRefused("rule: expected key:value, got \"m 5\"", PluginSpec.of("rule"), "m 5");
     assertRefused("rule: argument \"m\" is given twice", PluginSpec.parse("rule,m:5"), "m:6");
     assertRefused("\"m:(5\": \"(\" without \")\"", PluginSpec.of("rule"), "m:(5");
   }

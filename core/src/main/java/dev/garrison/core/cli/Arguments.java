@@ -6,6 +6,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.cli.AmbiguousOptionException;
@@ -31,7 +32,8 @@ public final class Arguments extends OptionValues {
     for (Option option : line.getOptions()) {
       // Of an option given several times, each has all values
       String[] all = line.getOptionValues(option);
-      values.put(option.getLongOpt(), all == null ? ImmutableList.of() : ImmutableList.copyOf(all));
+      values.put(
+          PlacedOption.meant(option), all == null ? ImmutableList.of() : ImmutableList.copyOf(all));
     }
     return values;
   }
@@ -115,9 +117,15 @@ public final class Arguments extends OptionValues {
 
   private static void refuseRepetition(CommandLine line) {
     for (Option option : line.getOptions()) {
-      long times = Arrays.stream(line.getOptions()).filter(other -> other.equals(option)).count();
-      if (times > 1 && option.hasArg() && !option.hasArgs()) {
-        throw UserException.option(option.getLongOpt(), "given " + times + " times; give it once");
+      List<String> names =
+          Arrays.stream(line.getOptions())
+              .filter(other -> PlacedOption.meant(other).equals(PlacedOption.meant(option)))
+              .map(Option::getLongOpt)
+              .toList();
+      if (names.size() > 1 && option.hasArg() && !option.hasArgs()) {
+        throw UserException.option(
+            String.join(", --", new LinkedHashSet<>(names)),
+            "given " + names.size() + " times; give it once");
       }
     }
   }

@@ -2,6 +2,8 @@ package dev.garrison.core.cli;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.apache.commons.cli.HelpFormatter;
 import org.apache.commons.cli.Options;
 
@@ -23,7 +25,26 @@ public final class HelpText {
     HelpFormatter formatter = new HelpFormatter();
     formatter.setOptionComparator(null);
     StringWriter text = new StringWriter();
-    formatter.printHelp(new PrintWriter(text, true), width, usage, header, options, 2, 2, footer);
+    PrintWriter out = new PrintWriter(text, true);
+    formatter.printUsage(out, width, usage);
+    formatter.printWrapped(out, width, header);
+    Map<String, Options> groups = new LinkedHashMap<>();
+    options
+        .getOptions()
+        .forEach(
+            option ->
+                groups
+                    .computeIfAbsent(PlacedOption.group(option), heading -> new Options())
+                    .addOption(option));
+    groups.remove(PlacedOption.UNLISTED);
+    groups.forEach(
+        (heading, some) -> {
+          out.print(heading.isEmpty() ? "" : "\n" + heading + ":\n");
+          formatter.printOptions(out, width, some, 2, 2);
+        });
+    if (!footer.isEmpty()) {
+      formatter.printWrapped(out, width, footer);
+    }
     return text.toString();
   }
 }

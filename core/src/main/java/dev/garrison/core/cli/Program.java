@@ -14,6 +14,9 @@ public final class Program {
   /** The user made a mistake. */
   public static final int USER_ERROR = 2;
 
+  /** A signal ended the program before its work was done. */
+  public static final int INTERRUPTED = 130;
+
   private Program() {}
 
   /**

@@ -1,4 +1,4 @@
-package dev.garrison.core.cli;
+package dev.garrison.core;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.garrison.core.cli;
+package dev.garrison.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
