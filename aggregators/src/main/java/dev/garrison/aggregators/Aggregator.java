@@ -25,4 +25,19 @@ public interface Aggregator {
    * @throws IllegalArgumentException if {@code out} has the wrong length or is a row
    */
   void aggregate(Proposals proposals, float[] out);
+
+  /** The aggregate of a step, in a new array. */
+  default float[] aggregate(Proposals proposals) {
+    float[] out = new float[proposals.dimension()];
+    aggregate(proposals, out);
+    return out;
+  }
+
+  /**
+   * The aggregate of rows of equal length, in a new array. They count as step 0; a rule that draws
+   * or counts steps needs {@link Proposals}.
+   */
+  default float[] aggregate(float[]... rows) {
+    return aggregate(Proposals.of(rows));
+  }
 }

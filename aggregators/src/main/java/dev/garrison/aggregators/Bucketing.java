@@ -52,7 +52,7 @@ public final class Bucketing implements PreAggregator {
 
   @Override
   public Cohort after(Cohort before) {
-    return new Cohort(groups(before.n()), before.f());
+    return before.reducedTo(groups(before.n()));
   }
 
   private int groups(int n) {

@@ -38,7 +38,7 @@ public final class Buffers implements PreAggregator {
 
   @Override
   public Cohort after(Cohort before) {
-    return new Cohort(Math.min(before.n(), count), before.f());
+    return before.reducedTo(Math.min(before.n(), count));
   }
 
   @Override

@@ -57,16 +57,11 @@ public final class Clustering implements Aggregator {
     double[][] distances = new double[n][n];
     for (int i = 0; i < n; i++) {
       for (int j = 0; j < n; j++) {
-        distances[i][j] = i == j ? 0 : 1 - cosine(i, j);
+        distances[i][j] = i == j ? 0 : 1 - gram.cosine(i, j);
       }
     }
     int[] larger = AverageLinkage.larger(distances);
     rows.excludeAllBut(larger);
     WeightedSums.sum(lengths.clippedMean(larger), rows.select(larger), out);
-  }
-
-  private double cosine(int i, int j) {
-    double product = Math.sqrt(gram.get(i, i)) * Math.sqrt(gram.get(j, j));
-    return product == 0 ? 0 : gram.get(i, j) / product;
   }
 }

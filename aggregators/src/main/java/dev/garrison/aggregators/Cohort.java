@@ -12,5 +12,13 @@ public record Cohort(int n, int f) {
     if (n < 1 || f < 0) {
       throw new IllegalArgumentException("needs n >= 1 and f >= 0, got n=" + n + ", f=" + f);
     }
+    if (f > n) {
+      throw new IllegalArgumentException("needs f <= n, got n=" + n + ", f=" + f);
+    }
+  }
+
+  /** The cohort of some of these rows, or of groups of them. All f may be among them. */
+  public Cohort reducedTo(int rows) {
+    return new Cohort(rows, Math.min(rows, f));
   }
 }

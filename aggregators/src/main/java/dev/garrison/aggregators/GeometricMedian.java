@@ -36,7 +36,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "geometric-median",
-    aliases = {"rfa", "geomed"},
+    aliases = "geomed",
     summary = "the point with the least sum of distances to the rows",
     paper = "Pillutla et al. 2022, Robust Aggregation for Federated Learning, IEEE TSP")
 @Requires(perF = 2, plus = 1)

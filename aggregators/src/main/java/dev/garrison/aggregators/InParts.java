@@ -3,7 +3,6 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.RowGroups;
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.core.Arg;
-import dev.garrison.core.Bindings;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -11,7 +10,6 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,13 +56,8 @@ public final class InParts implements Aggregator, Stateful {
           "in-parts: needs n >= parts, got n=%d, parts=%d".formatted(cohort.n(), parts));
     }
     for (int part = 0; part < parts; part++) {
-      Bindings bindings =
-          Bindings.none()
-              .with(Cohort.class, new Cohort(smallest, Math.min(smallest, cohort.f())))
-              .with(Seed.class, seed.derive("part", part))
-              .with(Weights.class, Weights.equal())
-              .with(PluginRegistry.class, registry);
-      rules.add(registry.create(Aggregator.KIND, rule, bindings));
+      rules.add(
+          InnerRule.create(registry, rule, cohort.reducedTo(smallest), seed.derive("part", part)));
     }
   }
 
@@ -86,24 +79,9 @@ public final class InParts implements Aggregator, Stateful {
       results = new float[parts][out.length];
     }
     for (int part = 0; part < parts; part++) {
-      aggregate(proposals, groups[part], rules.get(part), results[part]);
+      InnerRule.aggregate(proposals, groups[part], rules.get(part), results[part]);
     }
     RowMeans.mean(results, out);
-  }
-
-  private static void aggregate(Proposals proposals, int[] group, Aggregator rule, float[] result) {
-    Proposals part =
-        new Proposals(
-            proposals.step(),
-            Arrays.stream(group).map(proposals::worker).toArray(),
-            Arrays.stream(group).mapToObj(proposals::row).toArray(float[][]::new));
-    rule.aggregate(part, result);
-    int[] excluded = part.excludedWorkers();
-    for (int row : group) {
-      if (Arrays.binarySearch(excluded, proposals.worker(row)) >= 0) {
-        proposals.exclude(row);
-      }
-    }
   }
 
   @Override

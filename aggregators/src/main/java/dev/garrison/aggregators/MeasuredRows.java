@@ -33,7 +33,7 @@ final class MeasuredRows {
    * @throws NotEnoughProposalsException if too few are finite
    */
   void measure(Proposals step) {
-    distances.compute(step.rows());
+    step.measure(distances);
     rows.select(step, distances::isFinite);
   }
 

@@ -31,29 +31,22 @@ import dev.garrison.core.Plugin;
     summary = "median of the values at each coordinate",
     paper = "Yin et al. 2018, Byzantine-Robust Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
-public final class Median implements Aggregator {
+public final class Median extends SortingRule {
   /** The middle of sorted values. */
   static final ColumnSorter.Combiner MIDDLE = new Middle();
-
-  private final SortingStep step;
 
   /**
    * @param cohort n ≥ 2f + 1
    * @param weights of the workers; no f hold half
    */
   public Median(Cohort cohort, Weights weights) {
-    this.step =
+    super(
         new SortingStep(
             Median.class,
             cohort,
             MIDDLE,
             weights,
-            (sorted, heaviest, out, at) -> sorted.median(out, at));
-  }
-
-  @Override
-  public void aggregate(Proposals proposals, float[] out) {
-    step.aggregate(proposals, out);
+            (sorted, heaviest, out, at) -> sorted.median(out, at)));
   }
 
   private static final class Middle implements ColumnSorter.Combiner {

@@ -1,11 +1,13 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.algorithms.KrumScores;
+import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.RowMeans;
+import dev.garrison.aggregators.kernels.RowMixtures;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Nearest neighbour mixing: every row becomes the mean of the rows nearest to it.
@@ -21,7 +23,8 @@ import java.util.Arrays;
  * <p>Inputs are not modified: the mixed rows are this object's own, valid until the next call.
  * Parallel over blocks of columns, one call at a time. Cost: 3·d·n(n − 1)/2 operations for
  * distances, n(n − f)·d additions from cache, two readings and one writing of n·d floats; memory
- * for n rows, kept.
+ * for n rows, kept. Rows with the same neighbours share one mean. Before a median or a trimmed
+ * mean, a {@link Pipeline} mixes in cache and needs no such memory.
  *
  * <p>Errors: {@link NotEnoughProposalsException} if too few finite rows came.
  *
@@ -33,7 +36,7 @@ import java.util.Arrays;
     summary = "every row becomes the mean of the n-f rows nearest to it",
     paper = "Allouah et al. 2023, Fixing by Mixing, AISTATS")
 @Requires(perF = 1, plus = 1)
-public final class Nnm implements PreAggregator {
+public final class Nnm extends MixingStep {
   /** Columns mixed at a time: n rows of them stay in the first-level cache. */
   private static final int PART = 512;
 
@@ -52,50 +55,58 @@ public final class Nnm implements PreAggregator {
 
   @Override
   public Proposals apply(Proposals proposals) {
-    float[][] rows = proposals.rows();
-    distances.compute(rows);
-    int finite = 0;
-    for (int i = 0; i < rows.length; i++) {
-      finite += distances.isFinite(i) ? 1 : 0;
-    }
-    int f = Math.max(0, declaredF - (rows.length - finite));
-    requirement.checkStep(finite, f);
-
-    reserve(rows.length, proposals.dimension());
-    float[][][] nearest = new float[rows.length][][];
-    float[][] mixed = new float[rows.length][];
-    for (int i = 0; i < rows.length; i++) {
-      boolean isFinite = distances.isFinite(i);
-      mixed[i] = isFinite ? own[i] : rows[i];
-      nearest[i] = isFinite ? nearest(rows, i, finite - f) : null;
-    }
-    ColumnBlocks.forEach(proposals.dimension(), (from, to, block) -> mix(nearest, from, to, mixed));
-    return proposals.withRows(mixed);
+    float[][][] groups = groups(proposals);
+    int[] first = RowMixtures.firstOfEach(groups);
+    reserve(groups.length, proposals.dimension());
+    ColumnBlocks.forEach(
+        proposals.dimension(),
+        (from, to, block) -> {
+          for (int start = from; start < to; start += PART) {
+            for (int i = 0; i < groups.length; i++) {
+              if (first[i] == i && distances.isFinite(i)) {
+                RowMeans.mean(groups[i], start, Math.min(start + PART, to), own[i]);
+              }
+            }
+          }
+        });
+    return proposals.withRows(
+        IntStream.range(0, groups.length)
+            .mapToObj(i -> distances.isFinite(i) ? own[first[i]] : proposals.row(i))
+            .toArray(float[][]::new));
   }
 
-  private static void mix(float[][][] nearest, int from, int to, float[][] mixed) {
-    for (int start = from; start < to; start += PART) {
-      int end = Math.min(start + PART, to);
-      for (int i = 0; i < mixed.length; i++) {
-        if (nearest[i] != null) {
-          RowMeans.mean(nearest[i], start, end, mixed[i]);
-        }
-      }
-    }
+  @Override
+  float[][][] groups(Proposals proposals) {
+    float[][] rows = proposals.rows();
+    proposals.measure(distances);
+    int finite = (int) IntStream.range(0, rows.length).filter(distances::isFinite).count();
+    int f = Math.max(0, declaredF - (rows.length - finite));
+    requirement.checkStep(finite, f);
+    return IntStream.range(0, rows.length)
+        .mapToObj(
+            i -> distances.isFinite(i) ? nearest(rows, i, finite - f) : new float[][] {rows[i]})
+        .toArray(float[][][]::new);
   }
 
   /** The {@code m} finite rows nearest row i, in the order of the workers. */
   private float[][] nearest(float[][] rows, int i, int m) {
     double[] squared = new double[rows.length];
-    boolean[] gone = new boolean[rows.length];
     for (int j = 0; j < rows.length; j++) {
-      gone[j] = !distances.isFinite(j);
       // Less than any distance: a row is its own neighbour whatever copies of it there are
-      squared[j] = j == i ? -1 : distances.squared(i, j);
+      squared[j] =
+          j == i ? -1 : distances.isFinite(j) ? distances.squared(i, j) : Double.POSITIVE_INFINITY;
     }
-    int[] numbers = KrumScores.least(squared, gone, m);
-    Arrays.sort(numbers);
-    return Arrays.stream(numbers).mapToObj(j -> rows[j]).toArray(float[][]::new);
+    double[] sorted = squared.clone();
+    Arrays.sort(sorted);
+    double farthest = sorted[m - 1];
+    int ties = m - Doubles.indexOf(sorted, farthest);
+    float[][] nearest = new float[m][];
+    for (int j = 0, taken = 0; taken < m; j++) {
+      if (squared[j] < farthest || (squared[j] == farthest && ties-- > 0)) {
+        nearest[taken++] = rows[j];
+      }
+    }
+    return nearest;
   }
 
   private void reserve(int n, int d) {

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.core.Stateful;
 import java.util.HashSet;
 import java.util.Set;
@@ -46,16 +47,24 @@ public final class Pipeline implements Aggregator {
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
     Proposals seen = proposals;
-    for (PreAggregator step : before) {
+    for (PreAggregator step : before.subList(0, Math.max(0, before.size() - 1))) {
       seen = step.apply(seen);
     }
-    rule.aggregate(seen, out);
+    PreAggregator last = Iterables.getLast(before, rows -> rows);
+    if (last instanceof MixingStep mixing
+        && rule instanceof SortingRule sorting
+        && !sorting.step.isWeighted()) {
+      sorting.step.aggregate(mixing.groups(seen), out);
+    } else {
+      seen = last.apply(seen);
+      rule.aggregate(seen, out);
+    }
     if (seen != proposals && keepsRowsApart(proposals.count())) {
       noteExcluded(proposals, seen);
     }
   }
 
-  private boolean keepsRowsApart(int n) {
+  public boolean keepsRowsApart(int n) {
     // The number of rows does not depend on f
     return after(new Cohort(n, 0), before).n() == n;
   }
@@ -73,5 +82,10 @@ public final class Pipeline implements Aggregator {
         proposals.exclude(i);
       }
     }
+  }
+
+  /** The same parts, as if no {@link Ledger} left a worker out. */
+  public Pipeline withoutLedgers() {
+    return new Pipeline(before.stream().filter(step -> !(step instanceof Ledger)).toList(), rule);
   }
 }

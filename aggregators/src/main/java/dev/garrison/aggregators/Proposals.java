@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.kernels.PairwiseDistances;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -25,6 +26,7 @@ public final class Proposals {
   private final int[] workers;
   private final int dimension;
   private final long step;
+  private float[] changing;
   private final BitSet excluded = new BitSet();
   private final List<Disagreement> outvoted = new ArrayList<>();
 
@@ -179,7 +181,7 @@ public final class Proposals {
   }
 
   /** Rows that lost a vote, in no order. */
-  public ImmutableList<Disagreement> outvoted() {
+  public List<Disagreement> outvoted() {
     return ImmutableList.copyOf(outvoted);
   }
 
@@ -216,6 +218,31 @@ public final class Proposals {
       if (taken[i] == out) {
         throw new IllegalArgumentException("out: must not be a row, is rows[" + i + "]");
       }
+    }
+  }
+
+  /** Some of the rows, by rising number, with their workers and this step. */
+  Proposals only(int... numbers) {
+    return new Proposals(
+        step,
+        IntStream.of(numbers).map(this::worker).toArray(),
+        IntStream.of(numbers).mapToObj(this::row).toArray(float[][]::new));
+  }
+
+  /**
+   * Promises that only this array changes while these proposals are aggregated again and again.
+   * Rules then keep the other rows' distances.
+   */
+  public void changesOnly(float[] row) {
+    changing = row;
+  }
+
+  /** Has the rows' distances measured. */
+  void measure(PairwiseDistances distances) {
+    if (changing == null) {
+      distances.compute(rows());
+    } else {
+      distances.compute(rows(), this, changing);
     }
   }
 }

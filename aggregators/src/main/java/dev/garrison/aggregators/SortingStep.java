@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnSorter;
+import dev.garrison.aggregators.kernels.RowMixtures;
 import dev.garrison.aggregators.kernels.WeightedSorter;
 import java.util.stream.IntStream;
 
@@ -12,6 +13,7 @@ final class SortingStep {
   private final Requirement requirement;
   private final int f;
   private final ColumnSorter sorter;
+  private final RowMixtures mixtures;
   private final Weights weights;
   private final WeightLimit limit;
   private final WeightedSorter weighted;
@@ -40,6 +42,7 @@ final class SortingStep {
     this.requirement = Requirement.of(rule).check(cohort);
     this.f = cohort.f();
     this.sorter = new ColumnSorter(combiner);
+    this.mixtures = new RowMixtures(sorter);
     this.weights = weights;
     this.limit = new WeightLimit(requirement.rule(), cohort, weights);
     this.weighted = new WeightedSorter(weighted);
@@ -55,5 +58,15 @@ final class SortingStep {
       limit.checkStep(IntStream.range(0, proposals.count()).map(proposals::worker).toArray(), f);
       weighted.combine(proposals.rows(), weights.ofRows(proposals), f, out);
     }
+  }
+
+  boolean isWeighted() {
+    return !weights.isEqual();
+  }
+
+  /** The same for the means of groups, which are never whole. Without weights only. */
+  void aggregate(float[][][] groups, float[] out) {
+    requirement.checkStep(groups.length, f);
+    mixtures.combine(groups, f, out);
   }
 }

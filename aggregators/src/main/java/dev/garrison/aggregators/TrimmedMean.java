@@ -33,22 +33,16 @@ import dev.garrison.core.Plugin;
     summary = "mean of the values at each coordinate without the f least and f greatest",
     paper = "Yin et al. 2018, Byzantine-Robust Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
-public final class TrimmedMean implements Aggregator {
-  private final SortingStep step;
+public final class TrimmedMean extends SortingRule {
 
   /**
    * @param cohort n ≥ 2f + 1
    * @param weights of the workers; no f hold half
    */
   public TrimmedMean(Cohort cohort, Weights weights) {
-    this.step =
+    super(
         new SortingStep(
-            TrimmedMean.class, cohort, new WithoutEnds(), weights, WeightedColumns::trimmedMean);
-  }
-
-  @Override
-  public void aggregate(Proposals proposals, float[] out) {
-    step.aggregate(proposals, out);
+            TrimmedMean.class, cohort, new WithoutEnds(), weights, WeightedColumns::trimmedMean));
   }
 
   private static final class WithoutEnds implements ColumnSorter.Combiner {

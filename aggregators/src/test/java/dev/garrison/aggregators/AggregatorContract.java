@@ -23,7 +23,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 /** What every rule keeps to, whatever it computes. Each rule's test inherits it. */
-abstract class AggregatorContract {
+public abstract class AggregatorContract {
   /** Half the distance between 1 and the next float: the relative error of one float operation. */
   static final double ROUNDING = 0x1p-24;
 
@@ -42,7 +42,7 @@ abstract class AggregatorContract {
    * @param requirement as its error message words it, like {@code n >= 2f + 1}
    * @param golden hash of {@link #givesTheSameBitsWithEveryKernel}'s results
    */
-  AggregatorContract(
+  protected AggregatorContract(
       String name, String requirement, Function<Cohort, Aggregator> rule, int golden) {
     this.name = name;
     this.requirement = requirement;
@@ -59,49 +59,49 @@ abstract class AggregatorContract {
     Matcher words = REQUIREMENT.matcher(requirement);
     assertTrue(words.matches(), requirement);
     int times = words.group(1) == null ? 0 : Integer.parseInt(words.group(1));
-    return times * f + Integer.parseInt(words.group(2));
+    return Math.max(f, times * f + Integer.parseInt(words.group(2)));
   }
 
   /** The rule in double, slowly and obviously. */
-  abstract double[] oracle(double[][] rows, int f);
+  protected abstract double[] oracle(double[][] rows, int f);
 
   /** Whether the output is finite whatever up to f rows hold. */
-  boolean toleratesNonFinite() {
+  protected boolean toleratesNonFinite() {
     return true;
   }
 
   /** Whether f arbitrary finite rows cannot take the output far. */
-  boolean isRobust() {
+  protected boolean isRobust() {
     return true;
   }
 
   /** Whether rows of random values never tie. */
-  boolean isSymmetric() {
+  protected boolean isSymmetric() {
     return true;
   }
 
   /** Whether the order of the rows changes not even rounding. */
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return true;
   }
 
   /** Whether nothing but the rows counts: neither earlier steps nor a length that was set. */
-  boolean dependsOnRowsAlone() {
+  protected boolean dependsOnRowsAlone() {
     return true;
   }
 
   /** Whether the output moves with a shift of all rows. */
-  boolean movesWithRows() {
+  protected boolean movesWithRows() {
     return isEquivariant();
   }
 
   /** Whether the output is a kind of mean: moves and scales as the rows do. */
-  boolean isEquivariant() {
+  protected boolean isEquivariant() {
     return true;
   }
 
   /** Error of one coordinate, against the oracle, for n values of size up to 3. */
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // n additions and a division, each rounding a number no greater than 3n, over n
     return 3 * (n + 1) * ROUNDING;
   }
@@ -126,7 +126,7 @@ abstract class AggregatorContract {
 
   @Test
   final void refusesOneWorkerTooFew() {
-    assumeTrue(leastN(F) > 1, "no cohort is too small for " + name);
+    assumeTrue(leastN(F) > F, "no cohort is too small for " + name);
     Cohort cohort = new Cohort(leastN(F) - 1, F);
     Exception e = assertThrows(IllegalArgumentException.class, () -> build(cohort));
     assertEquals(
@@ -135,7 +135,7 @@ abstract class AggregatorContract {
 
   @Test
   final void skipsAStepWithTooFewRows() {
-    assumeTrue(leastN(F) > 1, "one row is enough for " + name);
+    assumeTrue(leastN(F) > F, "any f rows are enough for " + name);
     Aggregator rule = build(new Cohort(n(), F));
     float[][] rows = Rows.random(1, leastN(F) - 1, 40);
     Exception e =

@@ -12,7 +12,7 @@ class AkselTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return nearestMedian(rows, (rows.length + 1) / 2);
   }
 

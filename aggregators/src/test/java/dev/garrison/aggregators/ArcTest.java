@@ -16,7 +16,7 @@ class ArcTest extends PreAggregatorContract {
   }
 
   @Override
-  double[][] oracle(double[][] rows, int f, long step) {
+  protected double[][] oracle(double[][] rows, int f, long step) {
     double[] norms = Arrays.stream(rows).mapToDouble(PreAggregatorContract::norm).toArray();
     double[] sorted = norms.clone();
     Arrays.sort(sorted);
@@ -31,7 +31,7 @@ class ArcTest extends PreAggregatorContract {
   }
 
   @Override
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // A norm is summed in float by segment, 64 additions at most, and its root taken
     return 3 * 64 * AggregatorContract.ROUNDING;
   }

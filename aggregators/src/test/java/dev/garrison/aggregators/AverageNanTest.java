@@ -12,17 +12,17 @@ class AverageNanTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return Rows.mean(rows);
   }
 
   @Override
-  boolean isRobust() {
+  protected boolean isRobust() {
     return false;
   }
 
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 

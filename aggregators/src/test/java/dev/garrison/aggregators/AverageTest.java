@@ -17,22 +17,22 @@ class AverageTest extends AggregatorContract implements WeightedContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return Rows.mean(rows);
   }
 
   @Override
-  boolean toleratesNonFinite() {
+  protected boolean toleratesNonFinite() {
     return false;
   }
 
   @Override
-  boolean isRobust() {
+  protected boolean isRobust() {
     return false;
   }
 
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 

@@ -22,7 +22,7 @@ class BucketingTest extends PreAggregatorContract {
   }
 
   @Override
-  double[][] oracle(double[][] rows, int f, long step) {
+  protected double[][] oracle(double[][] rows, int f, long step) {
     int[] ends = IntStream.rangeClosed(1, (rows.length + 1) / 2).map(g -> 2 * g).toArray();
     ends[ends.length - 1] = rows.length;
     return Arrays.stream(RowGroups.shuffled(rows.length, SEED.derive("bucketing", step), ends))
@@ -32,7 +32,7 @@ class BucketingTest extends PreAggregatorContract {
   }
 
   @Override
-  boolean groupsRows() {
+  protected boolean groupsRows() {
     return true;
   }
 

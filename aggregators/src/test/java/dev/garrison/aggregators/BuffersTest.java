@@ -10,13 +10,13 @@ class BuffersTest extends PreAggregatorContract {
   }
 
   @Override
-  boolean groupsRows() {
+  protected boolean groupsRows() {
     return true;
   }
 
   /** Row i is that of worker 3i, so rows that are 5 apart share a buffer. */
   @Override
-  double[][] oracle(double[][] rows, int f, long step) {
+  protected double[][] oracle(double[][] rows, int f, long step) {
     double[][] means = new double[Math.min(5, rows.length)][rows[0].length];
     for (int i = 0; i < rows.length; i++) {
       int members = (rows.length - i % 5 + 4) / 5;

@@ -12,12 +12,12 @@ class BulyanOfMultiKrumTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return KrumOracle.bulyanOfMultiKrum(rows, f);
   }
 
   @Override
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // Means of rows that were rounded already, averaged once more
     return 2 * super.tolerance(n);
   }

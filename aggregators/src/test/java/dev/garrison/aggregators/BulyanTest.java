@@ -11,12 +11,12 @@ class BulyanTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return KrumOracle.bulyan(rows, f);
   }
 
   @Override
-  boolean isSymmetric() {
+  protected boolean isSymmetric() {
     // With one neighbour the two nearest rows score each other's distance: always a tie
     return false;
   }

@@ -12,7 +12,7 @@ class CafTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     int n = rows.length;
     double[] c = new double[n];
     Arrays.fill(c, 1);
@@ -56,12 +56,12 @@ class CafTest extends AggregatorContract {
 
   /** Sums over the rows run in their order. */
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 
   @Override
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // Distances are good to 1e-7, an eigenvector to that over the gap to the next eigenvalue, which
     // for random rows is a few thousandths of the greatest at the worst
     return super.tolerance(n) + 5e-5;

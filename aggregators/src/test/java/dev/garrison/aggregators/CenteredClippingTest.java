@@ -23,7 +23,7 @@ class CenteredClippingTest extends AggregatorContract implements WeightedContrac
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[] centre = new double[rows[0].length];
     for (int iteration = 0; iteration < 2; iteration++) {
       double[] next = centre.clone();
@@ -43,18 +43,18 @@ class CenteredClippingTest extends AggregatorContract implements WeightedContrac
 
   /** It remembers, and its threshold is a length. */
   @Override
-  boolean dependsOnRowsAlone() {
+  protected boolean dependsOnRowsAlone() {
     return false;
   }
 
   /** It starts from zero. */
   @Override
-  boolean movesWithRows() {
+  protected boolean movesWithRows() {
     return false;
   }
 
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 

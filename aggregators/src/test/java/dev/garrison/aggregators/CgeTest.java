@@ -12,7 +12,7 @@ class CgeTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[][] sorted = rows.clone();
     Arrays.sort(
         sorted,
@@ -22,7 +22,7 @@ class CgeTest extends AggregatorContract {
 
   /** Norms tell where zero is. */
   @Override
-  boolean movesWithRows() {
+  protected boolean movesWithRows() {
     return false;
   }
 

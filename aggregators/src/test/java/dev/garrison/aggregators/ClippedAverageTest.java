@@ -23,7 +23,7 @@ class ClippedAverageTest extends AggregatorContract implements WeightedContract 
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[] norms =
         Arrays.stream(rows)
             .mapToDouble(row -> Math.sqrt(Rows.squaredDistance(row, new double[row.length])))
@@ -39,18 +39,18 @@ class ClippedAverageTest extends AggregatorContract implements WeightedContract 
 
   /** Sums over the rows run in their order. */
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 
   /** Norms do not move with the rows. */
   @Override
-  boolean movesWithRows() {
+  protected boolean movesWithRows() {
     return false;
   }
 
   @Override
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // A norm is summed in float by segment, 64 additions at most, and its root taken
     return super.tolerance(n) + 3 * 64 * ROUNDING;
   }

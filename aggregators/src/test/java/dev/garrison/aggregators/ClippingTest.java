@@ -17,7 +17,7 @@ class ClippingTest extends PreAggregatorContract {
   }
 
   @Override
-  double[][] oracle(double[][] rows, int f, long step) {
+  protected double[][] oracle(double[][] rows, int f, long step) {
     return Arrays.stream(rows)
         .map(
             row -> {
@@ -28,7 +28,7 @@ class ClippingTest extends PreAggregatorContract {
   }
 
   @Override
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // A norm is summed in float by segment, 64 additions at most, and its root taken
     return 3 * 64 * AggregatorContract.ROUNDING;
   }

@@ -14,7 +14,7 @@ class ClusteringTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[][] distances = new double[rows.length][rows.length];
     List<List<Integer>> clusters = new ArrayList<>();
     for (int i = 0; i < rows.length; i++) {
@@ -56,13 +56,13 @@ class ClusteringTest extends AggregatorContract {
 
   /** Directions are seen from zero. */
   @Override
-  boolean movesWithRows() {
+  protected boolean movesWithRows() {
     return false;
   }
 
   /** The mean runs in the order of the workers. */
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 

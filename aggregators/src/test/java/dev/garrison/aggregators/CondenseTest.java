@@ -18,7 +18,7 @@ class CondenseTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[] out = new double[rows[0].length];
     SplittableRandom random = null;
     for (int c = 0; c < out.length; c++) {
@@ -33,12 +33,12 @@ class CondenseTest extends AggregatorContract {
 
   /** It trusts the first worker. */
   @Override
-  boolean isRobust() {
+  protected boolean isRobust() {
     return false;
   }
 
   @Override
-  boolean isSymmetric() {
+  protected boolean isSymmetric() {
     return false;
   }
 

@@ -27,7 +27,7 @@ abstract class CoordinateWiseContract extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[] out = new double[rows[0].length];
     for (int c = 0; c < out.length; c++) {
       double[] finite =

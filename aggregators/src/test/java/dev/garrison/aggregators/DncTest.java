@@ -17,7 +17,7 @@ class DncTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[] equal = new double[rows.length];
     Arrays.fill(equal, 1.0 / rows.length);
     double[] top = EigenOracle.top(EigenOracle.weightedGram(rows, equal));
@@ -35,7 +35,7 @@ class DncTest extends AggregatorContract {
 
   /** The mean runs in the order of the workers. */
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 

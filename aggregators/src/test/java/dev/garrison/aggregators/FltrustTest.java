@@ -16,7 +16,7 @@ class FltrustTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     float[] trusted = new float[rows[0].length];
     Rows.trusted(0, trusted);
     return oracle(rows, Rows.wide(new float[][] {trusted})[0]);
@@ -49,18 +49,18 @@ class FltrustTest extends AggregatorContract {
 
   /** The length of the output is the server's own gradient's. */
   @Override
-  boolean dependsOnRowsAlone() {
+  protected boolean dependsOnRowsAlone() {
     return false;
   }
 
   @Override
-  boolean isEquivariant() {
+  protected boolean isEquivariant() {
     return false;
   }
 
   /** The sum runs in the order of the workers. */
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 

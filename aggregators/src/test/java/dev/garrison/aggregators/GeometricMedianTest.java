@@ -23,18 +23,18 @@ class GeometricMedianTest extends AggregatorContract implements WeightedContract
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return GeometricMedianOracle.of(rows, 100, 1e-6, 1e-6);
   }
 
   /** Sums over the rows run in their order. */
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 
   @Override
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // The weighted sum rounds like a mean. Besides, the iteration may stop a step sooner or later,
     // at a step of 1e-6 distances to the rows, which are up to 2 per coordinate
     return super.tolerance(n) + 4e-6;

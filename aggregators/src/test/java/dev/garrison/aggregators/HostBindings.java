@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.core.Bindings;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Seed;
 
 /**
@@ -22,6 +23,8 @@ final class HostBindings {
 
   static Bindings of(int workers, Cohort cohort, Weights weights) {
     return Bindings.none()
+        .with(ParameterRanges.class, ParameterRanges.whole())
+        .with(RowsNeeded.class, () -> 1)
         .with(Cohort.class, cohort)
         .with(Seed.class, new Seed(7))
         .with(Weights.class, weights)

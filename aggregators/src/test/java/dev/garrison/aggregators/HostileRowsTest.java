@@ -78,6 +78,11 @@ class HostileRowsTest {
         .filter(plugin -> !plugin.provided().contains(PluginRegistry.class))
         // Its means are those of bucketing, and its number of rows depends on the workers' ids
         .filter(plugin -> plugin.type() != Buffers.class)
+        // These promises are about one step; what remembers workers has tests of its own
+        .filter(
+            plugin ->
+                !List.of(Reputation.class, ServerMomentum.class, Foolsgold.class)
+                    .contains(plugin.type()))
         .map(PluginDescription::name)
         .toList();
   }

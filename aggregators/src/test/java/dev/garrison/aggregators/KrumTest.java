@@ -12,7 +12,7 @@ class KrumTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return rows[KrumOracle.ranking(rows, rows.length - f - 2)[0]];
   }
 

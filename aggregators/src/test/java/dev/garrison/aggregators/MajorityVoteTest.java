@@ -24,7 +24,7 @@ class MajorityVoteTest extends CoordinateWiseContract {
   }
 
   @Override
-  boolean isEquivariant() {
+  protected boolean isEquivariant() {
     return false;
   }
 

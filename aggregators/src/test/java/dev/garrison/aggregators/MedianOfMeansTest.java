@@ -31,7 +31,7 @@ class MedianOfMeansTest extends CoordinateWiseContract {
 
   /** The median of the groups' means, each of the finite values. */
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     int n = rows.length;
     int k = 2 * f + 1;
     int[] ends = IntStream.rangeClosed(1, k).map(g -> g * n / k).toArray();
@@ -52,7 +52,7 @@ class MedianOfMeansTest extends CoordinateWiseContract {
   }
 
   @Override
-  boolean isSymmetric() {
+  protected boolean isSymmetric() {
     return false;
   }
 

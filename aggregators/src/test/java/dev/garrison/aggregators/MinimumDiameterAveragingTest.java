@@ -12,7 +12,7 @@ class MinimumDiameterAveragingTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[][] distances = new double[rows.length][rows.length];
     for (int i = 0; i < rows.length; i++) {
       for (int j = 0; j < rows.length; j++) {
@@ -25,7 +25,7 @@ class MinimumDiameterAveragingTest extends AggregatorContract {
 
   /** Sets share their two farthest rows, and then the order decides. */
   @Override
-  boolean isSymmetric() {
+  protected boolean isSymmetric() {
     return false;
   }
 

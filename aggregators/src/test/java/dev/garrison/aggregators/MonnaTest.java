@@ -16,7 +16,7 @@ class MonnaTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[][] sorted = rows.clone();
     double[] centre = rows[trusted(rows.length)];
     Arrays.sort(sorted, Comparator.comparingDouble(row -> Rows.squaredDistance(row, centre)));
@@ -30,7 +30,7 @@ class MonnaTest extends AggregatorContract {
 
   /** One worker is not like the others. */
   @Override
-  boolean isSymmetric() {
+  protected boolean isSymmetric() {
     return false;
   }
 

@@ -17,7 +17,7 @@ class MultiKrumTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     return KrumOracle.multiKrum(rows, f, rows.length - f - 2);
   }
 

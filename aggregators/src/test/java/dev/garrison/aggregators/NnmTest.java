@@ -16,7 +16,7 @@ class NnmTest extends PreAggregatorContract {
   }
 
   @Override
-  double[][] oracle(double[][] rows, int f, long step) {
+  protected double[][] oracle(double[][] rows, int f, long step) {
     return Arrays.stream(rows)
         .map(
             row ->

@@ -3,7 +3,9 @@ package dev.garrison.aggregators;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.garrison.core.Stateful;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What every pre-aggregator keeps to, whatever it computes. Each one's test inherits it. */
-abstract class PreAggregatorContract {
+public abstract class PreAggregatorContract {
   static final int N = 10;
   static final int F = 3;
   private static final long STEP = 6;
@@ -24,7 +26,7 @@ abstract class PreAggregatorContract {
   /**
    * @param golden hash of {@link #givesTheSameBitsWithEveryKernel}'s results
    */
-  PreAggregatorContract(Function<Cohort, PreAggregator> rule, int golden) {
+  protected PreAggregatorContract(Function<Cohort, PreAggregator> rule, int golden) {
     this.rule = rule;
     this.golden = golden;
   }
@@ -34,15 +36,15 @@ abstract class PreAggregatorContract {
   }
 
   /** The rows that come out, in double, slowly and obviously. */
-  abstract double[][] oracle(double[][] rows, int f, long step);
+  protected abstract double[][] oracle(double[][] rows, int f, long step);
 
   /** Whether a hostile row leaves the others of its group finite, rather than staying as it is. */
-  boolean groupsRows() {
+  protected boolean groupsRows() {
     return false;
   }
 
   /** Error of one coordinate, against the oracle, for n values of size up to 3. */
-  double tolerance(int n) {
+  protected double tolerance(int n) {
     // n additions and a division, each rounding a number no greater than 3n, over n
     return 3 * (n + 1) * AggregatorContract.ROUNDING;
   }
@@ -94,9 +96,8 @@ abstract class PreAggregatorContract {
   final void mapsNAndFEachByItself() {
     PreAggregator step = build();
     for (int n = 1; n <= N; n++) {
-      for (int f = 0; f <= F; f++) {
-        Cohort apart =
-            new Cohort(step.after(new Cohort(n, 0)).n(), step.after(new Cohort(N, f)).f());
+      for (int f = 0; f <= Math.min(F, n); f++) {
+        Cohort apart = step.after(new Cohort(N, f)).reducedTo(step.after(new Cohort(n, 0)).n());
         assertEquals(apart, step.after(new Cohort(n, f)));
       }
     }
@@ -212,6 +213,7 @@ abstract class PreAggregatorContract {
   @Test
   final void reusesItsRowsWithoutATrace() {
     PreAggregator step = build();
+    assumeFalse(step instanceof Stateful, "it remembers");
     Proposals given = proposals(STEP, Rows.random(10, N, 5000));
     float[][] first = Rows.copy(step.apply(given).rows());
     step.apply(proposals(STEP, withHostileRows(11, 9000)));

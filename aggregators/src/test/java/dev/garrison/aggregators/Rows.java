@@ -1,7 +1,10 @@
 package dev.garrison.aggregators;
 
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Floats;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Rows for tests: drawn from a seed, copied, measured in double. */
 final class Rows {
@@ -105,5 +108,41 @@ final class Rows {
         .mapToDouble(Double::doubleValue)
         .average()
         .orElseThrow();
+  }
+
+  /** Rows between semicolons, their values between spaces. */
+  static float[][] parse(String text) {
+    return Splitter.on("; ")
+        .splitToStream(text)
+        .map(
+            row -> Floats.toArray(Splitter.on(' ').splitToStream(row).map(Float::valueOf).toList()))
+        .toArray(float[][]::new);
+  }
+
+  static double norm(double[] row) {
+    return Math.sqrt(squaredDistance(row, new double[row.length]));
+  }
+
+  static double cosine(double[] a, double[] b) {
+    return IntStream.range(0, a.length).mapToDouble(c -> a[c] * b[c]).sum() / (norm(a) * norm(b));
+  }
+
+  static double[] weighted(double[][] rows, double[] weights) {
+    double total = Arrays.stream(weights).sum();
+    return IntStream.range(0, rows[0].length)
+        .mapToDouble(
+            c ->
+                total == 0
+                    ? 0
+                    : IntStream.range(0, rows.length)
+                            .mapToDouble(i -> weights[i] * rows[i][c])
+                            .sum()
+                        / total)
+        .toArray();
+  }
+
+  static double[] clipped(double[] row, double limit) {
+    double factor = Math.min(1, limit / norm(row));
+    return Arrays.stream(row).map(x -> x * factor).toArray();
   }
 }

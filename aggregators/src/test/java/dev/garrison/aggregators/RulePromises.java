@@ -50,6 +50,22 @@ final class RulePromises {
           Map.entry("clustering", noLongerThan(DistancePromises::leastGoodNormPastTheMiddle)),
           // A mean of rows clipped to the median norm
           Map.entry("clipped-average", noLongerThan(DistancePromises::leastGoodNormPastTheMiddle)),
+          Map.entry("flame", noLongerThan(DistancePromises::leastGoodNormPastTheMiddle)),
+          Map.entry("lasa", noLongerThan(DistancePromises::leastGoodNormPastTheMiddle)),
+          // It starts within a diameter of a good row, and its sum of distances only falls
+          Map.entry(
+              "rfa",
+              nearGoodMean(
+                  seen -> 2.0 * seen.count() * seen.diameter() / (seen.count() - 2 * seen.bad()))),
+          // τ = 1 for each bucket of three
+          Map.entry(
+              "scc",
+              run ->
+                  Promise.atMost(
+                      "way",
+                      SeenRows.distance(run.out(), run.before()),
+                      Math.ceil(run.seen().count() / 3.0),
+                      SeenRows.norm(run.before()))),
           Map.entry("fltrust", DistancePromises::theWayOfTheServersGradient),
           Map.entry("caf", nearGoodMean(VariancePromises::cafReach)),
           Map.entry("smea", nearGoodMean(VariancePromises::smeaReach)),

@@ -18,7 +18,7 @@ class SignguardTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double median =
         Rows.median(Arrays.stream(rows).mapToDouble(SignguardTest::norm).sorted().toArray());
     int d = rows[0].length;
@@ -47,13 +47,13 @@ class SignguardTest extends AggregatorContract {
 
   /** Signs and norms tell where zero is. */
   @Override
-  boolean movesWithRows() {
+  protected boolean movesWithRows() {
     return false;
   }
 
   /** Shares of few coordinates are often equal, and then the order decides. */
   @Override
-  boolean isSymmetric() {
+  protected boolean isSymmetric() {
     return false;
   }
 

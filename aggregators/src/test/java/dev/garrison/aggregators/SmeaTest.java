@@ -12,7 +12,7 @@ class SmeaTest extends AggregatorContract {
   }
 
   @Override
-  double[] oracle(double[][] rows, int f) {
+  protected double[] oracle(double[][] rows, int f) {
     double[] equal = new double[rows.length - f];
     Arrays.fill(equal, 1.0 / equal.length);
     double[][] best = null;
@@ -30,7 +30,7 @@ class SmeaTest extends AggregatorContract {
 
   /** The mean runs in the order of the workers. */
   @Override
-  boolean isSymmetricToTheBit() {
+  protected boolean isSymmetricToTheBit() {
     return false;
   }
 

@@ -39,7 +39,7 @@ class VectorWiseNamesTest {
     Map<String, Class<?>> names =
         Map.ofEntries(
             Map.entry("geometric-median", GeometricMedian.class),
-            Map.entry("rfa,iterations:10,tolerance:1e-3,nu:0.1", GeometricMedian.class),
+            Map.entry("geomed,iterations:10,tolerance:1e-3,nu:0.1", GeometricMedian.class),
             Map.entry("geomed", GeometricMedian.class),
             Map.entry("cge", Cge.class),
             Map.entry("monna", Monna.class),
@@ -72,7 +72,7 @@ class VectorWiseNamesTest {
             "centered-clipping: needs tau > 0, got 0.0",
             "dnc,c:6",
             "dnc: needs c * f < n, got c=6.0, f=2, n=11",
-            "rfa,nu:0",
+            "geomed,nu:0",
             "geometric-median: needs nu > 0, got 0.0");
     mistakes.forEach(
         (spec, message) ->

@@ -7,6 +7,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;

@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -15,10 +15,9 @@ import java.util.stream.IntStream;
  * @param slots for each of them the local step of a round, from 0, after which the node begins an
  *     exchange with it; empty if the graph has no plan
  */
-public record PeerGraph(
-    ImmutableList<ImmutableIntArray> neighbours, ImmutableList<ImmutableIntArray> slots) {
+public record PeerGraph(List<Indices> neighbours, List<Indices> slots) {
   /** A graph without a plan of exchanges. */
-  public PeerGraph(ImmutableList<ImmutableIntArray> neighbours) {
+  public PeerGraph(List<Indices> neighbours) {
     this(neighbours, ImmutableList.of());
   }
 
@@ -27,6 +26,8 @@ public record PeerGraph(
    * two.
    */
   public PeerGraph {
+    neighbours = List.copyOf(neighbours);
+    slots = List.copyOf(slots);
     for (int node = 0; node < neighbours.size(); node++) {
       for (int other : neighbours.get(node).asList()) {
         if (other < 0 || other >= neighbours.size() || other == node) {
@@ -56,8 +57,7 @@ public record PeerGraph(
       all.get(edge[1]).add(edge[0]);
     }
     PeerGraph graph =
-        new PeerGraph(
-            all.stream().map(ImmutableIntArray::copyOf).collect(ImmutableList.toImmutableList()));
+        new PeerGraph(all.stream().map(Indices::copyOf).collect(ImmutableList.toImmutableList()));
     BitSet everybody = new BitSet();
     everybody.set(0, nodes);
     graph.refuseParts(everybody, "the graph");
@@ -72,9 +72,9 @@ public record PeerGraph(
    */
   public PeerGraph withSlots(int localSteps) {
     int[][] busy = new int[nodes()][localSteps];
-    ImmutableList.Builder<ImmutableIntArray> all = ImmutableList.builder();
+    ImmutableList.Builder<Indices> all = ImmutableList.builder();
     for (int node = 0; node < nodes(); node++) {
-      ImmutableIntArray.Builder own = ImmutableIntArray.builder();
+      IntStream.Builder own = IntStream.builder();
       for (int other : neighbours.get(node).asList()) {
         int best = 0;
         for (int slot = 1; slot < localSteps; slot++) {
@@ -86,7 +86,7 @@ public record PeerGraph(
         busy[other][best]++;
         own.add(best);
       }
-      all.add(own.build());
+      all.add(Indices.copyOf(own.build()));
     }
     return new PeerGraph(neighbours, all.build());
   }

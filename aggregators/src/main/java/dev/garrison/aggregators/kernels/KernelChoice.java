@@ -1,8 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
 import java.lang.reflect.InvocationTargetException;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
  * Chooses the implementation, once: vectors if the JVM was started with {@code --add-modules
@@ -17,16 +15,25 @@ final class KernelChoice {
   private KernelChoice() {}
 
   static Kernels choose() {
-    Logger log = LogManager.getLogger(Vectors.class);
+    // The JDK's own, so that a program that uses only the rules needs no logging library
+    System.Logger log = System.getLogger(Vectors.class.getName());
     String wanted = System.getProperty(PROPERTY, "vector");
     if (!wanted.equals("vector") && !wanted.equals("scalar")) {
-      log.warn("{}: expected scalar or vector, got \"{}\"; ignored", PROPERTY, wanted);
+      log.log(
+          System.Logger.Level.WARNING,
+          "{0}: expected scalar or vector, got \"{1}\"; ignored",
+          PROPERTY,
+          wanted);
     }
     Kernels kernels = new ScalarKernels();
     String reason = PROPERTY + "=scalar";
     if (!wanted.equals("scalar")) {
       if (ModuleLayer.boot().findModule(MODULE).isEmpty()) {
         reason = "module " + MODULE + " is absent";
+        log.log(
+            System.Logger.Level.INFO,
+            "Garrison computes without vectors; java --add-modules {0} makes its rules faster",
+            MODULE);
       } else {
         try {
           kernels = vectorized();
@@ -36,7 +43,7 @@ final class KernelChoice {
         }
       }
     }
-    log.debug("vector kernels: {} ({})", kernels.name(), reason);
+    log.log(System.Logger.Level.DEBUG, "vector kernels: {0} ({1})", kernels.name(), reason);
     return kernels;
   }
 

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators.kernels;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * All pairwise squared distances of n rows of length d, and which rows are finite, in one pass.
@@ -23,6 +24,7 @@ public final class PairwiseDistances {
   private double[] partial = {};
   private double[] squared = {};
   private boolean[] finite = {};
+  private Object occasion;
 
   /**
    * Reads the rows.
@@ -42,6 +44,7 @@ public final class PairwiseDistances {
    */
   public void computeInFloat(float[][] rows) {
     n = rows.length;
+    occasion = null;
     pairs = n * (n - 1) / 2;
     int d = rows[0].length;
     for (float[] row : rows) {
@@ -63,6 +66,54 @@ public final class PairwiseDistances {
     Arrays.fill(partial, 0, blocks * pairs, 0);
     ColumnBlocks.forEach(d, columns, (from, to, block) -> block(rows, from, to, block * pairs));
     addUp(blocks);
+  }
+
+  /**
+   * As {@link #compute(float[][])}, to the same bits. If the last call had the same occasion, only
+   * n distances are measured.
+   *
+   * @param same stands for these rows
+   * @param changing the only array among them that changes between such calls; it may be several
+   *     rows
+   */
+  public void compute(float[][] rows, Object same, float[] changing) {
+    if (occasion == same) {
+      remeasure(rows, changing);
+      if (areUsual()) {
+        return;
+      }
+    }
+    computeInFloat(rows);
+    occasion = areUsual() ? same : null;
+    measureOverflowed(rows);
+  }
+
+  private boolean areUsual() {
+    return n > 1 && Arrays.stream(squared).allMatch(Double::isFinite);
+  }
+
+  private void remeasure(float[][] rows, float[] changing) {
+    int columns = ColumnBlocks.columnsFor(changing.length, pairs);
+    int[] copies = IntStream.range(0, n).filter(i -> rows[i] == changing).toArray();
+    ColumnBlocks.forEach(
+        changing.length,
+        columns,
+        (from, to, block) -> {
+          float[] scratch = Segments.scratch();
+          for (int j = 0; j < n; j++) {
+            double sum = 0;
+            for (int start = from, length; start < to; start += length) {
+              length = Segments.length(start, to);
+              sum += Segments.squaredDistance(changing, rows[j], start, length, scratch);
+            }
+            for (int i : copies) {
+              if (i != j) {
+                partial[block * pairs + pair(Math.min(i, j), Math.max(i, j))] = sum;
+              }
+            }
+          }
+        });
+    addUp(ColumnBlocks.count(changing.length, columns));
   }
 
   /** Number of rows last read. */

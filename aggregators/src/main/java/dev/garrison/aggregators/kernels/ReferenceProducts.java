@@ -102,4 +102,10 @@ public final class ReferenceProducts {
     Arrays.fill(wide, length, padded, 0);
     return padded;
   }
+
+  /** The cosine of a row's angle to the reference; 0 if either is zero. */
+  public double cosine(int i) {
+    double lengths = Math.sqrt(squared(i)) * Math.sqrt(squaredReference());
+    return lengths == 0 ? 0 : product(i) / lengths;
+  }
 }

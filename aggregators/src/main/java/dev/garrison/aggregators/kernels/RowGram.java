@@ -124,4 +124,10 @@ public final class RowGram {
       }
     }
   }
+
+  /** The cosine of two rows' angle; 0 if one is the centre. */
+  public double cosine(int i, int j) {
+    double product = Math.sqrt(gram[i][i]) * Math.sqrt(gram[j][j]);
+    return product == 0 ? 0 : gram[i][j] / product;
+  }
 }

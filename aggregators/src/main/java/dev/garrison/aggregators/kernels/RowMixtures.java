@@ -1,6 +1,11 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 
 /**
  * Means of groups of rows, combined coordinate by coordinate without ever being whole: each block
@@ -9,6 +14,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * <p>Rows are not modified. Any thread; parallel over blocks of columns.
  */
 public final class RowMixtures {
+  /** Columns at a time, so that rows and means stay in the second-level cache. */
+  private static final int PART = 512;
+
   private final ColumnSorter sorter;
   private final boolean ofFinite;
   private final ConcurrentLinkedQueue<float[][]> idle = new ConcurrentLinkedQueue<>();
@@ -37,23 +45,41 @@ public final class RowMixtures {
    * @param f how many of the means may be Byzantine
    */
   public void combine(float[][][] groups, int f, float[] out) {
-    ColumnBlocks.forEach(out.length, (from, to, block) -> combine(groups, f, from, to, out));
+    int[] first = firstOfEach(groups);
+    ColumnBlocks.forEach(out.length, (from, to, block) -> combine(groups, first, f, from, to, out));
   }
 
-  private void combine(float[][][] groups, int f, int from, int to, float[] out) {
+  /** For each group, the number of the first one that has the very same arrays. */
+  public static int[] firstOfEach(float[][][] groups) {
+    Map<List<float[]>, Integer> seen = new HashMap<>();
+    return IntStream.range(0, groups.length)
+        .map(g -> seen.computeIfAbsent(Arrays.asList(groups[g]), group -> g))
+        .toArray();
+  }
+
+  private void combine(float[][][] groups, int[] first, int f, int from, int to, float[] out) {
     float[][] taken = idle.poll();
-    float[][] means =
-        taken != null && taken.length == groups.length
-            ? taken
-            : new float[groups.length][ColumnBlocks.COLUMNS];
-    for (int g = 0; g < groups.length; g++) {
-      if (ofFinite) {
-        RowMeans.meanOfFinite(groups[g], from, to - from, Float.NaN, means[g], 0);
-      } else {
-        RowMeans.mean(groups[g], from, to - from, means[g], 0);
+    float[][] scratch =
+        taken != null && taken.length == groups.length ? taken : new float[groups.length][PART];
+    float[][] means = new float[groups.length][];
+    Arrays.setAll(means, g -> scratch[first[g]]);
+    for (int start = from; start < to; start += PART) {
+      int length = Math.min(PART, to - start);
+      for (int g = 0; g < groups.length; g++) {
+        if (first[g] == g) {
+          mean(groups[g], start, length, means[g]);
+        }
       }
+      sorter.combine(means, f, 0, length, out, start);
     }
-    sorter.combine(means, f, 0, to - from, out, from);
-    idle.offer(means);
+    idle.offer(scratch);
+  }
+
+  private void mean(float[][] group, int from, int length, float[] out) {
+    if (ofFinite) {
+      RowMeans.meanOfFinite(group, from, length, Float.NaN, out, 0);
+    } else {
+      RowMeans.mean(group, from, length, out, 0);
+    }
   }
 }

@@ -81,4 +81,10 @@ public final class Vectors {
           "expected vectors of equal length, got " + a.length + " and " + b.length);
     }
   }
+
+  /** The nearest finite float; NaN stays NaN. */
+  public static float saturated(double value) {
+    float near = (float) value;
+    return Float.isInfinite(near) ? Math.copySign(Float.MAX_VALUE, near) : near;
+  }
 }

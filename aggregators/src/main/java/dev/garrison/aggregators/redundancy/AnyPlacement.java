@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.math.IntMath;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import java.util.stream.IntStream;
 
 /**
@@ -23,7 +23,7 @@ record AnyPlacement(int workers, int replication) implements WorstCase {
   }
 
   @Override
-  public ImmutableIntArray placement(int colluding) {
-    return ImmutableIntArray.copyOf(IntStream.range(0, colluding));
+  public Indices placement(int colluding) {
+    return Indices.copyOf(IntStream.range(0, colluding));
   }
 }

@@ -1,12 +1,13 @@
 package dev.garrison.aggregators.redundancy;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.primitives.ImmutableDoubleArray;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Provided;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.IntStream;
 
 /**
@@ -23,16 +24,21 @@ import java.util.stream.IntStream;
  *     if a worker sends a row per batch
  */
 @Provided(value = "batches that several workers compute", option = "--assignment")
-public record Copies(
-    ImmutableList<ImmutableIntArray> batches, WorstCase worst, ImmutableDoubleArray code) {
+public record Copies(List<Indices> batches, WorstCase worst, List<Double> code) {
+  /** Copies the lists. */
+  public Copies {
+    batches = List.copyOf(batches);
+    code = List.copyOf(code);
+  }
+
   /** Finds the worst case by search. */
-  public Copies(ImmutableList<ImmutableIntArray> batches) {
+  public Copies(List<Indices> batches) {
     this(batches, new WorstPlacement(batches));
   }
 
   /** Without a code. */
-  public Copies(ImmutableList<ImmutableIntArray> batches, WorstCase worst) {
-    this(batches, worst, ImmutableDoubleArray.of());
+  public Copies(List<Indices> batches, WorstCase worst) {
+    this(batches, worst, List.of());
   }
 
   /** Number K of workers. */
@@ -56,7 +62,7 @@ public record Copies(
   }
 
   /** The senders that are some workers. */
-  public ImmutableSortedSet<Integer> senders(Set<Integer> ids) {
+  public SortedSet<Integer> senders(Set<Integer> ids) {
     return IntStream.range(0, senders())
         .filter(sender -> ids.contains(sender % workers()))
         .boxed()
@@ -65,7 +71,7 @@ public record Copies(
 
   /** Number F of batches of a step. */
   public int count() {
-    return batches.stream().flatMapToInt(ImmutableIntArray::stream).max().orElseThrow() + 1;
+    return batches.stream().flatMapToInt(Indices::stream).max().orElseThrow() + 1;
   }
 
   /** Number r of workers that compute the same batch. */
@@ -84,12 +90,12 @@ public record Copies(
   }
 
   /** What a sender's row is the sum of: batches and their weights, by the batches' numbers. */
-  public ImmutableSortedMap<Integer, Double> parts(int sender) {
+  public SortedMap<Integer, Double> parts(int sender) {
     if (code.isEmpty()) {
       return ImmutableSortedMap.of(batch(sender), 1.0);
     }
     ImmutableSortedMap.Builder<Integer, Double> parts = ImmutableSortedMap.naturalOrder();
-    for (int a = 0; a < code.length(); a++) {
+    for (int a = 0; a < code.size(); a++) {
       parts.put((sender + a) % count(), code.get(a));
     }
     return parts.buildOrThrow();

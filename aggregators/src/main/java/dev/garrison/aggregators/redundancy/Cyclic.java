@@ -1,10 +1,10 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableDoubleArray;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -49,11 +49,11 @@ public final class Cyclic implements BatchAssignment {
           "cyclic: needs an odd number of workers, got %d; %d or %d would do, or plain:true"
               .formatted(workers, workers - 1, workers + 1));
     }
-    ImmutableList<ImmutableIntArray> batches =
+    List<Indices> batches =
         IntStream.range(0, workers)
             .mapToObj(
                 worker ->
-                    ImmutableIntArray.copyOf(
+                    Indices.copyOf(
                         IntStream.range(worker, worker + own)
                             .map(batch -> batch % workers)
                             .sorted()))
@@ -61,6 +61,6 @@ public final class Cyclic implements BatchAssignment {
     return new Copies(
         batches,
         new WorstPlacement(batches),
-        plain ? ImmutableDoubleArray.of() : new CyclicCode(workers, colluding).weights());
+        plain ? List.of() : new CyclicCode(workers, colluding).weights().asList());
   }
 }

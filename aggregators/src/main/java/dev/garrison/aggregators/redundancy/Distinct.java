@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Plugin;
 import java.util.stream.IntStream;
 
@@ -11,9 +11,7 @@ public final class Distinct implements BatchAssignment {
   @Override
   public Copies copies(int workers) {
     return new Copies(
-        IntStream.range(0, workers)
-            .mapToObj(ImmutableIntArray::of)
-            .collect(ImmutableList.toImmutableList()),
+        IntStream.range(0, workers).mapToObj(Indices::of).collect(ImmutableList.toImmutableList()),
         new OneEach(workers, 1));
   }
 }

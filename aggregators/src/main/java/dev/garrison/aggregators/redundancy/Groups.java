@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.stream.IntStream;
@@ -41,7 +41,7 @@ public final class Groups implements BatchAssignment {
     }
     return new Copies(
         IntStream.range(0, workers)
-            .mapToObj(worker -> ImmutableIntArray.of(worker / size))
+            .mapToObj(worker -> Indices.of(worker / size))
             .collect(ImmutableList.toImmutableList()),
         new OneEach(workers, size));
   }

@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.List;
@@ -42,10 +42,10 @@ public final class Mols implements BatchAssignment {
               .formatted(workers, replication, examples(workers)));
     }
     Field field = Field.of(side);
-    ImmutableList.Builder<ImmutableIntArray> batches = ImmutableList.builder();
+    ImmutableList.Builder<Indices> batches = ImmutableList.builder();
     for (int square = 1; square <= replication; square++) {
       for (int symbol = 0; symbol < side; symbol++) {
-        ImmutableIntArray.Builder own = ImmutableIntArray.builder(side);
+        IntStream.Builder own = IntStream.builder();
         for (int row = 0; row < side; row++) {
           for (int column = 0; column < side; column++) {
             if (field.plus(field.times(square, row), column) == symbol) {
@@ -53,7 +53,7 @@ public final class Mols implements BatchAssignment {
             }
           }
         }
-        batches.add(own.build());
+        batches.add(Indices.copyOf(own.build()));
       }
     }
     return new Copies(batches.build());

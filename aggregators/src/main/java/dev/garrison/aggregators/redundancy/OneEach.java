@@ -1,6 +1,6 @@
 package dev.garrison.aggregators.redundancy;
 
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import java.util.stream.IntStream;
 
 /**
@@ -22,14 +22,14 @@ record OneEach(int workers, int size) implements WorstCase {
 
   /** The first members of the first groups; whoever is left over goes where there is room. */
   @Override
-  public ImmutableIntArray placement(int colluding) {
+  public Indices placement(int colluding) {
     int groups = owned(colluding);
     int inMajorities = groups * majority();
     IntStream majorities =
         IntStream.range(0, inMajorities).map(i -> i / majority() * size + i % majority());
     IntStream others =
         IntStream.range(0, workers).filter(id -> id / size >= groups || id % size >= majority());
-    return ImmutableIntArray.copyOf(
+    return Indices.copyOf(
         IntStream.concat(majorities, others.limit(colluding - inMajorities)).sorted());
   }
 }

@@ -1,9 +1,11 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Batches and workers as the two sides of a Ramanujan graph, whose expansion keeps colluders from
@@ -60,29 +62,29 @@ public final class Ramanujan implements BatchAssignment {
     return new Copies(kind == 1 ? ofColumns(side) : ofRows(side));
   }
 
-  private ImmutableList<ImmutableIntArray> ofColumns(int side) {
-    ImmutableList.Builder<ImmutableIntArray> batches = ImmutableList.builder();
+  private List<Indices> ofColumns(int side) {
+    ImmutableList.Builder<Indices> batches = ImmutableList.builder();
     for (int b = 0; b < blocks; b++) {
       for (int j = 0; j < side; j++) {
-        ImmutableIntArray.Builder own = ImmutableIntArray.builder(side);
+        IntStream.Builder own = IntStream.builder();
         for (int a = 0; a < side; a++) {
           own.add(a * side + (j + a * b) % side);
         }
-        batches.add(own.build());
+        batches.add(Indices.copyOf(own.build()));
       }
     }
     return batches.build();
   }
 
-  private ImmutableList<ImmutableIntArray> ofRows(int side) {
-    ImmutableList.Builder<ImmutableIntArray> batches = ImmutableList.builder();
+  private List<Indices> ofRows(int side) {
+    ImmutableList.Builder<Indices> batches = ImmutableList.builder();
     for (int a = 0; a < side; a++) {
       for (int i = 0; i < side; i++) {
-        ImmutableIntArray.Builder own = ImmutableIntArray.builder(blocks);
+        IntStream.Builder own = IntStream.builder();
         for (int b = 0; b < blocks; b++) {
           own.add(b * side + Math.floorMod(i - a * b, side));
         }
-        batches.add(own.build());
+        batches.add(Indices.copyOf(own.build()));
       }
     }
     return batches.build();

@@ -2,7 +2,7 @@ package dev.garrison.aggregators.redundancy;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.math.IntMath;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.ArrayList;
@@ -40,8 +40,8 @@ public final class Subset implements BatchAssignment {
           "subset: with replication:%d it takes %d to %d workers, got %d"
               .formatted(replication, replication, mostWorkers(), workers));
     }
-    List<ImmutableIntArray.Builder> batches =
-        IntStream.range(0, workers).mapToObj(worker -> ImmutableIntArray.builder()).toList();
+    List<IntStream.Builder> batches =
+        IntStream.range(0, workers).mapToObj(worker -> IntStream.builder()).toList();
     int[] set = IntStream.range(0, replication).toArray();
     int batch = 0;
     do {
@@ -50,8 +50,8 @@ public final class Subset implements BatchAssignment {
       }
       batch++;
     } while (next(set, workers));
-    List<ImmutableIntArray> all = new ArrayList<>();
-    batches.forEach(own -> all.add(own.build()));
+    List<Indices> all = new ArrayList<>();
+    batches.forEach(own -> all.add(Indices.copyOf(own.build())));
     return new Copies(ImmutableList.copyOf(all), new AnyPlacement(workers, replication));
   }
 

@@ -1,6 +1,6 @@
 package dev.garrison.aggregators.redundancy;
 
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 
 /** What colluding workers can do to a vote at worst. Any thread. */
 public interface WorstCase {
@@ -13,5 +13,5 @@ public interface WorstCase {
   int owned(int colluding);
 
   /** Workers that own the most batches together, as far as that is known; increasing ids. */
-  ImmutableIntArray placement(int colluding);
+  Indices placement(int colluding);
 }

@@ -1,9 +1,9 @@
 package dev.garrison.aggregators.redundancy;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -17,16 +17,16 @@ final class WorstPlacement implements WorstCase {
   /** About a second. */
   private static final long NODES = 30_000_000;
 
-  private final ImmutableList<ImmutableIntArray> batches;
+  private final List<Indices> batches;
   private final int count;
   private final int majority;
   private final Map<Integer, Found> found = new ConcurrentHashMap<>();
 
-  private record Found(int owned, boolean exact, ImmutableIntArray placement) {}
+  private record Found(int owned, boolean exact, Indices placement) {}
 
-  WorstPlacement(ImmutableList<ImmutableIntArray> batches) {
+  WorstPlacement(List<Indices> batches) {
     this.batches = batches;
-    this.count = batches.stream().flatMapToInt(ImmutableIntArray::stream).max().orElse(0) + 1;
+    this.count = batches.stream().flatMapToInt(Indices::stream).max().orElse(0) + 1;
     this.majority = batches.size() * batches.get(0).length() / count / 2 + 1;
   }
 
@@ -41,7 +41,7 @@ final class WorstPlacement implements WorstCase {
   }
 
   @Override
-  public ImmutableIntArray placement(int colluding) {
+  public Indices placement(int colluding) {
     return found.computeIfAbsent(colluding, q -> new Search(q).run()).placement();
   }
 
@@ -55,7 +55,7 @@ final class WorstPlacement implements WorstCase {
 
     private final Deque<Integer> chosen = new ArrayDeque<>();
     private int best = -1;
-    private ImmutableIntArray placement = ImmutableIntArray.of();
+    private Indices placement = Indices.of();
     private long nodes;
 
     Search(int colluding) {
@@ -73,7 +73,7 @@ final class WorstPlacement implements WorstCase {
       if (left == 0) {
         if (having[majority] > best) {
           best = having[majority];
-          placement = ImmutableIntArray.copyOf(chosen);
+          placement = Indices.copyOf(chosen);
         }
         return;
       }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.algorithms.SymmetricEigen;
 import dev.garrison.aggregators.gossip.graphs.Dumbbell;
 import dev.garrison.aggregators.gossip.graphs.MaliciousRing;
@@ -122,7 +122,7 @@ class GraphsTest {
     assertThrows(IllegalArgumentException.class, () -> PeerGraph.of(4, List.of(new int[] {0, 1})));
     assertThrows(
         IllegalArgumentException.class,
-        () -> new PeerGraph(ImmutableList.of(ImmutableIntArray.of(1), ImmutableIntArray.of())));
+        () -> new PeerGraph(ImmutableList.of(Indices.of(1), Indices.of())));
     BitSet ends = new BitSet();
     ends.set(0);
     ends.set(2);
@@ -158,9 +158,7 @@ class GraphsTest {
     Files.writeString(file, text);
     PeerGraph own = graph("file,path:" + file, 3, 1);
     assertEquals(graph("star", 3, 1).neighbours(), own.neighbours());
-    assertEquals(
-        List.of(ImmutableIntArray.of(4, 0), ImmutableIntArray.of(0), ImmutableIntArray.of(7)),
-        own.slots());
+    assertEquals(List.of(Indices.of(4, 0), Indices.of(0), Indices.of(7)), own.slots());
 
     assertRefused(file, text, "it has 3 nodes, and --nb-workers says 4", 4);
     assertRefused(file, text.replace("\"a\": 7", ""), "a has the neighbour c, which does not", 3);

@@ -3,7 +3,7 @@ package dev.garrison.aggregators.redundancy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +40,7 @@ class BatchAssignmentTest {
     assertEquals(now.count(), copies.count());
     assertEquals(now.perWorker(), copies.perWorker());
     int[] seen = new int[copies.count()];
-    for (ImmutableIntArray own : copies.batches()) {
+    for (Indices own : copies.batches()) {
       assertEquals(now.perWorker(), new HashSet<>(own.asList()).size());
       assertEquals(own.stream().sorted().boxed().toList(), own.asList());
       own.forEach(batch -> seen[batch]++);
@@ -117,7 +117,7 @@ class BatchAssignmentTest {
   }
 
   /** How many batches some workers own, counted one by one. */
-  private static int owned(Copies copies, ImmutableIntArray workers) {
+  private static int owned(Copies copies, Indices workers) {
     int[] seen = new int[copies.count()];
     workers.forEach(worker -> copies.batches().get(worker).forEach(batch -> seen[batch]++));
     return (int) Arrays.stream(seen).filter(some -> some >= copies.majority()).count();

@@ -3,11 +3,11 @@ package dev.garrison.aggregators.gossip.graphs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.Topology;
 import dev.garrison.core.Arg;
@@ -85,11 +85,11 @@ public final class NodeFile implements Topology {
       }
     }
     PeerGraph graph = PeerGraph.of(nodes, edges);
-    ImmutableList.Builder<ImmutableIntArray> slots = ImmutableList.builder();
+    ImmutableList.Builder<Indices> slots = ImmutableList.builder();
     for (int node = 0; node < nodes; node++) {
       JsonObject own = all.get(names.get(node)).getAsJsonObject().getAsJsonObject("edges");
       slots.add(
-          ImmutableIntArray.copyOf(
+          Indices.copyOf(
               graph.neighbours().get(node).stream()
                   .map(other -> own.get(names.get(other)).getAsInt())));
     }

@@ -68,7 +68,8 @@ public final class Robust implements MixingRule, Stateful {
    */
   private Aggregator rule(List<Integer> key) {
     return rules.computeIfAbsent(
-        key, absent -> create(new Cohort(key.get(1), key.get(2)), key.get(0)));
+        key,
+        absent -> create(new Cohort(key.get(1), Math.min(key.get(1), key.get(2))), key.get(0)));
   }
 
   @Override

@@ -1,6 +1,5 @@
-package dev.garrison.aggregators.asynchronous;
+package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.core.Provided;
 
 /**

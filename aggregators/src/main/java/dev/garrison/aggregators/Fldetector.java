@@ -1,0 +1,181 @@
+package dev.garrison.aggregators;
+
+import com.google.common.math.Stats;
+import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Floats;
+import dev.garrison.aggregators.algorithms.GapStatistic;
+import dev.garrison.aggregators.algorithms.HessianEstimate;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.StateNames;
+import dev.garrison.core.Stateful;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Leaves out workers whose proposals do not change as gradients would.
+ *
+ * <p>Shapes: n rows of length d. Formula: a row is predicted as its worker's last one plus B(θ_t −
+ * θ_{t−1}), with B by L-BFGS. A worker's score is its share of all prediction errors, averaged over
+ * a window. If the scores form two clusters and the upper has at most f rows, another rule gets
+ * only the lower.
+ *
+ * <p>Requirement: n ≥ 2f + 1, and the other rule's. As published, the rows left out count as
+ * Byzantine; a false alarm thus weakens the other rule. A row that is not finite is excluded and
+ * spends one of the f; too few others give a {@link NotEnoughProposalsException}.
+ *
+ * <p>Inputs are not modified. One call at a time. Cost: n·d + pairs²·d beside the other rule; a
+ * state of (n + 2·pairs + 2)·d floats.
+ *
+ * <p>Paper: Zhang et al. 2022, FLDetector, KDD.
+ */
+@Plugin(
+    name = "fldetector",
+    summary =
+        "another rule, without the workers whose proposals are hard to predict; promises nothing",
+    paper = "Zhang et al. 2022, FLDetector, KDD")
+@Requires(perF = 2, plus = 1)
+public final class Fldetector implements Aggregator, Stateful {
+  private final FiniteRows rows;
+  private final List<Aggregator> rules;
+  private final ServerParameters parameters;
+  private final Seed seed;
+  private final int window;
+  private final int pairs;
+  private final int warmup;
+  private final HessianEstimate hessian = new HessianEstimate();
+  private final WorkerRows sent = new WorkerRows();
+  private final WorkerRows errors = new WorkerRows();
+
+  /**
+   * The changes of parameters and output, in turns, and behind them their last values. No array
+   * here ever changes.
+   */
+  private final List<float[]> history = new ArrayList<>();
+
+  /** The other rule must have no memory. */
+  public Fldetector(
+      Cohort cohort,
+      Seed seed,
+      PluginRegistry registry,
+      ServerParameters parameters,
+      @Arg(name = "rule", value = "median", help = "rule for the rows that stay") PluginSpec rule,
+      @Arg(name = "window", value = "10", min = 1, help = "steps that a score averages") int window,
+      @Arg(name = "pairs", value = "10", min = 1, help = "steps that estimate the Hessian")
+          int pairs,
+      @Arg(name = "warmup", value = "50", min = 0, help = "steps before the first window")
+          int warmup) {
+    this.rows = new FiniteRows(Fldetector.class, cohort);
+    this.rules = InnerRule.byRowsLeftOut(registry, rule, cohort, seed.derive("rule"));
+    this.parameters = parameters;
+    this.seed = seed;
+    this.window = window;
+    this.pairs = pairs;
+    this.warmup = warmup;
+  }
+
+  @Override
+  public void aggregate(Proposals proposals, float[] out) {
+    proposals.checkOutput(out);
+    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    float[] now = new float[out.length];
+    parameters.copyTo(now);
+    int last = history.size() - 2;
+    float[] moved = difference(now, last < 0 ? now : history.get(last));
+    hessian.multiply(history.subList(0, Math.max(0, last)), moved, out);
+    int[] kept = kept(scores(proposals, out), proposals.step());
+    rows.excludeAllBut(kept);
+    int f = rows.f() - (rows.count() - kept.length);
+    InnerRule.aggregate(
+        proposals,
+        IntStream.of(kept).map(rows::index).toArray(),
+        rules.get(rules.size() - 1 - f),
+        out);
+    if (last >= 0) {
+      history.set(last, moved);
+      history.set(last + 1, difference(out, history.get(last + 1)));
+    }
+    history.add(now);
+    history.add(out.clone());
+    history.subList(0, Math.max(0, history.size() - 2 * pairs - 2)).clear();
+  }
+
+  private int[] kept(double[] scores, long step) {
+    double bound =
+        step < (long) warmup + window
+            ? Double.POSITIVE_INFINITY
+            : GapStatistic.upperCluster(scores, seed.derive("gap", step).random());
+    int[] lower = IntStream.range(0, scores.length).filter(i -> scores[i] < bound).toArray();
+    return scores.length - lower.length <= rows.f()
+        ? lower
+        : IntStream.range(0, scores.length).toArray();
+  }
+
+  /** The finite rows' scores. Any other row is noted with the step's greatest error. */
+  private double[] scores(Proposals proposals, float[] change) {
+    double[] finite =
+        IntStream.range(0, rows.count())
+            .mapToDouble(i -> error(proposals.worker(rows.index(i)), rows.row(i), change))
+            .toArray();
+    double total = Arrays.stream(finite).sum();
+    double[] all = new double[proposals.count()];
+    Arrays.fill(all, Doubles.max(finite));
+    for (int i = 0; i < finite.length; i++) {
+      all[rows.index(i)] = finite[i];
+    }
+    for (int i = 0; i < all.length; i++) {
+      float[] recent = errors.of(proposals.worker(i), window);
+      System.arraycopy(recent, 0, recent, 1, window - 1);
+      recent[0] = total == 0 ? 0 : (float) (all[i] / total);
+      all[i] = Stats.meanOf(Floats.asList(recent));
+    }
+    return IntStream.range(0, finite.length).mapToDouble(i -> all[rows.index(i)]).toArray();
+  }
+
+  private double error(int worker, float[] row, float[] change) {
+    boolean known = sent.has(worker);
+    float[] before = sent.of(worker, row.length);
+    double squares = 0;
+    for (int c = 0; c < row.length; c++) {
+      double off = (double) row[c] - before[c] - change[c];
+      squares += off * off;
+      before[c] = row[c];
+    }
+    return known ? Math.sqrt(squares) : 0;
+  }
+
+  private static float[] difference(float[] a, float[] b) {
+    float[] out = new float[a.length];
+    for (int c = 0; c < out.length; c++) {
+      out[c] = Vectors.saturated(a[c] - b[c]);
+    }
+    return out;
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    Map<String, float[]> all = StateNames.prefix("sent", sent.state());
+    all.putAll(StateNames.prefix("errors", errors.state()));
+    for (int k = 0; k < history.size(); k++) {
+      all.put("history" + k, history.get(k));
+    }
+    return all;
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    sent.restore(StateNames.unprefix("sent", state));
+    errors.restore(StateNames.unprefix("errors", state));
+    history.clear();
+    for (int k = 0; state.containsKey("history" + k); k++) {
+      history.add(state.get("history" + k));
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package dev.garrison.aggregators;
+
+import com.google.common.primitives.Doubles;
+import dev.garrison.aggregators.kernels.RowGram;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.kernels.WeightedSums;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Gives little weight to workers whose histories point the same way.
+ *
+ * <p>Shapes: n rows of length d. Formula: c_ij is the cosine of the sums of all that workers i and
+ * j have sent, v_i = max_j c_ij. Where v_i &lt; v_j, c_ij is multiplied by v_i / v_j. With s_i = 1
+ * − max_j c_ij, scaled to a maximum of 1, row i weighs ln(s_i / (1 − s_i)) + ½, kept in [0, 1]. If
+ * all weights are 0, so is the result.
+ *
+ * <p>Requirement: n ≥ 2. It promises nothing: a single attacker passes, and honest workers with
+ * similar data lose their weight. A row that is not finite is excluded and spends one of the f; too
+ * few others give a {@link NotEnoughProposalsException}.
+ *
+ * <p>Inputs are not modified. One call at a time. Cost: d·n² operations; a state of n·d floats.
+ *
+ * <p>Paper: Fung et al. 2020, The Limitations of Federated Learning in Sybil Settings, RAID.
+ */
+@Plugin(
+    name = "foolsgold",
+    summary =
+        "little weight for workers with similar histories; catches sybils only, promises nothing",
+    paper = "Fung et al. 2020, The Limitations of Federated Learning in Sybil Settings, RAID")
+@Requires(perF = 0, plus = 2)
+public final class Foolsgold implements Aggregator, Stateful {
+  private final FiniteRows rows;
+  private final boolean normalize;
+  private final WorkerRows sums = new WorkerRows();
+  private final RowGram gram = new RowGram();
+
+  /** The declared f plays no part. */
+  public Foolsgold(
+      Cohort cohort,
+      @Arg(
+              name = "normalize",
+              value = "true",
+              help = "divide by the sum of the weights; the original does not")
+          boolean normalize) {
+    this.rows = new FiniteRows(Foolsgold.class, cohort);
+    this.normalize = normalize;
+  }
+
+  @Override
+  public void aggregate(Proposals proposals, float[] out) {
+    proposals.checkOutput(out);
+    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    float[][] histories = new float[rows.count()][];
+    for (int i = 0; i < histories.length; i++) {
+      float[] sum = sums.of(proposals.worker(rows.index(i)), out.length);
+      float[] row = rows.row(i);
+      for (int c = 0; c < sum.length; c++) {
+        sum[c] = Vectors.saturated(sum[c] + row[c]);
+      }
+      histories[i] = sum;
+    }
+    gram.compute(histories);
+    double[] weights = weights(histories.length);
+    double total = normalize ? Arrays.stream(weights).sum() : 1;
+    for (int i = 0; i < weights.length; i++) {
+      if (weights[i] == 0) {
+        rows.exclude(i);
+      } else {
+        weights[i] /= total;
+      }
+    }
+    WeightedSums.sum(weights, rows.all(), out);
+  }
+
+  private double[] weights(int n) {
+    double[] nearest =
+        IntStream.range(0, n).mapToDouble(i -> similarity(i, n, j -> 1) + 1e-5).toArray();
+    // Copies have a cosine of 1 only up to rounding, which must not decide between them
+    double[] own =
+        IntStream.range(0, n)
+            .mapToDouble(i -> 1 - similarity(i, n, j -> Math.min(1, nearest[i] / nearest[j])))
+            .map(s -> s < 1e-12 ? 0 : s)
+            .toArray();
+    double greatest = Doubles.max(own);
+    return Arrays.stream(own)
+        .map(s -> s == 0 ? 0 : Math.min(0.99, s / greatest))
+        .map(s -> Doubles.constrainToRange(StrictMath.log(s / (1 - s)) + 0.5, 0, 1))
+        .toArray();
+  }
+
+  private double similarity(int i, int n, IntToDoubleFunction pardon) {
+    return IntStream.range(0, n)
+        .mapToDouble(j -> j == i ? 0 : gram.cosine(i, j) * pardon.applyAsDouble(j))
+        .max()
+        .orElseThrow();
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return sums.state();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    sums.restore(state);
+  }
+}

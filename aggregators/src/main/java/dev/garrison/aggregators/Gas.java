@@ -1,0 +1,103 @@
+package dev.garrison.aggregators;
+
+import dev.garrison.aggregators.algorithms.KrumScores;
+import dev.garrison.aggregators.algorithms.Shuffles;
+import dev.garrison.aggregators.kernels.CentreDistances;
+import dev.garrison.aggregators.kernels.RowMeans;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Gradient splitting: another rule judges the rows piece by piece.
+ *
+ * <p>Shapes: n rows of length d. Formula: the coordinates are shuffled and cut into pieces of
+ * ⌈d/p⌉. A row's score is the sum over the pieces of its distance to that rule's result. The result
+ * is the mean of the n − f rows with the lowest scores.
+ *
+ * <p>Requirement: n ≥ 2f + 1, and the other rule's. Ties: the lowest worker id. A row that is not
+ * finite is excluded and spends one of the f; too few others give a {@link
+ * NotEnoughProposalsException}.
+ *
+ * <p>Inputs are not modified. One call at a time. Cost: that of the other rule, and n·d scattered
+ * readings.
+ *
+ * <p>Paper: Liu et al. 2023, Byzantine-Robust Learning on Heterogeneous Data via Gradient
+ * Splitting, ICML.
+ */
+@Plugin(
+    name = "gas",
+    summary = "mean of the n-f rows nearest to another rule's results on random pieces",
+    paper =
+        "Liu et al. 2023, Byzantine-Robust Learning on Heterogeneous Data via Gradient Splitting, ICML")
+@Requires(perF = 2, plus = 1)
+public final class Gas implements Aggregator {
+  private final FiniteRows rows;
+  private final List<Aggregator> rules;
+  private final int pieces;
+  private final Seed seed;
+  private final CentreDistances distances = new CentreDistances();
+  private int[] order = {};
+
+  /** The other rule must have no memory. */
+  public Gas(
+      Cohort cohort,
+      Seed seed,
+      PluginRegistry registry,
+      @Arg(name = "rule", value = "median", help = "rule for each piece") PluginSpec rule,
+      @Arg(name = "p", value = "1000", min = 1, help = "number of pieces") int pieces) {
+    this.rows = new FiniteRows(Gas.class, cohort);
+    this.rules = InnerRule.byRowsLeftOut(registry, rule, cohort, seed.derive("rule"));
+    this.pieces = pieces;
+    this.seed = seed;
+  }
+
+  @Override
+  public void aggregate(Proposals proposals, float[] out) {
+    proposals.checkOutput(out);
+    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    if (order.length != out.length) {
+      order = new int[out.length];
+    }
+    Arrays.setAll(order, c -> c);
+    Shuffles.shuffle(order, 0, order.length, seed.derive("gas", proposals.step()).random());
+    int[] kept =
+        KrumScores.least(
+            scores(proposals.only(IntStream.range(0, rows.count()).map(rows::index).toArray())),
+            rows.count() - rows.f());
+    rows.excludeAllBut(kept);
+    RowMeans.mean(rows.select(kept), out);
+  }
+
+  private double[] scores(Proposals finite) {
+    Aggregator rule = rules.get(rules.size() - 1 - rows.f());
+    double[] scores = new double[finite.count()];
+    float[][] piece = {};
+    float[] centre = {};
+    for (int from = 0; from < order.length; from += centre.length) {
+      int length = Math.min((order.length - 1) / pieces + 1, order.length - from);
+      if (length != centre.length) {
+        piece = new float[scores.length][length];
+        centre = new float[length];
+      }
+      for (int i = 0; i < scores.length; i++) {
+        float[] row = finite.row(i);
+        for (int k = 0; k < length; k++) {
+          piece[i][k] = row[order[from + k]];
+        }
+      }
+      rule.aggregate(finite.withRows(piece), centre);
+      distances.compute(piece, centre);
+      for (int i = 0; i < scores.length; i++) {
+        scores[i] += Math.sqrt(distances.squared(i));
+      }
+    }
+    return scores;
+  }
+}

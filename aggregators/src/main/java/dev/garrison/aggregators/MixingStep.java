@@ -1,0 +1,10 @@
+package dev.garrison.aggregators;
+
+/**
+ * A pre-aggregator that replaces each row with a mean of rows, which a {@link SortingRule} can
+ * compute on its way.
+ */
+abstract class MixingStep implements PreAggregator {
+  /** For each row, those whose mean it becomes. */
+  abstract float[][][] groups(Proposals proposals);
+}

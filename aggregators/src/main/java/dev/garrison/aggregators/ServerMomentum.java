@@ -1,0 +1,64 @@
+package dev.garrison.aggregators;
+
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Map;
+
+/**
+ * Keeps a momentum for each worker at the server. With the codec rand-k this is RoSDHB.
+ *
+ * <p>Shapes: n rows of length d. Formula: m_i ← β m_i + (1 − β) x_i, from zero.
+ *
+ * <p>A row that is not finite is passed on itself, and leaves its momentum as it was. The other
+ * rows are valid until the next call.
+ *
+ * <p>Inputs are not modified. One call at a time. Cost: 3·n·d operations; a state of n·d floats.
+ *
+ * <p>Paper: Gupta et al. 2026, RoSDHB, AISTATS.
+ */
+@Plugin(
+    name = "server-momentum",
+    summary = "every row becomes a running average of its worker's rows",
+    paper = "Gupta et al. 2026, RoSDHB, AISTATS")
+public final class ServerMomentum implements PreAggregator, Stateful {
+  private final float beta;
+  private final WorkerRows momenta = new WorkerRows();
+
+  /** An absent worker's momentum waits. */
+  public ServerMomentum(
+      @Arg(
+              name = "beta",
+              value = "0.9",
+              min = 0,
+              max = 0.9999,
+              help = "share of the momentum that stays")
+          float beta) {
+    this.beta = beta;
+  }
+
+  @Override
+  public Proposals apply(Proposals proposals) {
+    float[][] rows = proposals.rows();
+    for (int i = 0; i < rows.length; i++) {
+      if (Vectors.allFinite(rows[i])) {
+        float[] momentum = momenta.of(proposals.worker(i), proposals.dimension());
+        Vectors.scale(beta, momentum, momentum, 0, momentum.length);
+        Vectors.axpy(1 - beta, rows[i], momentum);
+        rows[i] = momentum;
+      }
+    }
+    return proposals.withRows(rows);
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return momenta.state();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    momenta.restore(state);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.garrison.aggregators;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.algorithms.Shuffles;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Cases by hand have six decimals. */
+class GasTest extends AggregatorContract {
+  GasTest() {
+    super(
+        "gas",
+        "n >= 2f + 1",
+        cohort -> new Gas(cohort, new Seed(1), REGISTRY, PluginSpec.of("median"), 7),
+        0xc82139c9);
+  }
+
+  private static final PluginRegistry REGISTRY =
+      PluginRegistry.load(List.of(Aggregator.KIND), List.of());
+
+  @Override
+  protected double[] oracle(double[][] rows, int f) {
+    int n = rows.length;
+    int d = rows[0].length;
+    int[] order = IntStream.range(0, d).toArray();
+    Shuffles.shuffle(order, 0, d, new Seed(1).derive("gas", 0).random());
+    double[] scores = new double[n];
+    for (List<Integer> piece : Lists.partition(Ints.asList(order), (d + 6) / 7)) {
+      double[] median =
+          piece.stream().mapToDouble(c -> Rows.median(Rows.sortedColumn(rows, c))).toArray();
+      Arrays.setAll(
+          scores,
+          i ->
+              scores[i]
+                  + Math.sqrt(
+                      Rows.squaredDistance(
+                          median, piece.stream().mapToDouble(c -> rows[i][c]).toArray())));
+    }
+    return Rows.mean(
+        IntStream.range(0, n)
+            .boxed()
+            .sorted(Comparator.comparingDouble(i -> scores[i]))
+            .limit(n - f)
+            .map(i -> rows[i])
+            .toArray(double[][]::new));
+  }
+
+  @Test
+  void leavesOutTheGreatestScore() {
+    assertArrayEquals(
+        new float[] {2, 1},
+        Rules.of("gas,p:2", 5, 1).aggregate(Rows.parse("1 0; 2 1; 3 2; 2 1; 100 -1")));
+  }
+
+  @Test
+  void refusesARuleWithAMemory() {
+    assertEquals(
+        "gas: needs a rule without a memory, got cclip",
+        assertThrows(UserException.class, () -> Rules.of("gas,rule:cclip", 5, 1)).getMessage());
+  }
+}
