@@ -5,6 +5,7 @@ import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
 /**
@@ -37,11 +38,13 @@ import java.util.OptionalInt;
  */
 @Plugin(
     name = "bulyan-attack",
+    aliases = "small-perturbation",
     summary = "the honest mean, one coordinate shifted as far as the rule still selects it",
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
 public final class BulyanAttack implements ColludingAttack {
   private final OptionalInt coordinate;
   private final int evaluations;
+  private final OptionalDouble gamma;
   private final HonestSpread spread = new HonestSpread();
   private final PairwiseDistances distances = new PairwiseDistances();
   private final HonestProjections projections = new HonestProjections();
@@ -62,7 +65,10 @@ public final class BulyanAttack implements ColludingAttack {
               value = "20",
               min = 1,
               help = "how often the rule is run at each step, at most")
-          int evaluations) {
+          int evaluations,
+      @Arg(name = "gamma", help = "a fixed shift; unset: the greatest that the rule accepts")
+          OptionalDouble gamma) {
+    this.gamma = gamma;
     this.coordinate = coordinate;
     this.evaluations = evaluations;
   }
@@ -71,7 +77,7 @@ public final class BulyanAttack implements ColludingAttack {
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
     spread.compute(honest);
-    distances.compute(honest.rows());
+
     int c = coordinate.orElseGet(this::widest);
     if (c >= honest.dimension()) {
       throw new UserException(
@@ -79,11 +85,7 @@ public final class BulyanAttack implements ColludingAttack {
     }
     float[] row = forged[0];
     spread.combine(1, 0, row);
-    double squaredDiameter = MinMax.squaredDiameter(distances);
-    double shift =
-        view.defence().mayBeRun()
-            ? searched(view, forged, c, Math.sqrt(squaredDiameter))
-            : withinDiameter(honest, c, squaredDiameter);
+    double shift = gamma.orElseGet(() -> greatest(view, forged, c));
     row[c] = (float) (spread.mean()[c] + shift);
     HonestSpread.copyFirst(forged);
   }
@@ -122,5 +124,13 @@ public final class BulyanAttack implements ColludingAttack {
       most = Math.min(most, HonestProjections.largest(1, along, room));
     }
     return most;
+  }
+
+  private double greatest(AdversaryView view, float[][] forged, int c) {
+    distances.compute(view.honest().rows());
+    double squaredDiameter = MinMax.squaredDiameter(distances);
+    return view.defence().mayBeRun()
+        ? searched(view, forged, c, Math.sqrt(squaredDiameter))
+        : withinDiameter(view.honest(), c, squaredDiameter);
   }
 }

@@ -1,7 +1,7 @@
 package dev.garrison.attacks;
 
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.gossip.EdgeWeights;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import java.util.function.BiConsumer;
@@ -38,8 +38,8 @@ public record PeerView(
   }
 
   /** The victim's honest neighbours, by increasing id. */
-  public ImmutableIntArray honestNeighbours() {
-    return ImmutableIntArray.copyOf(
+  public Indices honestNeighbours() {
+    return Indices.copyOf(
         graph.neighbours().get(victim).stream().filter(id -> !byzantine.contains(id)));
   }
 
@@ -53,8 +53,8 @@ public record PeerView(
 
   /** The models of the victim's honest neighbours; its own if it has none. */
   public float[][] honestNeighboursModels() {
-    ImmutableIntArray ids = honestNeighbours();
-    return ids.isEmpty()
+    Indices ids = honestNeighbours();
+    return ids.length() == 0
         ? new float[][] {own()}
         : ids.stream().mapToObj(id -> models[id]).toArray(float[][]::new);
   }

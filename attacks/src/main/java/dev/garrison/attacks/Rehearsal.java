@@ -27,6 +27,7 @@ final class Rehearsal {
             honest.step(),
             rows.keySet().stream().mapToInt(Integer::intValue).toArray(),
             rows.values().toArray(float[][]::new));
+    all.changesOnly(forged);
   }
 
   /**

@@ -26,7 +26,7 @@ class AntiCgeTest extends ColludingAttackContract {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, -8", "1, -8", "2, -4", "3, -2", "4, -1", "9, -1"})
+  @CsvSource({"0, -8", "1, -8", "2, -4", "3, -2", "4, -1", "6, -1"})
   void isAsLongAsTheLeastNormThatIsCut(int f, float forged) {
     // Norms 2, 4, 8, 16; the mean points up
     float[][] honest = {{16}, {2}, {4}, {-8}};

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -20,7 +21,11 @@ final class AttackPlugins {
   private AttackPlugins() {}
 
   static Attack create(String spec, Seed seed, DataShape shape) {
-    Bindings bindings = Bindings.none().with(Seed.class, seed).with(DataShape.class, shape);
+    Bindings bindings =
+        Bindings.none()
+            .with(ParameterRanges.class, ParameterRanges.whole())
+            .with(Seed.class, seed)
+            .with(DataShape.class, shape);
     try (PluginRegistry registry = PluginRegistry.load(List.of(Attack.KIND), List.of())) {
       return registry.create(Attack.KIND, PluginSpec.parse(spec), bindings);
     }

@@ -120,4 +120,13 @@ class BulyanAttackTest extends ColludingAttackContract {
                     new float[3]));
     assertEquals("bulyan-attack: needs coordinate < d = 3, got 3", refused.getMessage());
   }
+
+  @Test
+  void aGivenShiftIsNotSearched() {
+    assertArrayEquals(
+        new float[] {1, 9},
+        Views.forged(
+            AttackPlugins.create("small-perturbation,gamma:4"), new float[][] {{1, 0}, {1, 10}}),
+        2e-6f);
+  }
 }

@@ -1,5 +1,7 @@
 package dev.garrison.attacks;
 
+import static org.junit.jupiter.api.Assertions.fail;
+
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
@@ -21,5 +23,18 @@ final class Views {
     }
     return new AdversaryView(
         honest, ImmutableSortedSet.copyOf(byzantine), cohort, new KnownDefence(defence));
+  }
+
+  /** The row that an attack forges for one Byzantine worker, without running a defence. */
+  static float[] forged(Attack attack, float[]... honest) {
+    float[][] forged = new float[1][honest[0].length];
+    ((ColludingAttack) attack)
+        .forge(
+            of(
+                Proposals.of(honest),
+                new Cohort(honest.length + 1, 1),
+                (rows, out) -> fail("the defence ran")),
+            forged);
+    return forged[0];
   }
 }

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class RandomTest extends ColludingAttackContract {
+class RandomRowsTest extends ColludingAttackContract {
   private static final int D = 200_000;
 
   @Override
@@ -79,7 +79,7 @@ class RandomTest extends ColludingAttackContract {
 
   @Test
   void isCalledGaussianToo() {
-    assertInstanceOf(Random.class, AttackPlugins.create("gaussian,std:0"));
+    assertInstanceOf(RandomRows.class, AttackPlugins.create("gaussian,std:0"));
   }
 
   @Test

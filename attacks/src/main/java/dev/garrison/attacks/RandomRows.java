@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
     paper =
         "Blanchard et al. 2017, Machine Learning with Adversaries: Byzantine Tolerant Gradient"
             + " Descent")
-public final class Random implements ColludingAttack {
+public final class RandomRows implements ColludingAttack {
   private final double mean;
   private final double std;
   private final Seed seed;
@@ -36,7 +36,7 @@ public final class Random implements ColludingAttack {
    * @param std at least 0
    * @param seed of every step's draw
    */
-  public Random(
+  public RandomRows(
       @Arg(name = "mean", value = "0", help = "mean of each coordinate") double mean,
       @Arg(name = "std", value = "1", min = 0, help = "standard deviation of each coordinate")
           double std,

@@ -1,0 +1,50 @@
+package dev.garrison.attacks;
+
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.CentreDistances;
+import dev.garrison.aggregators.kernels.WeightedSums;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+
+/**
+ * Goes a little beyond the most unusual honest row. It is not the backdoor of the same name.
+ *
+ * <p>Formula, with the honest mean μ and deviation σ: μ + (1 + ε)(x − μ), where x is farthest from
+ * μ. Ties: the lowest worker id. All forged rows are the same. One call at a time.
+ *
+ * <p>It has no paper; FL-Byzantine-Library has the idea.
+ */
+@Plugin(
+    name = "edge-case",
+    summary = "a little beyond the honest row that is farthest from the mean")
+public final class EdgeCase implements ColludingAttack {
+  private final double epsilon;
+  private final HonestSpread spread = new HonestSpread();
+  private final CentreDistances distances = new CentreDistances();
+
+  /** With ε = 0 it copies that row. */
+  public EdgeCase(
+      @Arg(
+              name = "epsilon",
+              value = "0.1",
+              help = "how far beyond, as a share of that row's distance")
+          double epsilon) {
+    this.epsilon = epsilon;
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    Proposals honest = view.honest();
+    spread.computeMean(honest);
+    distances.compute(honest.rows(), spread.mean());
+    int far = 0;
+    for (int i = 1; i < honest.count(); i++) {
+      far = distances.squared(i) > distances.squared(far) ? i : far;
+    }
+    WeightedSums.sum(
+        new double[] {1 + epsilon, -epsilon},
+        new float[][] {honest.row(far), spread.mean()},
+        forged[0]);
+    HonestSpread.copyFirst(forged);
+  }
+}

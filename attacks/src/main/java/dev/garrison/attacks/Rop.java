@@ -1,0 +1,109 @@
+package dev.garrison.attacks;
+
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Map;
+import java.util.OptionalDouble;
+
+/**
+ * Relocated orthogonal perturbation: stays near the last aggregate a, where centered clipping lets
+ * it pass.
+ *
+ * <p>Formula, with the honest mean μ and deviation σ: r = λa + (1 − λ)μ, and p is the part of the
+ * vector of ones that is orthogonal to r, or else of the first axis. The row is πa + (1 − π)μ +
+ * z(p̂ sin φ + r̂ cos φ). At first, a = 0 and r = μ. All forged rows are the same. One call at a
+ * time.
+ *
+ * <p>Paper: Özfatura et al. 2023, Byzantines Can Also Learn from History, IEEE TIFS.
+ */
+@Plugin(
+    name = "rop",
+    aliases = "reloc",
+    summary = "near the last aggregate, pushed sideways; against centered clipping",
+    paper = "Özfatura et al. 2023, Byzantines Can Also Learn from History, IEEE TIFS")
+public final class Rop implements ColludingAttack, AggregateWatcher, Stateful {
+  private static final String LAST = "last";
+  private final double pi;
+  private final double lambda;
+  private final double angle;
+  private final OptionalDouble z;
+  private final HonestSpread spread = new HonestSpread();
+  private float[] last = {};
+
+  /** Unlike in {@link Little}, z is an absolute length. */
+  public Rop(
+      @Arg(
+              name = "pi",
+              value = "1",
+              min = 0,
+              max = 1,
+              help = "1: start at the last aggregate, 0: at the honest mean")
+          double pi,
+      @Arg(
+              name = "lambda",
+              value = "0.9",
+              min = 0,
+              max = 1,
+              help = "share of the last aggregate in the reference")
+          double lambda,
+      @Arg(name = "angle", value = "270", help = "degrees between the push and the reference")
+          double angle,
+      @Arg(name = "z", help = "length of the push; unset: little's z for n and b")
+          OptionalDouble z) {
+    this.pi = pi;
+    this.lambda = lambda;
+    this.angle = Math.toRadians(angle);
+    this.z = z;
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    spread.computeMean(view.honest());
+    float[] row = forged[0];
+    double sum = 0;
+    double squares = 0;
+    for (int c = 0; c < row.length; c++) {
+      double r = reference(c);
+      sum += r;
+      squares += r * r;
+    }
+    double inverse = squares == 0 ? 0 : 1 / Math.sqrt(squares);
+    boolean ones = squares > 0 && sum * sum / squares < (1 - 1e-9) * row.length;
+    double along = (ones ? sum : reference(0)) * inverse;
+    double rest = (ones ? row.length : 1) - along * along;
+    double sideways = rest > 1e-12 ? StrictMath.sin(angle) / Math.sqrt(rest) : 0;
+    double forward = StrictMath.cos(angle);
+    double length = z.orElseGet(() -> Little.defaultZ(view.cohort().n(), forged.length));
+    for (int c = 0; c < row.length; c++) {
+      double unit = reference(c) * inverse;
+      double push = sideways * ((ones || c == 0 ? 1 : 0) - along * unit) + forward * unit;
+      row[c] =
+          (float)
+              ((last.length == 0 ? 0 : pi * last[c]) + (1 - pi) * spread.mean()[c] + length * push);
+    }
+    HonestSpread.copyFirst(forged);
+  }
+
+  private double reference(int c) {
+    return last.length == 0 ? spread.mean()[c] : lambda * last[c] + (1 - lambda) * spread.mean()[c];
+  }
+
+  @Override
+  public void applied(float[] aggregate) {
+    if (last.length != aggregate.length) {
+      last = new float[aggregate.length];
+    }
+    System.arraycopy(aggregate, 0, last, 0, last.length);
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return Map.of(LAST, last.clone());
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    last = state.getOrDefault(LAST, new float[0]).clone();
+  }
+}

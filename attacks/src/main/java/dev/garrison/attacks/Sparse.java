@@ -1,0 +1,47 @@
+package dev.garrison.attacks;
+
+import dev.garrison.core.Arg;
+import dev.garrison.core.ArgGroup;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Seed;
+import java.util.BitSet;
+import java.util.OptionalDouble;
+
+/**
+ * As {@link Little}, but bolder on a few coordinates.
+ *
+ * <p>Formula, with the honest mean μ and deviation σ: μ − scale·σ in the mask, μ − zσ elsewhere.
+ * All forged rows are the same. One call at a time.
+ *
+ * <p>Paper: Özfatura et al. 2024, Aggressive or Imperceptible, or Both.
+ */
+@Plugin(
+    name = "sparse",
+    summary = "as little, but bolder on a few coordinates",
+    paper = "Özfatura et al. 2024, Aggressive or Imperceptible, or Both")
+public final class Sparse implements ColludingAttack {
+  private final SparseMask how;
+  private final Seed seed;
+  private final HonestSpread spread = new HonestSpread();
+  private final BitSet mask = new BitSet();
+  private final OptionalDouble z;
+
+  /** The seed draws a random mask. */
+  public Sparse(
+      @ArgGroup SparseMask how,
+      Seed seed,
+      @Arg(name = "z", help = "deviations outside the mask; unset: little's for n and b")
+          OptionalDouble z) {
+    this.how = how;
+    this.seed = seed;
+    this.z = z;
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    spread.compute(view.honest());
+    how.choose(spread, seed, mask);
+    how.forge(
+        spread, mask, z.orElseGet(() -> Little.defaultZ(view.cohort().n(), forged.length)), forged);
+  }
+}
