@@ -5,7 +5,11 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Assigns the training examples of a run to its workers, identically in every process. A worker
@@ -121,5 +125,17 @@ public final class Assignments {
       weights[id] = assignment == null ? average : assignment.shard().length;
     }
     return weights;
+  }
+
+  /** The training examples that no worker has; empty if there are none. */
+  public Optional<Dataset> unused(Dataset train) {
+    BitSet unused = new BitSet();
+    unused.set(0, train.size());
+    byWorker
+        .values()
+        .forEach(assignment -> IntStream.of(assignment.shard()).forEach(unused::clear));
+    return unused.isEmpty()
+        ? Optional.empty()
+        : Optional.of(train.subset(unused.stream().toArray()));
   }
 }

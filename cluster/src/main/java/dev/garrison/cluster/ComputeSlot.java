@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Batch;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
@@ -29,7 +30,7 @@ public record ComputeSlot(
   /** Creates a slot around a lane, which is closed with it. */
   public static ComputeSlot of(
       GradientComputer lane, int dimension, Experiment experiment, Codec codec) {
-    boolean floats = !codec.packsSigns();
+    boolean floats = !codec.packsSigns() && !(codec instanceof SparseCodec);
     return new ComputeSlot(
         lane,
         new Batch(experiment.train().shape(), experiment.batchSize()),
@@ -46,6 +47,11 @@ public record ComputeSlot(
       Parameters parameters,
       Codec codec,
       Payload row) {
+    if (codec instanceof SparseCodec sparse) {
+      WorkerOutcome outcome = worker.compute(step, work, parameters, this, vector);
+      worker.sparse().send(sparse, step, vector, row.toFloats());
+      return outcome;
+    }
     float[] gradient = row instanceof Payload.Floats floats ? floats.values() : vector;
     WorkerOutcome outcome = worker.compute(step, work, parameters, this, gradient);
     codec.code(gradient, row);

@@ -89,7 +89,7 @@ public final class InProcessPool implements WorkerPool {
       Supplier<Computing> slots) {
     this.workers = LogicalWorkers.build(registry, experiment, settings, replica.dimension());
     this.batches = settings.batches();
-    this.rows = new RowBuffers<>(() -> codec.payload(replica.dimension()));
+    this.rows = new RowBuffers<>(() -> codec.payload(codec.length(replica.dimension())));
     this.coded =
         codec.codesParameters()
             ? Optional.of(new CodedParameters(codec, replica.dimension()))

@@ -1,8 +1,11 @@
 package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.ProtocolFault;
+import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.experiments.Parameters;
@@ -30,6 +33,9 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
   private final ImmutableList<BatchSource> own;
   private final WorkerMomentum momentum;
   private final List<LocalAttack> attacks;
+  private final SparseSender sparse;
+  private final float clip;
+  private final RowNorms norms = new RowNorms();
 
   /**
    * @param workers their number n
@@ -42,7 +48,11 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       int workers,
       IntFunction<ImmutableList<BatchSource>> sources,
       WorkerMomentum momentum,
-      List<LocalAttack> attacks) {
+      List<LocalAttack> attacks,
+      float clip,
+      Seed run) {
+    this.clip = clip;
+    this.sparse = new SparseSender(run);
     this.id = id;
     this.workers = workers;
     this.sources = sources;
@@ -86,6 +96,11 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       } else {
         loss = compute(own, step, work, seen, bench, row, averages);
       }
+    }
+    if (clip > 0) {
+      norms.compute(new float[][] {row});
+      Vectors.scale(
+          (float) Math.min(1, clip / Math.sqrt(norms.squared(0))), row, row, 0, row.length);
     }
     if (momentum != null) {
       momentum.apply(row);
@@ -218,7 +233,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
 
   @Override
   public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
+    Map<String, float[]> all = new HashMap<>(sparse.state());
     if (momentum != null) {
       all.put(MOMENTUM, momentum.handOver());
     }
@@ -232,6 +247,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
 
   @Override
   public void restore(Map<String, float[]> state) {
+    sparse.restore(state);
     if (momentum != null) {
       float[] saved = state.get(MOMENTUM);
       if (saved == null) {
@@ -244,5 +260,9 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
         attack.restore(StateNames.unprefix("attack" + i, state));
       }
     }
+  }
+
+  SparseSender sparse() {
+    return sparse;
   }
 }

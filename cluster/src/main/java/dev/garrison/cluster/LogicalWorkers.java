@@ -67,7 +67,9 @@ public final class LogicalWorkers {
                 settings.count(),
                 sources,
                 momentum,
-                attacks(registry, experiment, settings, id)));
+                attacks(registry, experiment, settings, id),
+                settings.clip(),
+                settings.seed()));
       }
     }
     return workers.build();

@@ -20,6 +20,7 @@ import java.util.Optional;
  *     empty if each has its own
  * @param code weights of the gradients of batch w, w + 1, … modulo n in the proposal of worker w;
  *     empty if workers send the gradient of one batch
+ * @param clip maximum norm of a gradient, before the momentum; 0 for any
  */
 public record WorkerSettings(
     int count,
@@ -29,7 +30,8 @@ public record WorkerSettings(
     float momentum,
     Seed seed,
     ImmutableIntArray batches,
-    ImmutableDoubleArray code) {
+    ImmutableDoubleArray code,
+    float clip) {
   /** For workers with a batch of their own each. */
   public WorkerSettings(
       int count,
@@ -46,7 +48,8 @@ public record WorkerSettings(
         momentum,
         seed,
         ImmutableIntArray.of(),
-        ImmutableDoubleArray.of());
+        ImmutableDoubleArray.of(),
+        0);
   }
 
   /** Checks the ranges. */

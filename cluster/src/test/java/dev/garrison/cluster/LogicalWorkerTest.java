@@ -52,7 +52,13 @@ class LogicalWorkerTest {
   private static LogicalWorker worker(Seed draws) {
     BatchSampler sampler = new BatchSampler(new OneImage(), new int[] {0}, SEED);
     return new LogicalWorker(
-        0, 1, id -> ImmutableList.of(new BatchSource(sampler, draws, 1)), null, List.of());
+        0,
+        1,
+        id -> ImmutableList.of(new BatchSource(sampler, draws, 1)),
+        null,
+        List.of(),
+        0,
+        new Seed(0));
   }
 
   private float[] row(LogicalWorker worker, long step) {

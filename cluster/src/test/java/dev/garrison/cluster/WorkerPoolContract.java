@@ -10,10 +10,12 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.SignRow;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -148,7 +150,8 @@ public abstract class WorkerPoolContract {
             0,
             SEED,
             ImmutableIntArray.of(),
-            code);
+            code,
+            0);
     try (WorkerPool pool = open(new ToyExperiment(), settings);
         WorkerPool plain = open(new ToyExperiment(), settings(0))) {
       float[][] gradients = rows(plain, 1);
@@ -488,6 +491,48 @@ public abstract class WorkerPoolContract {
       float[][] rows = rows(pool, 0);
       assertEquals(-honest[0][0], rows[0][0]);
       assertArrayEquals(honest[1], rows[1]);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rand-k,ratio:0.3", "top-k,ratio:0.3"})
+  void sparseProposalsArriveShortAndResume(String spec) {
+    SparseCodec codec = (SparseCodec) codec(spec).codec();
+    SparseSender sender = new SparseSender(settings(0).seed());
+    Map<String, float[]> state = Map.of();
+    try (WorkerPool plain = open(new ToyExperiment(), settings(0))) {
+      for (long step = 0; step < 2; step++) {
+        float[] expected = new float[codec.length(START.length)];
+        sender.send(codec, step, rows(plain, step)[0], expected);
+        try (WorkerPool pool = open(new ToyExperiment(), settings(0), codec(spec))) {
+          pool.restore(state);
+          assertArrayEquals(expected, rows(pool, step)[0]);
+          state = pool.state();
+        }
+      }
+    }
+  }
+
+  @Test
+  void workersClipBeforeTheirMomentum() {
+    WorkerSettings usual = settings(0.5f);
+    try (WorkerPool pool =
+        open(
+            new ToyExperiment(),
+            new WorkerSettings(
+                usual.count(),
+                usual.silent(),
+                usual.attacked(),
+                usual.localAttack(),
+                0.5f,
+                usual.seed(),
+                usual.batches(),
+                usual.code(),
+                0.01f))) {
+      assertEquals(
+          0.005,
+          Math.sqrt(Vectors.squaredDistance(rows(pool, 0)[0], new float[START.length])),
+          1e-8);
     }
   }
 }

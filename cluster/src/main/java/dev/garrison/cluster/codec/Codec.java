@@ -85,4 +85,12 @@ public interface Codec {
    * independently.
    */
   boolean codesParameters();
+
+  /**
+   * How many values travel for a proposal of length d. Only a {@link SparseCodec} changes the
+   * number.
+   */
+  default int length(int dimension) {
+    return dimension;
+  }
 }

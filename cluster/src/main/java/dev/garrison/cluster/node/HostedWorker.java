@@ -144,7 +144,7 @@ final class HostedWorker implements Stateful, AutoCloseable {
 
   private synchronized void compute(long step, LocalWork work, Parameters parameters) {
     if (row == null) {
-      row = codec.payload(dimension);
+      row = codec.payload(codec.length(dimension));
     }
     lastStep = -1;
     last = slots.compute(worker, step, work, parameters, row);

@@ -40,6 +40,7 @@ record OpenMessage(Open open, ByteSource modelFile) {
             .addAllBatches(workers.batches().asList())
             .addAllCode(workers.code().asList())
             .setWorkerMomentum(workers.momentum())
+            .setWorkerClip(workers.clip())
             .setSeed(workers.seed().value())
             .setWorkerThreads(run.replica().workerThreads())
             .setUseGpu(run.replica().gpu())

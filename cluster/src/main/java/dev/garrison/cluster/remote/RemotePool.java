@@ -147,7 +147,7 @@ public final class RemotePool implements WorkerPool {
     this.receiver = udp.map(options -> openReceiver());
     int count = run.workers().count();
     this.tallies = new WorkerTallies(count);
-    this.rows = new RowBuffers<>(() -> codec.payload(run.dimension()));
+    this.rows = new RowBuffers<>(() -> codec.payload(codec.length(run.dimension())));
     this.receptions =
         IntStream.range(0, count)
             .filter(id -> !run.workers().silent().contains(id))
@@ -168,7 +168,7 @@ public final class RemotePool implements WorkerPool {
   private ProposalReceiver reception(int worker) {
     return new ProposalReceiver(
         worker,
-        run.dimension(),
+        codec.length(run.dimension()),
         run.stateSize(),
         codec,
         rows,

@@ -15,6 +15,6 @@ public final class Digits extends DatasetExperiment {
    * @param registry finds model and partition
    */
   public Digits(@ArgGroup Options options, PluginRegistry registry) {
-    super("digits", "cnn", options, registry, DrawnDigits::draw);
+    super("digits", "cnn", options, registry, DrawnDigits::shared);
   }
 }

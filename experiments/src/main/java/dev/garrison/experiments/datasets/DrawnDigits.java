@@ -1,10 +1,12 @@
 package dev.garrison.experiments.datasets;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -19,7 +21,15 @@ public final class DrawnDigits {
   private static final int TEST = 2_000;
   private static final int CHUNK = 250;
 
+  /** Immutable, 9 MB, and a second to draw: the runs of a sweep share it. */
+  private static final Supplier<Split> SHARED = Suppliers.memoize(DrawnDigits::draw);
+
   private DrawnDigits() {}
+
+  /** The same as {@link #draw}, drawn once in a process. */
+  public static Split shared() {
+    return SHARED.get();
+  }
 
   /** Draws them, on as many threads as the common pool has. */
   public static Split draw() {

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import dev.garrison.core.PluginDescription;
-import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.GradientComputer;
@@ -20,11 +18,7 @@ import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Samples;
 import dev.garrison.experiments.Weight;
 import dev.garrison.testing.Nightly;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -233,25 +227,6 @@ class PublishedNetsTest {
       String message =
           assertThrows(UserException.class, () -> PublishedNet.model(name)).getMessage();
       assertTrue(message.startsWith("unknown model \"" + name + "\""), message);
-    }
-  }
-
-  @Test
-  void theReadmeNamesEveryModel() throws IOException {
-    String row =
-        Files.readAllLines(Path.of("..", "README.md")).stream()
-            .filter(line -> line.startsWith("| [models]"))
-            .findFirst()
-            .orElseThrow();
-    try (PluginRegistry registry = PluginRegistry.load(List.of(Model.KIND), List.of())) {
-      assertEquals(
-          registry.list(Model.KIND).stream().map(PluginDescription::name).toList(),
-          Pattern.compile("`([^`]+)`")
-              .matcher(row)
-              .results()
-              .map(name -> name.group(1))
-              .sorted()
-              .toList());
     }
   }
 

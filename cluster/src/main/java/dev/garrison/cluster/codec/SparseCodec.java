@@ -1,0 +1,88 @@
+package dev.garrison.cluster.codec;
+
+import dev.garrison.core.Seed;
+
+/**
+ * A codec that sends only some coordinates, as a shorter vector of plain floats. Stateless, any
+ * thread.
+ */
+public abstract class SparseCodec implements Codec {
+  private final Codec floats = new Float32();
+  private final double ratio;
+
+  /** Takes the share of the coordinates that are sent. */
+  protected SparseCodec(double ratio) {
+    this.ratio = ratio;
+  }
+
+  /** The number k of coordinates that are sent of d. */
+  protected final int count(int dimension) {
+    return Math.max(1, (int) (ratio * dimension));
+  }
+
+  /** The seed of a step, which the server and all workers know. */
+  public static Seed ofStep(Seed run, long step) {
+    return run.derive("sparse codec", step);
+  }
+
+  /** What the receiver multiplies the values by. */
+  public abstract float scale(int dimension);
+
+  /**
+   * Whether all workers send the same coordinates. If not, each adds what it has left out to its
+   * next vector.
+   */
+  public abstract boolean sharesMask();
+
+  /** Writes the {@link #length} floats that travel for a vector. */
+  public abstract void select(Seed step, float[] vector, float[] sent);
+
+  /**
+   * Puts values in their places, unscaled, and zeros elsewhere. Places that make no sense give a
+   * row of NaN.
+   */
+  public abstract void scatter(Seed step, float[] sent, float[] vector);
+
+  @Override
+  public abstract int length(int dimension);
+
+  @Override
+  public final int granule() {
+    return floats.granule();
+  }
+
+  @Override
+  public final int bytes(int count) {
+    return floats.bytes(count);
+  }
+
+  @Override
+  public final Payload payload(int length) {
+    return floats.payload(length);
+  }
+
+  @Override
+  public final void code(float[] vector, Payload into) {
+    floats.code(vector, into);
+  }
+
+  @Override
+  public final void encode(Payload from, int position, int count, byte[] out, int at) {
+    floats.encode(from, position, count, out, at);
+  }
+
+  @Override
+  public final void decode(byte[] in, int at, Payload into, int position, int count) {
+    floats.decode(in, at, into, position, count);
+  }
+
+  @Override
+  public final boolean isPlain() {
+    return true;
+  }
+
+  @Override
+  public final boolean codesParameters() {
+    return false;
+  }
+}
