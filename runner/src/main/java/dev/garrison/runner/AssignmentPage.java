@@ -1,6 +1,6 @@
 package dev.garrison.runner;
 
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.redundancy.BatchAssignment;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.Bindings;
@@ -55,7 +55,7 @@ final class AssignmentPage {
     return page.toString();
   }
 
-  private static String list(ImmutableIntArray numbers) {
+  private static String list(Indices numbers) {
     return numbers.asList().stream().map(String::valueOf).collect(Collectors.joining(" "));
   }
 

@@ -54,7 +54,7 @@ public final class Main {
    * @param stop asks a run to end in order
    * @return exit status
    */
-  static int run(StopSignal stop, String... words) throws InterruptedException {
+  public static int run(StopSignal stop, String... words) throws InterruptedException {
     try {
       Request request = Request.parse(words);
       duplicate(request);
@@ -103,8 +103,9 @@ public final class Main {
       throws InterruptedException {
     PluginPages pages = new PluginPages(registry);
     int columns = Terminal.width(0);
-    if (request.action() instanceof Request.Help) {
-      System.out.print(HelpPage.text(Terminal.pageWidth()));
+    if (request.action() instanceof Request.Help help) {
+      System.out.print(
+          help.all() ? HelpPage.text(Terminal.pageWidth()) : HelpPage.brief(Terminal.pageWidth()));
     } else if (request.action() instanceof Request.Version) {
       System.out.printf(
           "garrison %s (%s), TensorFlow %s%n",

@@ -11,8 +11,8 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.ObservedRun;
-import dev.garrison.runner.training.Observer;
 import dev.garrison.runner.training.ProgressView;
+import dev.garrison.runner.training.RunObserver;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.Nightly;
 import dev.garrison.testing.Outcome;
@@ -104,7 +104,8 @@ class KilledAtAnyMomentTest {
   }
 
   /** Copies the run's folder at some steps. */
-  private record Killer(Path run, TreeMap<Long, Path> moments) implements Observer, ProgressView {
+  private record Killer(Path run, TreeMap<Long, Path> moments)
+      implements RunObserver, ProgressView {
     @Override
     public void begin(ObservedRun observed) {}
 

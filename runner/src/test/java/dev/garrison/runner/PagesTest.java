@@ -84,24 +84,26 @@ class PagesTest {
 
   @Test
   void helpNamesEveryOptionOfAggregaThors() {
-    String help = Runs.run("--help").out();
+    String help = Runs.run("--help", "all").out();
     for (String option :
         ("client server ps-job-name ev-job-name wk-job-name experiment experiment-args aggregator"
                 + " aggregator-args optimizer optimizer-args learning-rate learning-rate-args"
                 + " l1-regularize l2-regularize nb-workers nb-decl-byz-workers nb-real-byz-workers"
                 + " attack attack-args max-steps checkpoint-dir checkpoint-delta checkpoint-period"
                 + " summary-dir summary-delta summary-period evaluation-file evaluation-delta"
-                + " evaluation-period use-gpu reuse-gpu use-tpu reuse-tpu no-wait trace stdout-to"
+                + " evaluation-period use-gpu reuse-gpu no-wait trace stdout-to"
                 + " stderr-to MPI")
             .split(" ", -1)) {
       assertTrue(help.contains("--" + option), option);
     }
     assertTrue(help.lines().allMatch(line -> line.length() <= 80), help);
+    assertFalse(help.contains("tpu "));
+    assertTrue(Runs.run("--help").out().lines().count() < 60);
   }
 
   @Test
   void helpNamesEveryExitStatus() {
-    String help = Runs.run("--help").out().replaceAll("\\s+", " ");
+    String help = Runs.run("--help", "all").out().replaceAll("\\s+", " ");
     for (String status :
         List.of(
             "0 done",

@@ -191,7 +191,7 @@ class PeerToPeerTest {
     assertError("graph:double-ring,algorithm:nna,exchange:random", EIGHT, "nna compares a node's");
     assertError("graph:ring,interval:3", EIGHT, "interval: goes with exchange:random");
     assertError("graph:ring,pace:8=2", EIGHT, "pace: expected nodes from 0 to 7");
-    assertError("graph:ring,algorithm:ss-clip,tau:1", EIGHT, "write algorithm:(ss-clip,tau:1)");
+    assertError("graph:ring,algorithm:ss-clip,tua:1", EIGHT, "write algorithm:(ss-clip,tua:1)");
     assertError("graph:ring", EIGHT + " --nb-real-byz-workers 1 --attack slow", "take silent");
     assertError("graph:star,algorithm:nna,b:1", EIGHT, "b: nna does not stand 1 Byzantine");
     assertError("graph:torus", EIGHT, "torus: 3 rows need a multiple");

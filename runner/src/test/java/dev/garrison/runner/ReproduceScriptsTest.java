@@ -28,9 +28,12 @@ class ReproduceScriptsTest {
   private Outcome run(String script, String... words) throws Exception {
     for (String file : List.of(script, "study.sh", "cells.sh")) {
       Files.copy(
-          Path.of("..", "bin", file), bin.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+          Path.of("..", "bin", "studies", file),
+          Files.createDirectories(bin.resolve("studies")).resolve(file),
+          StandardCopyOption.REPLACE_EXISTING);
     }
-    List<String> command = new ArrayList<>(List.of("bash", bin.resolve(script).toString()));
+    List<String> command =
+        new ArrayList<>(List.of("bash", bin.resolve("studies/" + script).toString()));
     command.addAll(List.of(words));
     return Outcome.of(new ProcessBuilder(command).directory(bin.toFile()));
   }
@@ -54,7 +57,7 @@ class ReproduceScriptsTest {
             + "*vote*) echo 'result: step=9 top1-X-acc=0.8100 loss=1' ;;\n"
             + "*) echo 'result: step=9 top1-X-acc=0.4200 loss=1' ;;\n"
             + "esac");
-    Outcome outcome = run("detox-study", "9");
+    Outcome outcome = run("detox", "9");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
         outcome.out().contains("| constant | median | 0.4200 | .437 | 0.8100 | .785 |"),
@@ -65,7 +68,7 @@ class ReproduceScriptsTest {
     assertTrue(outcome.out().contains("| on average | 0.433 (0.4334) |"), outcome.out());
 
     stub("runner", "echo 'error: --nb-workers: too many' >&2; exit 2");
-    Outcome refused = run("detox-study");
+    Outcome refused = run("detox");
     assertEquals(2, refused.status(), refused.err());
     assertEquals("error: --nb-workers: too many\n", refused.err());
   }
@@ -86,7 +89,7 @@ class ReproduceScriptsTest {
   @Test
   void theTableOfPeersHasOursBesideThePublishedNumbersAndIsComputedOnce() throws Exception {
     stubNodes("");
-    Outcome outcome = run("peers-study", "16", "9");
+    Outcome outcome = run("ecl-isvr", "16", "9");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
         outcome
@@ -96,16 +99,16 @@ class ReproduceScriptsTest {
                     + "| 9 | 42.0 x3 | 42.0 x3 | 42.0 x3 | 42.0 x3 | 50.0 x3 |"),
         outcome.out());
     stub("runner", "exit 1");
-    assertEquals(outcome.out(), run("peers-study", "16", "9").out());
+    assertEquals(outcome.out(), run("ecl-isvr", "16", "9").out());
   }
 
   @Test
   void theTasksOfAnArrayComputeEveryCellOnce() throws Exception {
     stubNodes("");
-    run("peers-study", "--help");
+    run("ecl-isvr", "--help");
     for (String task : List.of("1", "2")) {
       ProcessBuilder one =
-          new ProcessBuilder("bash", "peers-study", "16", "--results", task)
+          new ProcessBuilder("bash", "studies/ecl-isvr", "16", "--results", task)
               .directory(bin.toFile());
       one.environment()
           .putAll(
@@ -127,14 +130,14 @@ class ReproduceScriptsTest {
   @Test
   void aRunThatWasStoppedIsNoCell() throws Exception {
     stub("runner", "echo 'result: step=3 top1-X-acc=0.5000 loss=1'");
-    assertEquals(143, run("peers-study", "16").status());
+    assertEquals(143, run("ecl-isvr", "16").status());
     assertEquals("", Files.readString(bin.resolve("runs/ecl-isvr.csv")));
   }
 
   @Test
   void theTableOfGossipHasOursBesideThePublishedNumbers() throws Exception {
     stubNodes("case \"$*\" in *isolation*) exit 3 ;; esac");
-    Outcome outcome = run("gossip-study", "9", "--only", "/gossip/");
+    Outcome outcome = run("gossip", "9", "--only", "/gossip/");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
         outcome
@@ -143,13 +146,13 @@ class ReproduceScriptsTest {
                 "| gossip | 41.0 (91.7) | 41.0 (15.8) | 41.0 (49.0) | diverged (10.0) | 42.0 x3 (91.7) |"),
         outcome.out());
     assertTrue(outcome.out().contains("| ios | - (91.7) |"), outcome.out());
-    assertEquals(2, run("gossip-study", "torus").status());
+    assertEquals(2, run("gossip", "torus").status());
   }
 
   @Test
   void aRunThatWasStoppedIsNoResultOfTheStudy() throws Exception {
     stub("signsgd", "echo 'result: epoch=8 test-loss=0.7 test-acc=0.5000 dir=x'");
-    Outcome outcome = run("signsgd-study", "--only", "logreg", "--seeds", "1");
+    Outcome outcome = run("signsgd", "--only", "logreg", "--seeds", "1");
     assertEquals(1, outcome.status(), outcome.err());
     assertEquals(
         "error: logreg, clean, distsgd, seed 1: stopped before epoch 80; the same command goes"
@@ -162,7 +165,7 @@ class ReproduceScriptsTest {
   void aFinishedRunIsAResultOfTheStudy() throws Exception {
     stub("signsgd", "echo 'result: epoch=80 test-loss=0.7 test-acc=0.5000 dir=x'");
     stub("plot", "echo figure");
-    Outcome outcome = run("signsgd-study", "--only", "logreg", "--seeds", "2");
+    Outcome outcome = run("signsgd", "--only", "logreg", "--seeds", "2");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.out().contains("| clean | 50.0 ± 0.0 | 95.3 |"), outcome.out());
   }

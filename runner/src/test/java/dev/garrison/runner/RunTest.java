@@ -88,6 +88,7 @@ class RunTest {
             "plots/accuracy.svg",
             "plots/loss.png",
             "plots/loss.svg",
+            "report.html",
             "run.json",
             "workers.csv"),
         files(dir));
@@ -270,7 +271,7 @@ class RunTest {
   void whatASearchingAttackCostsIsReported() throws IOException {
     String text =
         "--experiment logreg --aggregator trimmed-mean --nb-workers 5 --nb-decl-byz-workers 1"
-            + " --nb-real-byz-workers 1 --max-step 4 --summary-dir - --attack ";
+            + " --nb-real-byz-workers 1 --max-step 4 --summary-dir - --trace --attack ";
     Path dir = folder.resolve("searched");
     Outcome searched = run(text + "optimal-little,evaluations:6", dir);
     Outcome plain = run(text + "little", folder.resolve("plain"));

@@ -103,8 +103,6 @@ class UserErrorsTest {
             + " | --byzantine-ids: expected --nb-real-byz-workers 2 different ids, got \"1,1\"",
         "--aggregator average --nb-workers 4 --byzantine-ids 3"
             + " | --byzantine-ids 3: needs --nb-real-byz-workers 1 as well",
-        "--aggregator average --nb-workers 4 --learning-rate 0.1 | --learning-rate 0.1: expected a"
-            + " schedule, as fixed; for a fixed rate give --learning-rate-args initial-rate:0.1",
         "--describe median --list | --list, --describe: give one of the two",
         "--aggregator average --nb-workers 4 --nb-real-byz-workers 1 --byzantine-ids 4"
             + " | --byzantine-ids: expected ids below --nb-workers 4, got 4",

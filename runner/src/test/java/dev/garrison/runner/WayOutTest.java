@@ -17,8 +17,8 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Ending;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.ObservedRun;
-import dev.garrison.runner.training.Observer;
 import dev.garrison.runner.training.ProgressView;
+import dev.garrison.runner.training.RunObserver;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.RunningProgram;
@@ -180,8 +180,8 @@ class WayOutTest {
         ((Request.Run) Request.parse(words(dir, "average", STEPS)).action()).config();
     UncheckedIOException full =
         new UncheckedIOException(new IOException("events: No space left on device"));
-    Observer observer =
-        new Observer() {
+    RunObserver observer =
+        new RunObserver() {
           @Override
           public void begin(ObservedRun run) {}
 

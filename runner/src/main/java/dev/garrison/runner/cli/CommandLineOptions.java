@@ -14,11 +14,11 @@ public final class CommandLineOptions {
   public static Options all() {
     CommandLineOptions all = new CommandLineOptions();
     all.help();
-    all.cluster();
     all.plugins();
-    all.workers();
     all.training();
+    all.workers();
     all.files();
+    all.cluster();
     all.behaviour();
     return all.set.options();
   }
@@ -38,6 +38,7 @@ public final class CommandLineOptions {
   }
 
   private void cluster() {
+    set.group("Several machines");
     set.one(
         "server",
         ClusterSource.FORMS,
@@ -85,14 +86,23 @@ public final class CommandLineOptions {
   }
 
   private void plugins() {
+    set.group("Model, defence and attack");
     plugin("experiment", "model and data set to train; default digits");
+    set.alias("dataset", "experiment");
+    set.one("model", "NAME", "the experiment's model, like mlp or cnn");
+    set.one("batch-size", "B", "examples per worker and step; default 32");
+    set.one(
+        "partition",
+        "NAME",
+        "how workers share the examples, like dirichlet,alpha:0.5; default iid");
     plugin("aggregator", "gradient aggregation rule (GAR)");
     plugin("assignment", "which worker computes which batches; default distinct");
     plugin(
         "state-aggregator", "rule for the running averages of batch normalization; default median");
     plugin("trainer", "who has a model and who computes; default parameter-server");
     plugin("optimizer", "how parameters follow the aggregate; default sgd");
-    plugin("learning-rate", "learning rate schedule; default fixed");
+    plugin("learning-rate", "a number, or a schedule; default 0.001");
+    set.alias("lr", "learning-rate");
     plugin("codec", "how proposals travel; default float32");
     plugin("attack", "what the real Byzantine workers do");
     plugin("local-attack", "what other workers do, each by itself, beside --attack");
@@ -102,8 +112,10 @@ public final class CommandLineOptions {
   }
 
   private void workers() {
+    set.group("Workers");
     set.one("nb-workers", "N", "total number of workers (n)");
     set.one("nb-decl-byz-workers", "F", "declared number of Byzantine workers (f); default 0");
+    set.alias("f", "nb-decl-byz-workers");
     set.one("nb-real-byz-workers", "B", "real number of Byzantine workers; default 0");
     set.one(
         "byzantine-ids", "IDS", "which workers they are, like 0,3; default: chosen by the seed");
@@ -168,6 +180,10 @@ public final class CommandLineOptions {
         "whether a worker counts as much as it has examples; default equal");
     set.one("weight-cap", "C", "most that a worker may count with --weights examples");
     set.one("worker-momentum", "BETA", "momentum kept by each worker, in [0, 1); default 0");
+    set.one(
+        "worker-clip",
+        "NORM",
+        "workers shorten gradients to this, before their momentum; non-positive for none");
     set.one("worker-threads", "T", "TensorFlow threads per logical worker; default 1");
     set.one("aggregation-threads", "T", "threads of the rule; default: one per core");
     set.one(
@@ -183,6 +199,7 @@ public final class CommandLineOptions {
   }
 
   private void training() {
+    set.group("Length and evaluations");
     set.one("seed", "S", "seed of every random choice; default 0");
     set.one(
         "max-step",
@@ -195,6 +212,7 @@ public final class CommandLineOptions {
         "total number of steps, those made before included, in place of --max-step: the same command"
             + " ends at once when they are done");
     set.one("max-epoch", "EPOCHS", "additional epochs to perform, in place of --max-step");
+    set.alias("epochs", "max-epoch");
     set.one("l1-regularize", "S", "adds S times the l1 norm to the loss, non-positive for none");
     set.one("l2-regularize", "S", "adds S times the l2 norm to the loss, non-positive for none");
     cadence("evaluation", "evaluate", "about twenty times a run, at even steps");
@@ -216,11 +234,13 @@ public final class CommandLineOptions {
   }
 
   private void files() {
+    set.group("Files");
     set.one(
         "config",
         "FILE",
         "options in JSON, like those in another run's run.json; what is given beside it counts"
             + " more");
+    set.alias("from", "config");
     set.one("checkpoint-dir", "DIR", "the run's folder, '-' for none; default runs/<time>-<names>");
     set.flag(
         "resume-with-changes",
@@ -234,19 +254,27 @@ public final class CommandLineOptions {
     set.one("export-dir", "DIR", "write the trained model as a SavedModel to this new folder");
     set.one(
         "predictions", "FILE", "write what the trained model says of each test example, as CSV");
+    set.one("record-proposals", "EVERY", "keep all proposals every so many steps, for bin/replay");
+    set.one(
+        "record-limit",
+        "MB",
+        "maximum size of these records, which are thinned out to fit; default 1000");
     set.one("stdout-to", "FILE", "append standard output to a file as well, '-' for none");
     set.one("stderr-to", "FILE", "append standard error to a file as well, '-' for none");
   }
 
   private void behaviour() {
+    set.group("Devices and output");
     set.flag("use-gpu", "use TensorFlow's GPU devices if there are any");
     set.flag("reuse-gpu", "let several entities share a GPU, implies --use-gpu");
-    set.flag("use-tpu", "not supported");
-    set.flag("reuse-tpu", "not supported");
+
     set.flag("no-wait", "do not wait for a signal before exiting when --server is given");
     set.flag("no-progress", "no progress bar, no progress lines");
     set.flag("end-with-stdin", "stop in order when standard input ends");
-    set.flag("trace", "print the time of every phase of every step");
+    set.flag("trace", "print the time of every phase of every step, and their totals");
+    set.unlisted();
+    set.flag("use-tpu", "not supported");
+    set.flag("reuse-tpu", "not supported");
   }
 
   private void plugin(String name, String text) {

@@ -33,8 +33,8 @@ public record Request(
   /** What to do. */
   public sealed interface Action {}
 
-  /** Print the help. */
-  public record Help() implements Action {}
+  /** Print the help, with all options or the usual ones. */
+  public record Help(boolean all) implements Action {}
 
   /** Print the version. */
   public record Version() implements Action {}
@@ -94,7 +94,10 @@ public record Request(
 
   private static Action action(OptionValues options) {
     if (options.has("help")) {
-      return new Help();
+      if (!options.text("help").orElse("all").equals("all")) {
+        throw UserException.expected("help", "all or nothing", options.text("help").orElseThrow());
+      }
+      return new Help(options.text("help").isPresent());
     } else if (options.has("version")) {
       return new Version();
     }

@@ -2,6 +2,7 @@ package dev.garrison.runner.config;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -10,8 +11,10 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A run's options in JSON, an object with a property for each: {@code {"aggregator": "median",
@@ -53,9 +56,22 @@ public final class ConfigFile {
     for (String option : given.given()) {
       // The file's arguments belong to the file's plugin, which this option replaces
       replaced.add(option + "-args");
+
       ALTERNATIVES.stream().filter(others -> others.contains(option)).forEach(replaced::addAll);
     }
-    return read(source).without(replaced).with(given.without(ImmutableSet.of(OPTION)));
+    // The file's shorthands would override what is given
+    String experiment =
+        String.join(",", Iterables.concat(given.all("experiment"), given.all("experiment-args")))
+            .replace('_', '-');
+    Stream.of("model", "batch-size", "partition")
+        .filter(key -> experiment.matches("(.*,)?" + key + "[:=].*"))
+        .forEach(replaced::add);
+    OptionValues file = read(source);
+    return (file.has("checkpoint-dir") || given.has("checkpoint-dir")
+            ? file
+            : RunOptions.anew(file))
+        .without(replaced)
+        .with(given.without(ImmutableSet.of(OPTION)));
   }
 
   private static OptionValues read(String source) {
@@ -75,7 +91,9 @@ public final class ConfigFile {
 
   private static String text(String file) {
     try {
-      return Files.readString(OptionValues.path(OPTION, file));
+      Path path = OptionValues.path(OPTION, file);
+      return Files.readString(
+          Files.isRegularFile(path.resolve("run.json")) ? path.resolve("run.json") : path);
     } catch (IOException e) {
       throw UserException.option(OPTION, file, "cannot be read: " + Reason.of(e)).because(e);
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param workerThreads TensorFlow's threads per logical worker
  * @param aggregationThreads threads of the rule
  * @param trustedExamples number of examples for the server's own gradient, if the rule asks for one
+ * @param workerClip maximum norm of a gradient, before the momentum; 0 for any
  */
 public record ReproducibilityOptions(
     Seed seed,
@@ -23,7 +24,8 @@ public record ReproducibilityOptions(
     double l2,
     int workerThreads,
     int aggregationThreads,
-    int trustedExamples) {
+    int trustedExamples,
+    float workerClip) {
 
   static ReproducibilityOptions read(OptionValues options) {
     double momentum = options.real("worker-momentum", 0);
@@ -41,7 +43,8 @@ public record ReproducibilityOptions(
         Math.max(0, options.real("l2-regularize", 0)),
         options.integer("worker-threads", 1, 1),
         options.integer("aggregation-threads", Runtime.getRuntime().availableProcessors(), 1),
-        options.integer("trusted-examples", 100, 1));
+        options.integer("trusted-examples", 100, 1),
+        (float) Math.max(0, options.real("worker-clip", 0)));
   }
 
   /**

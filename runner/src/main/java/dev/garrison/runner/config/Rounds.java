@@ -59,7 +59,7 @@ public record Rounds(
     int participants = participants(options, workers);
     return new Rounds(
         steps,
-        options.plugin(RATE),
+        options.plugin(RATE).map(LearningRates::read),
         participants,
         declared(options, new DrawnFaults(workers, byzantine, participants), length),
         weighted,

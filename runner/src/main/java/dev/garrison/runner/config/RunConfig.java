@@ -269,4 +269,9 @@ public record RunConfig(
         behaviour,
         options);
   }
+
+  /** Whether a single parameter server gets all proposals. */
+  public boolean hasOneServer() {
+    return trainer.name().equals(PARAMETER_SERVER) || arrivals.isPresent();
+  }
 }

@@ -4,10 +4,10 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Enums;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -53,7 +53,7 @@ final class RunConfigReader {
                 .map(text -> OptionValues.spec("pre-aggregators", text, ImmutableList.of()))
                 .collect(ImmutableList.toImmutableList()),
             plugin(options, "optimizer", "sgd"),
-            learningRate(options),
+            LearningRates.read(plugin(options, "learning-rate", "fixed")),
             plugin(options, "codec", "float32"),
             attack(options, population),
             localAttack(options, population),
@@ -120,7 +120,14 @@ final class RunConfigReader {
   }
 
   static PluginSpec experiment(OptionValues options) {
-    return plugin(options, "experiment", "digits");
+    PluginSpec spec = plugin(options, "experiment", "digits");
+    // They override the experiment's own arguments, which may come from a file
+    for (String option : List.of("model", "batch-size", "partition")) {
+      if (options.has(option)) {
+        spec = spec.set(option, options.text(option).orElse(""));
+      }
+    }
+    return spec;
   }
 
   private static PluginSpec trainer(OptionValues options) {
@@ -144,20 +151,6 @@ final class RunConfigReader {
     return options
         .plugin(option)
         .orElseGet(() -> OptionValues.spec(option, fallback, options.all(option + "-args")));
-  }
-
-  /**
-   * Reads the schedule. Users often give only a number, so the error says how to write a fixed
-   * rate.
-   */
-  private static PluginSpec learningRate(OptionValues options) {
-    PluginSpec spec = plugin(options, "learning-rate", "fixed");
-    if (Doubles.tryParse(spec.name()) != null) {
-      throw new UserException(
-          "--learning-rate %s: expected a schedule, as fixed; for a fixed rate give --learning-rate-args initial-rate:%s"
-              .formatted(spec.name(), spec.name()));
-    }
-    return spec;
   }
 
   private static Optional<PluginSpec> attack(OptionValues options, WorkerRoles population) {

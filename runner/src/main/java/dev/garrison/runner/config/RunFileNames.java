@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class RunFileNames {
   private static final Pattern NAMES =
       Pattern.compile(
-          "run\\.json|metrics\\.csv|workers\\.csv|nodes\\.csv|node-log\\.csv|disagreements\\.csv|eval|checkpoint|plots|events\\.out\\.tfevents\\..*"
+          "run\\.json|metrics\\.csv|workers\\.csv|nodes\\.csv|node-log\\.csv|disagreements\\.csv|eval|checkpoint|plots|proposals|report\\.html|events\\.out\\.tfevents\\..*"
               + "|\\.?model\\.ckpt-.*");
 
   private RunFileNames() {}

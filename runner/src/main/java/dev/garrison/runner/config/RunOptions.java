@@ -3,7 +3,9 @@ package dev.garrison.runner.config;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The names of the options that configure a run. */
@@ -74,6 +76,7 @@ public final class RunOptions {
           "weights",
           "weight-cap",
           "worker-momentum",
+          "worker-clip",
           "worker-threads",
           "aggregation-threads",
           "step-timeout",
@@ -100,7 +103,30 @@ public final class RunOptions {
           "reuse-gpu",
           "no-progress",
           "trace",
+          "record-proposals",
+          "record-limit",
+          "model",
+          "batch-size",
+          "partition",
           "check-data");
+
+  /** Options that spread a run over several processes. */
+  public static final ImmutableSet<String> ELSEWHERE =
+      ImmutableSet.of(
+          "server",
+          "peers",
+          "node",
+          "swap-timeout",
+          "transport",
+          "transport-args",
+          "ps-job-name",
+          "ev-job-name",
+          "wk-job-name",
+          "insecure",
+          "resync",
+          "udp",
+          "udp-rate",
+          "udp-fill");
 
   /** All options of a run. */
   public static final ImmutableSet<String> ALL =
@@ -137,5 +163,17 @@ public final class RunOptions {
   public static OptionValues check(OptionValues options) {
     options.given().forEach(RunOptions::check);
     return options;
+  }
+
+  /** The same with {@code --until-step} as {@code --max-step}, for a run that begins anew. */
+  public static OptionValues anew(OptionValues options) {
+    return options.has("until-step")
+        ? options.without(Set.of("until-step")).with("max-step", options.all("until-step"))
+        : options;
+  }
+
+  /** The command that repeats a run in a new folder. */
+  public static String command(OptionValues options) {
+    return "bin/runner " + ShellWords.join(anew(repeatable(options)).words());
   }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param progress whether progress is shown
  * @param waitAtEnd whether the process waits for a signal when the run is over
  * @param endWithInput whether the end of standard input asks the run to stop
+ * @param recording which proposals are kept; empty for none
  */
 public record RuntimeOptions(
     boolean gpu,
@@ -26,7 +27,8 @@ public record RuntimeOptions(
     boolean trace,
     boolean progress,
     boolean waitAtEnd,
-    boolean endWithInput) {
+    boolean endWithInput,
+    Optional<Recording> recording) {
 
   static RuntimeOptions read(OptionValues options, boolean cluster) {
     return new RuntimeOptions(
@@ -37,6 +39,7 @@ public record RuntimeOptions(
         options.has("trace"),
         !options.has("no-progress"),
         options.has("server") && !options.has("no-wait"),
-        options.has("end-with-stdin"));
+        options.has("end-with-stdin"),
+        Recording.read(options));
   }
 }

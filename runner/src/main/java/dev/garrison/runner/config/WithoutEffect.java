@@ -21,6 +21,20 @@ public final class WithoutEffect {
         config.cluster().isPresent(),
         "tells where the nodes of --server are; give that, or leave it out",
         "address-book");
+    all.unless(
+        config.behaviour().recording().isPresent(),
+        "goes with --record-proposals EVERY",
+        "record-limit");
+    all.unless(
+        config.outputs().runDir().isPresent()
+            && config.hasOneServer()
+            && !options.has("assignment"),
+        "needs a run folder and one server, without --assignment; leave it out",
+        "record-proposals");
+    all.unless(
+        config.hasOneServer() && !options.has("assignment"),
+        "goes with one server, without --assignment; leave it out",
+        "worker-clip");
     all.unless(options.has("attack"), "goes with --attack NAME", "attack-args");
     all.unless(options.has("local-attack"), "goes with --local-attack NAME", "local-attack-args");
     all.unless(

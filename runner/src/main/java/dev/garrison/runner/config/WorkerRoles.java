@@ -36,9 +36,9 @@ public record WorkerRoles(
     return new WorkerRoles(
         copies.senders(),
         declared * copies.rowsPerWorker(),
-        copies.senders(byzantine),
-        copies.senders(local),
-        copies.senders(trusted));
+        ImmutableSortedSet.copyOf(copies.senders(byzantine)),
+        ImmutableSortedSet.copyOf(copies.senders(local)),
+        ImmutableSortedSet.copyOf(copies.senders(trusted)));
   }
 
   /** With the Byzantine workers where they own the most batches. */

@@ -35,7 +35,7 @@ public final class Axes {
    *
    * @param whole whether values are whole numbers only
    */
-  static ValueAxis linear(String label, Range range, boolean whole) {
+  public static ValueAxis linear(String label, Range range, boolean whole) {
     NumberAxis axis = new NumberAxis(label);
     axis.setRange(range);
     double greatest = Math.max(Math.abs(range.getLowerBound()), Math.abs(range.getUpperBound()));

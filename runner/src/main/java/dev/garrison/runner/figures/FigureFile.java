@@ -57,4 +57,14 @@ public final class FigureFile {
           e);
     }
   }
+
+  /**
+   * A figure as SVG, without a file.
+   *
+   * @throws UserException if this Java cannot draw
+   */
+  public static byte[] svg(String name, Supplier<Figure> figure) {
+    checkFonts(Path.of(name));
+    return Formats.svg(figure.get());
+  }
 }

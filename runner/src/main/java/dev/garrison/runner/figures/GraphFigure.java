@@ -1,7 +1,7 @@
 package dev.garrison.runner.figures;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -10,6 +10,7 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
 import java.util.Arrays;
+import java.util.List;
 import org.jfree.chart.plot.Plot;
 import org.jfree.chart.plot.PlotRenderingInfo;
 import org.jfree.chart.plot.PlotState;
@@ -22,8 +23,7 @@ import org.jfree.chart.ui.TextAnchor;
  * @param neighbours of each node
  * @param percents of each node; NaN for none
  */
-public record GraphFigure(
-    ImmutableList<ImmutableIntArray> neighbours, ImmutableList<Double> percents) {
+public record GraphFigure(List<Indices> neighbours, ImmutableList<Double> percents) {
   private static final int SIDE = 480;
   private static final double MOST_RADIUS = 17;
 

@@ -5,6 +5,7 @@ import java.awt.Graphics2D;
 import java.awt.Paint;
 import java.awt.geom.Rectangle2D;
 import java.awt.image.BufferedImage;
+import java.util.stream.DoubleStream;
 import org.jfree.chart.axis.AxisLocation;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.labels.ItemLabelAnchor;
@@ -51,8 +52,29 @@ public record HeatMap(ImmutableList<String> columns, ImmutableList<Row> rows) {
    * @param note text below the map
    */
   public Figure figure(String title, String note) {
-    Viridis colours =
-        Viridis.of(rows.stream().flatMap(row -> row.cells().stream()).mapToDouble(Cell::percent));
+    return figure(title, note, Viridis.of(values()));
+  }
+
+  /** As {@link #figure(String, String)}, for values that are no percentages. */
+  public Figure plainFigure(String title, String note) {
+    double least = values().filter(Double::isFinite).min().orElse(0);
+    return figure(
+        title,
+        note,
+        new Viridis(
+            least,
+            values()
+                .filter(value -> Double.isFinite(value) && value > least)
+                .max()
+                .orElse(least + 1),
+            1));
+  }
+
+  private DoubleStream values() {
+    return rows.stream().flatMap(row -> row.cells().stream()).mapToDouble(Cell::percent);
+  }
+
+  private Figure figure(String title, String note, Viridis colours) {
     NameAxis x = new NameAxis(columns);
     NameAxis y = new NameAxis(rows.stream().map(Row::name).toList());
     y.setVerticalTickLabels(false);
@@ -97,7 +119,11 @@ public record HeatMap(ImmutableList<String> columns, ImmutableList<Row> rows) {
   }
 
   static PaintScaleLegend legend(Viridis colours, double left) {
-    ValueAxis axis = Axes.linear(null, new Range(colours.least(), colours.greatest()), true);
+    ValueAxis axis =
+        Axes.linear(
+            null,
+            new Range(colours.least(), colours.greatest()),
+            colours.greatest() - colours.least() >= 10);
     Panel.style(axis);
     axis.setTickLabelInsets(new RectangleInsets(2, 12, 2, 12));
     PaintScaleLegend legend = new PaintScaleLegend(colours, axis);

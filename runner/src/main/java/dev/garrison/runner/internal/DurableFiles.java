@@ -32,6 +32,10 @@ public final class DurableFiles {
     }
     Path temporary = temporary(file);
     try {
+      // Not through a link that somebody has left there
+      if (Files.isSymbolicLink(temporary)) {
+        Files.delete(temporary);
+      }
       Files.write(temporary, content);
       publish(temporary, file);
     } catch (IOException e) {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
-import sun.misc.Signal;
 
 /**
  * Handles SIGINT, SIGTERM and SIGHUP. The first asks the process to end in order, a second one ends
@@ -42,8 +41,10 @@ public final class EndSignals {
    */
   public static void handle(Runnable wish) {
     EndSignals signals = new EndSignals(wish, System::nanoTime, Runtime.getRuntime()::halt);
+    // Not imported: Javadoc would warn of the import, and cannot be told not to
     for (String name : List.of("INT", "TERM", "HUP")) {
-      Signal.handle(new Signal(name), signal -> signals.came(name, signal.getNumber()));
+      sun.misc.Signal.handle(
+          new sun.misc.Signal(name), signal -> signals.came(name, signal.getNumber()));
     }
   }
 
@@ -51,7 +52,7 @@ public final class EndSignals {
   public static void ignoreWarnings() {
     for (String warning : List.of("USR1", "USR2")) {
       // Not SIG_IGN, which child processes would inherit.
-      Signal.handle(new Signal(warning), signal -> {});
+      sun.misc.Signal.handle(new sun.misc.Signal(warning), signal -> {});
     }
   }
 

@@ -2,10 +2,13 @@ package dev.garrison.runner.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.File;
-import java.io.FileNotFoundException;
+import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InaccessibleObjectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** The terminal on standard error, as described by the launcher. Any thread. */
 public final class Terminal {
@@ -25,18 +28,26 @@ public final class Terminal {
       return;
     }
     try {
-      System.setErr(new PrintStream(new FileOutputStream(stderr, true), true, UTF_8));
-    } catch (FileNotFoundException e) {
-      // The terminal belongs to another user, after su for example: keep the filtered stream
+      // Java has no other way to a descriptor. Opening /dev/fd/N fails for a socket or another
+      // user's terminal.
+      Constructor<FileDescriptor> descriptor =
+          FileDescriptor.class.getDeclaredConstructor(int.class);
+      descriptor.setAccessible(true);
+      System.setErr(
+          new PrintStream(
+              new FileOutputStream(descriptor.newInstance(Integer.parseInt(stderr))), true, UTF_8));
+    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+      System.err.println("warn: lines on standard error may come late in this Java: " + e);
     }
   }
 
   /** Where a child process writes its errors if it is a program with a launcher of its own. */
   public static ProcessBuilder.Redirect forChildren() {
     String stderr = System.getProperty("garrison.stderr");
-    return stderr == null
+    Path place = Path.of("/dev/fd/" + stderr);
+    return width(0) == 0 || !Files.isWritable(place)
         ? ProcessBuilder.Redirect.INHERIT
-        : ProcessBuilder.Redirect.appendTo(new File(stderr));
+        : ProcessBuilder.Redirect.appendTo(place.toFile());
   }
 
   /** The terminal's columns. */

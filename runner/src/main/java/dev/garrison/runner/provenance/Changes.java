@@ -87,6 +87,8 @@ public final class Changes {
     List<String> differing =
         Sets.union(one.keySet(), other.keySet()).stream()
             .filter(name -> !key.equals("experiment") || !PLACES.contains(name))
+            // An optional argument that a later version has added changes nothing
+            .filter(name -> one.containsKey(name) || !text(other.get(name)).equals("unset"))
             .filter(name -> !text(one.get(name)).equals(text(other.get(name))))
             .toList();
     return line(option(key) + "-args", args(one, differing), args(other, differing));
@@ -113,7 +115,8 @@ public final class Changes {
   }
 
   /** A value as on a command line; a plugin with all its arguments. */
-  private static String text(JsonElement value) {
+  /** A value of an identity, as a command line has it. */
+  public static String text(JsonElement value) {
     if (value == null || value.isJsonNull()) {
       return NONE;
     }

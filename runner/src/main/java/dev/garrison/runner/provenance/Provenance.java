@@ -30,7 +30,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -84,6 +86,7 @@ public final class Provenance {
     run.addProperty("started", now());
     run.addProperty("first-step", firstStep);
     run.addProperty("dimension", dimension);
+    run.addProperty("command", RunOptions.command(config.options()));
     run.add("identity", identity);
     run.add(ConfigFile.OPTIONS, RunOptions.repeatable(config.options()).toJson());
     run.add(PLUGINS, plugins);
@@ -211,6 +214,9 @@ public final class Provenance {
     rounds(config, identity);
     identity.addProperty("seed", config.numerics().seed().value());
     identity.addProperty("worker-momentum", workerMomentum(config));
+    if (config.numerics().workerClip() > 0) {
+      identity.addProperty("worker-clip", config.numerics().workerClip());
+    }
     identity.addProperty("worker-threads", config.numerics().workerThreads());
     identity.addProperty("l1-regularize", config.numerics().l1());
     identity.addProperty("l2-regularize", config.numerics().l2());
@@ -312,7 +318,17 @@ public final class Provenance {
     return json;
   }
 
-  private static JsonObject machine() {
+  /** A {@link #machine} in one line. */
+  public static String machineText(JsonObject machine) {
+    return "%s, %s processors, Java %s, TensorFlow %s"
+        .formatted(
+            Stream.of("os", "processors", "java", "tensorflow")
+                .map(key -> machine.get(key).getAsString())
+                .toArray());
+  }
+
+  /** This machine and its versions. */
+  public static JsonObject machine() {
     JsonObject machine = new JsonObject();
     machine.addProperty("tensorflow", dev.garrison.experiments.Devices.tensorFlowVersion());
     machine.addProperty("java", Runtime.version().toString());
@@ -328,8 +344,9 @@ public final class Provenance {
   private JsonElement plugin(PluginKind<?> kind, PluginSpec spec) {
     PluginDescription description = registry.describe(kind, spec.name());
     JsonObject args = new JsonObject();
+    Map<String, String> given = registry.spelled(kind, spec).args();
     for (ArgDescription argument : description.arguments()) {
-      String value = spec.args().getOrDefault(argument.name(), argument.defaultValue());
+      String value = given.getOrDefault(argument.name(), argument.defaultValue());
       args.addProperty(argument.name(), value);
     }
     JsonObject json = new JsonObject();

@@ -22,6 +22,9 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
   /** Mean loss on the test examples. */
   public static final String LOSS = "loss";
 
+  /** Begins the names of the same metrics on the examples that the partition holdout keeps back. */
+  public static final String VALIDATION = "validation-";
+
   private static final Splitter TABS = Splitter.on('\t');
 
   /** Refuses names that would break the format. */
@@ -86,5 +89,15 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
     text.append(Decimals.thousandths(wallTime)).append('\t').append(step);
     metrics.forEach((name, value) -> text.append('\t').append(name).append(':').append(value));
     return text.toString();
+  }
+
+  /** This line, and the scores on the validation examples. */
+  public EvaluationLine withValidation(Evaluation validation) {
+    ImmutableMap.Builder<String, Double> all =
+        ImmutableMap.<String, Double>builder().putAll(metrics);
+    of(wallTime, step, validation)
+        .metrics
+        .forEach((name, value) -> all.put(VALIDATION + name, value));
+    return new EvaluationLine(wallTime, step, all.buildOrThrow());
   }
 }

@@ -2,7 +2,9 @@ package dev.garrison.runner.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.DurableFiles;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -27,6 +29,7 @@ public final class MetricsFile implements AutoCloseable {
   public MetricsFile(Path file, long startStep) throws IOException {
     if (Files.exists(file) && Files.size(file) > 0) {
       checkHeader(file);
+      addChecksumColumn(file);
       LineFiles.cutAfterLast(file, line -> isHeader(line) || isUpTo(startStep, line));
     }
     writer = LineFiles.append(file);
@@ -72,6 +75,16 @@ public final class MetricsFile implements AutoCloseable {
             "%s: expected the columns %s, got \"%s\"; move the file away"
                 .formatted(file, StepMetrics.HEADER, header));
       }
+    }
+  }
+
+  /** For a run that began before there were checksums. */
+  private static void addChecksumColumn(Path file) throws IOException {
+    if (StepMetrics.HEADER.equals(
+        MoreFiles.asCharSource(file, UTF_8).readFirstLine() + ",checksum")) {
+      StringBuilder text = new StringBuilder(StepMetrics.HEADER + "\n");
+      read(file, row -> text.append(row.toRow()).append('\n'));
+      DurableFiles.write(file, text.toString());
     }
   }
 }

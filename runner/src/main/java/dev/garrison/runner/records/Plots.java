@@ -12,7 +12,9 @@ import dev.garrison.runner.figures.Panel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import org.jfree.chart.axis.ValueAxis;
@@ -45,12 +47,21 @@ public final class Plots {
    * @throws PlotException if this Java cannot draw, or a file cannot be written
    */
   public void draw(RunCurves run) throws PlotException {
+    for (Map.Entry<String, Supplier<Figure>> figure : figures(run).entrySet()) {
+      write(figure.getKey(), figure.getValue());
+    }
+  }
+
+  /** What {@link #draw} writes, by name. */
+  public Map<String, Supplier<Figure>> figures(RunCurves run) {
+    Map<String, Supplier<Figure>> figures = new LinkedHashMap<>();
     if (!run.training().isEmpty() || !run.testLoss().isEmpty()) {
-      write("loss", () -> loss(run));
+      figures.put("loss", () -> loss(run));
     }
     if (!run.testAccuracy().isEmpty()) {
-      write("accuracy", () -> accuracy(run));
+      figures.put("accuracy", () -> accuracy(run));
     }
+    return figures;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.garrison.runner.records;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,7 @@ import java.util.Optional;
  * @param skipped whether there was no update because too few proposals came
  * @param bytesOut bytes sent to the workers since the previous step; 0 in one process
  * @param bytesIn bytes received from them
+ * @param checksum see {@link ChecksumChain}; empty for steps from before there was one
  */
 public record StepMetrics(
     long step,
@@ -49,15 +51,16 @@ public record StepMetrics(
     ImmutableList<Integer> malformed,
     boolean skipped,
     long bytesOut,
-    long bytesIn) {
+    long bytesIn,
+    String checksum) {
 
   /** The columns' names. */
   static final String HEADER =
       "step,wall_time_s,mean_honest_loss,learning_rate,gradient_norm,compute_ms,attack_ms,"
           + "defence_runs,aggregate_ms,apply_ms,proposals,excluded,missing,late,malformed,skipped,"
-          + "bytes_out,bytes_in";
+          + "bytes_out,bytes_in,checksum";
 
-  private static final int COLUMNS = 18;
+  private static final int COLUMNS = 19;
   private static final Splitter COMMAS = Splitter.on(',');
   private static final Splitter SPACES = Splitter.on(' ').omitEmptyStrings();
   private static final Joiner COMMA = Joiner.on(',');
@@ -93,13 +96,14 @@ public record StepMetrics(
         SPACED.join(malformed),
         skipped ? 1 : 0,
         bytesOut,
-        bytesIn);
+        bytesIn,
+        checksum);
   }
 
   /** Parses a row; empty if it has another format. */
   static Optional<StepMetrics> parse(String row) {
     List<String> fields = COMMAS.splitToList(row);
-    if (fields.size() != COLUMNS) {
+    if (fields.size() != COLUMNS && fields.size() != COLUMNS - 1) {
       return Optional.empty();
     }
     try {
@@ -122,7 +126,8 @@ public record StepMetrics(
               ids(fields.get(14)),
               Integer.parseInt(fields.get(15)) != 0,
               Long.parseLong(fields.get(16)),
-              Long.parseLong(fields.get(17))));
+              Long.parseLong(fields.get(17)),
+              Iterables.get(fields, 18, "")));
     } catch (NumberFormatException e) {
       return Optional.empty();
     }

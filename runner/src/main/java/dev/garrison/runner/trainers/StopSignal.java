@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import sun.misc.Signal;
 
 /**
  * Asks a run to finish its step and shut down in order. SIGINT, SIGTERM and SIGHUP do this, and a
@@ -23,7 +22,7 @@ public final class StopSignal {
     // The JVM itself needs SIGUSR2 to suspend threads, unless told to use another signal, as
     // bin/launch does.
     for (String warning : List.of("USR1", "USR2")) {
-      Signal.handle(new Signal(warning), signal -> stop.ask());
+      sun.misc.Signal.handle(new sun.misc.Signal(warning), signal -> stop.ask());
     }
     return stop;
   }

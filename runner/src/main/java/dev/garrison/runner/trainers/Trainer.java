@@ -1,11 +1,13 @@
 package dev.garrison.runner.trainers;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.Ledger;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.PluginKind;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
@@ -123,4 +125,14 @@ public interface Trainer extends AutoCloseable {
 
   @Override
   void close();
+
+  /** The record that the defence keeps of each worker, if any. */
+  default Optional<Ledger> ledger() {
+    return Optional.empty();
+  }
+
+  /** The rows that the defence got, if any. Only while the listener of {@link #advance} runs. */
+  default Optional<RecordedStep> proposals() {
+    return Optional.empty();
+  }
 }

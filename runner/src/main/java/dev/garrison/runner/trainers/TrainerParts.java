@@ -2,9 +2,13 @@ package dev.garrison.runner.trainers;
 
 import dev.garrison.aggregators.redundancy.BatchAssignment;
 import dev.garrison.aggregators.redundancy.Copies;
+import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -15,11 +19,15 @@ import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.transport.Transport;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The parts of a run that its trainer is built from. The data are read and the model is built when
@@ -46,6 +54,7 @@ public final class TrainerParts implements AutoCloseable {
     this.sending = copies.replication() == 1 ? this.config : this.config.sending(copies);
     this.transport = transport;
     this.stop = stop;
+    checkCodec();
   }
 
   /** Creates the run's other plugins. */
@@ -53,7 +62,8 @@ public final class TrainerParts implements AutoCloseable {
     return registry;
   }
 
-  private static Copies copies(PluginRegistry registry, RunConfig config) {
+  /** Which worker computes which batches in a run. */
+  public static Copies copies(PluginRegistry registry, RunConfig config) {
     try {
       return registry
           .create(BatchAssignment.KIND, config.assignment(), Bindings.none())
@@ -117,9 +127,16 @@ public final class TrainerParts implements AutoCloseable {
     Bindings bindings =
         Bindings.none()
             .with(Seed.class, config.numerics().seed().derive("attack"))
+            .with(ParameterRanges.class, ranges())
             .with(DataShape.class, experiment().train().shape());
     try {
-      return registry.create(Attack.KIND, spec, bindings);
+      Attack attack = registry.create(Attack.KIND, spec, bindings);
+      if (attack instanceof AggregateWatcher && !config.hasOneServer()) {
+        throw new UserException(
+            "%s follows the updates of one server; leave --trainer out, or take another attack"
+                .formatted(spec.name()));
+      }
+      return attack;
     } catch (UserException e) {
       throw e.inOption(option);
     }
@@ -165,6 +182,38 @@ public final class TrainerParts implements AutoCloseable {
   public void close() {
     if (replica != null) {
       replica.close();
+    }
+  }
+
+  /** Where the model's weights lie. The data are read when it is first asked. */
+  public ParameterRanges ranges() {
+    return dimension -> {
+      List<ParameterRanges.Span> spans = new ArrayList<>();
+      int at = 0;
+      for (Weight weight : experiment().model().weights(experiment().train().shape())) {
+        spans.add(new ParameterRanges.Span(at, at + weight.size(), weight.shape().size() > 1));
+        at += weight.size();
+      }
+      return at == dimension ? spans : ParameterRanges.whole().of(dimension);
+    };
+  }
+
+  /** A sparse row means something only as a whole, at its own step, from its own worker. */
+  private void checkCodec() {
+    String name = config.codec().name();
+    if (!registry.knows(Codec.KIND, name)
+        || !SparseCodec.class.isAssignableFrom(registry.describe(Codec.KIND, name).type())) {
+      return;
+    }
+    for (String option : List.of("trainer", "assignment", "audit", "udp")) {
+      if (config
+          .options()
+          .text(option)
+          .filter(value -> !Set.of(RunConfig.PARAMETER_SERVER, "distinct", "0").contains(value))
+          .isPresent()) {
+        throw UserException.option(
+            "codec", name, "does not go with --%s; leave one of the two out".formatted(option));
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.cluster.Assignments;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -87,18 +86,11 @@ final class NodeLog implements AutoCloseable {
     this.epoch = trainer.stepsPerEpoch();
     this.skipped = new long[graph.nodes()];
     Dataset train = parts.experiment().train();
-    BitSet unused = new BitSet();
-    unused.set(0, train.size());
-    trainer
-        .assignments()
+    Assignments assignments = trainer.assignments();
+    assignments
         .byWorker()
-        .forEach(
-            (node, assignment) -> {
-              own.put(node, train.subset(assignment.shard()));
-              IntStream.of(assignment.shard()).forEach(unused::clear);
-            });
-    this.validation =
-        unused.isEmpty() ? Optional.empty() : Optional.of(train.subset(unused.stream().toArray()));
+        .forEach((node, assignment) -> own.put(node, train.subset(assignment.shard())));
+    this.validation = assignments.unused(train);
   }
 
   /**

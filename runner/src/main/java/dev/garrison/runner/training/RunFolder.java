@@ -5,6 +5,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.pages.Html;
+import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.provenance.Provenance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -162,6 +164,14 @@ final class RunFolder implements AutoCloseable {
    */
   static void conclude(Path dir, long step) {
     description(dir).ifPresent(json -> describe(dir, Provenance.ended(json, step)));
+    try {
+      Optional<Html> page = RunPage.of(dir);
+      if (page.isPresent()) {
+        DurableFiles.write(dir.resolve(RunPage.FILE), page.get().toString());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

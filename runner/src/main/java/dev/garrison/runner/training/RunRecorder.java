@@ -2,10 +2,11 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.Closer;
-import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.aggregators.Ledger;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.records.ChecksumChain;
 import dev.garrison.runner.records.DisagreementsFile;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
@@ -17,6 +18,7 @@ import dev.garrison.runner.records.WorkerTotals;
 import dev.garrison.runner.records.WorkersFile;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepReport;
+import dev.garrison.runner.trainers.Trainer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,7 +42,8 @@ final class RunRecorder implements AutoCloseable {
   private final RunConfig config;
   private final long firstStep;
   private final boolean restored;
-  private final Supplier<? extends List<WorkerCounts>> counts;
+  private final Trainer trainer;
+  private final ChecksumChain checksums = new ChecksumChain();
   private final Background background = new Background("records");
   private final Trigger summaryTrigger;
   private final Optional<MetricsFile> metrics;
@@ -56,17 +59,13 @@ final class RunRecorder implements AutoCloseable {
    *
    * @param firstStep updates made before this run
    * @param restored whether the run resumes from a checkpoint of that step
-   * @param counts supplies the pool's counts so far
+   * @param trainer tells the parameters and how the workers do
    */
-  RunRecorder(
-      RunConfig config,
-      long firstStep,
-      boolean restored,
-      Supplier<? extends List<WorkerCounts>> counts) {
+  RunRecorder(RunConfig config, long firstStep, boolean restored, Trainer trainer) {
     this.config = config;
     this.firstStep = firstStep;
     this.restored = restored;
-    this.counts = counts;
+    this.trainer = trainer;
     this.summaryTrigger = new Trigger(config.summary(), firstStep);
     this.workers = new WorkerSums(config.population().workers(), draws(config));
     try {
@@ -100,7 +99,12 @@ final class RunRecorder implements AutoCloseable {
     }
     Path path = config.outputs().runDir().get().resolve(METRICS);
     MetricsFile file = new MetricsFile(path, firstStep);
-    MetricsFile.read(path, workers::add);
+    MetricsFile.read(
+        path,
+        row -> {
+          workers.add(row);
+          checksums.resume(row.checksum());
+        });
     return Optional.of(file);
   }
 
@@ -170,7 +174,7 @@ final class RunRecorder implements AutoCloseable {
    * Records an evaluation, unless the run recorded one of that step before it was resumed. Called
    * by the evaluation thread; returns when it is in the files.
    */
-  void evaluation(long step, Evaluation evaluation) {
+  void evaluation(long step, Evaluation evaluation, Optional<Evaluation> validation) {
     if (step <= evaluated) {
       return;
     }
@@ -178,7 +182,8 @@ final class RunRecorder implements AutoCloseable {
     evaluations.ifPresent(
         file -> {
           try {
-            file.append(EvaluationLine.of(now(), step, evaluation));
+            EvaluationLine line = EvaluationLine.of(now(), step, evaluation);
+            file.append(validation.map(line::withValidation).orElse(line));
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
@@ -188,7 +193,7 @@ final class RunRecorder implements AutoCloseable {
 
   /** The totals of every worker's proposals since the run's first step. */
   ImmutableList<WorkerTotals> workers() {
-    return workers.totals(counts.get());
+    return workers.totals(trainer.counts());
   }
 
   /** Waits until all steps so far are in the files, for at most {@code most}. Any thread. */
@@ -204,13 +209,21 @@ final class RunRecorder implements AutoCloseable {
         .ifPresent(
             dir -> {
               ImmutableList<WorkerTotals> totals = workers();
-              background.submit(() -> write(dir.resolve(WORKERS), totals));
+              List<Ledger.Standing> standings =
+                  trainer
+                      .ledger()
+                      .map(
+                          ledger ->
+                              totals.stream().map(one -> ledger.standing(one.worker())).toList())
+                      .orElse(List.of());
+              background.submit(() -> write(dir.resolve(WORKERS), totals, standings));
             });
   }
 
-  private static void write(Path file, ImmutableList<WorkerTotals> totals) {
+  private static void write(
+      Path file, ImmutableList<WorkerTotals> totals, List<Ledger.Standing> standings) {
     try {
-      WorkersFile.write(file, totals);
+      WorkersFile.write(file, totals, standings);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -240,7 +253,7 @@ final class RunRecorder implements AutoCloseable {
     }
   }
 
-  private static StepMetrics row(StepReport report) {
+  private StepMetrics row(StepReport report) {
     PhaseTimes times = report.times();
     return new StepMetrics(
         report.step(),
@@ -260,7 +273,8 @@ final class RunRecorder implements AutoCloseable {
         report.attendance().malformed(),
         report.skipped(),
         report.traffic().sent(),
-        report.traffic().received());
+        report.traffic().received(),
+        metrics.isPresent() ? checksums.next(trainer.parameters()) : "");
   }
 
   private static double now() {

@@ -1,6 +1,9 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.partitions.Holdout;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.DivergedException;
@@ -37,6 +40,7 @@ final class RunSession {
   private final boolean restored;
   private final TimingReport timing;
   private final RunRecorder records;
+  private final Optional<ProposalRecorder> proposals;
   private final Trainer trainer;
   private final ProgressView progress;
   private final Evaluations evaluations;
@@ -68,7 +72,7 @@ final class RunSession {
       Trainer trainer,
       Evaluator evaluator,
       StopSignal stop,
-      Optional<Observer> observer,
+      Optional<RunObserver> observer,
       ProgressView progress,
       Optional<CheckpointStore> store,
       String identity,
@@ -83,7 +87,20 @@ final class RunSession {
     this.trainer = trainer;
     this.timing = new TimingReport();
     long firstStep = trainer.step();
-    this.records = new RunRecorder(config, firstStep, restored, trainer::counts);
+    this.records = new RunRecorder(config, firstStep, restored, trainer);
+    this.proposals =
+        config
+            .behaviour()
+            .recording()
+            .map(
+                recording ->
+                    new ProposalRecorder(
+                        config.outputs().runDir().orElseThrow(), recording, firstStep));
+    Experiment experiment = parts.experiment();
+    Optional<Dataset> validation =
+        experiment.partition() instanceof Holdout && config.outputs().evaluationFile().isPresent()
+            ? trainer.assignments().unused(experiment.train())
+            : Optional.empty();
     Optional<NodeLog> nodes = NodeLog.of(config, parts, trainer, progress);
     this.nodeLog = nodes;
     this.evaluations =
@@ -97,7 +114,12 @@ final class RunSession {
                 : Evaluations.room(parts.replica().dimension()),
             firstStep,
             (step, parameters, result) -> {
-              records.evaluation(step, result);
+              records.evaluation(
+                  step,
+                  result,
+                  validation.map(
+                      data ->
+                          parts.replica().evaluate(parameters, data, experiment.evalBatchSize())));
               observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
               if (step > 0 && nodes.filter(NodeLog::showsProgress).isEmpty()) {
                 progress.evaluation(step, RunResult.quality(result));
@@ -150,7 +172,7 @@ final class RunSession {
       evaluations.start(trainer.parameters());
     }
     latest.step();
-    boolean more = !stop.isAsked();
+    boolean more = !stop.isAsked() && (last <= 0 || trainer.step() < last);
     while (more) {
       more = trainer.advance(this::note);
       latest.step();
@@ -164,6 +186,7 @@ final class RunSession {
     boolean over = stop.isAsked() || (last > 0 && report.step() >= last);
     timing.add(report);
     records.step(report, details, over);
+    proposals.ifPresent(recorder -> recorder.step(report.step(), trainer));
     progress.step(report.step(), report.loss());
     if (config.behaviour().trace()) {
       System.err.println("step " + report.step() + ": " + report.times());
@@ -252,7 +275,10 @@ final class RunSession {
         timing.stepsPerSecond(),
         timing.skipped(),
         config.outputs().runDir(),
-        timing.text() + trainer.note() + ofNodes,
+        proposals.map(ProposalRecorder::text).orElse("")
+            + (config.behaviour().trace() ? timing.text() : timing.brief())
+            + trainer.note()
+            + ofNodes,
         records.workers());
   }
 

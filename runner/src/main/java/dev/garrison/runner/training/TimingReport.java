@@ -79,17 +79,7 @@ final class TimingReport {
               attack / 1e9,
               100.0 * attack / total));
     }
-    if (traffic.sent() > 0) {
-      text.append(
-          String.format(
-              Locale.ROOT,
-              "traffic: %.3f MB out and %.3f MB in, %.3f and %.3f MB a step%n",
-              traffic.sent() / 1e6,
-              traffic.received() / 1e6,
-              traffic.sent() / 1e6 / steps,
-              traffic.received() / 1e6 / steps));
-    }
-    return text.toString();
+    return text + traffic();
   }
 
   private static void line(StringBuilder text, String label, long steps, long inGraph, long total) {
@@ -107,5 +97,34 @@ final class TimingReport {
 
   private static long inGraph(PhaseTimes step) {
     return step.compute() + step.apply();
+  }
+
+  /** The time in one line, behind the traffic if there was any. */
+  String brief() {
+    if (steps == 0) {
+      return text();
+    }
+    String attacked =
+        attack == 0 ? "" : String.format(Locale.ROOT, ", attack %.0f%%", 100.0 * attack / total);
+    return traffic()
+        + String.format(
+            Locale.ROOT,
+            "timing: %d steps in %.3f s; aggregation %.0f%%%s%n",
+            steps,
+            total / 1e9,
+            100.0 * aggregate / total,
+            attacked);
+  }
+
+  private String traffic() {
+    return traffic.sent() == 0
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "traffic: %.3f MB out and %.3f MB in, %.3f and %.3f MB a step%n",
+            traffic.sent() / 1e6,
+            traffic.received() / 1e6,
+            traffic.sent() / 1e6 / steps,
+            traffic.received() / 1e6 / steps);
   }
 }

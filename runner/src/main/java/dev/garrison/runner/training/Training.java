@@ -53,7 +53,7 @@ public final class Training implements AutoCloseable {
   private final RunConfig config;
   private final StopSignal stop;
   private final int terminalWidth;
-  private final Optional<Observer> observer;
+  private final Optional<RunObserver> observer;
   private final TrainerParts parts;
   private final Trainer trainer;
   private final RunFolder folder;
@@ -70,7 +70,7 @@ public final class Training implements AutoCloseable {
       RunConfig config,
       StopSignal stop,
       int terminalWidth,
-      Optional<Observer> observer,
+      Optional<RunObserver> observer,
       TrainerParts parts,
       Trainer trainer,
       RunFolder folder) {
@@ -166,7 +166,7 @@ public final class Training implements AutoCloseable {
    * @param observer also shows the progress
    */
   public static Training observed(
-      PluginRegistry registry, RunConfig config, StopSignal stop, Observer observer) {
+      PluginRegistry registry, RunConfig config, StopSignal stop, RunObserver observer) {
     Transport transport = transport(registry, config);
     return prepare(registry, config, transport, stop, 0, Optional.of(observer));
   }
@@ -187,7 +187,7 @@ public final class Training implements AutoCloseable {
       Transport transport,
       StopSignal stop,
       int terminalWidth,
-      Optional<Observer> observer) {
+      Optional<RunObserver> observer) {
     TrainerParts parts = new TrainerParts(registry, config, transport, stop);
     RunFolder folder = new RunFolder(config.outputs());
     Optional<Trainer> trainer = Optional.empty();
@@ -288,7 +288,7 @@ public final class Training implements AutoCloseable {
    * @throws RuntimeException any other failure that ended the run, see {@link #ending}; or an error
    */
   public RunResult run() {
-    if (isDone()) {
+    if (isDone() && !wasKilledAtItsEnd()) {
       return done();
     }
     trainer.awaitReady(PATIENCE);
@@ -313,6 +313,22 @@ public final class Training implements AutoCloseable {
       throw new IllegalStateException(failure.get());
     }
     return session.result();
+  }
+
+  /**
+   * Such a run has all its steps, but may lack its last evaluation, its figures and its page. A
+   * cluster is not woken for that.
+   */
+  private boolean wasKilledAtItsEnd() {
+    return config.cluster().isEmpty()
+        && config.peers().isEmpty()
+        && config.outputs().exportDir().isEmpty()
+        && config
+            .outputs()
+            .runDir()
+            .flatMap(RunFolder::description)
+            .filter(json -> !json.contains('"' + Provenance.ENDED + '"'))
+            .isPresent();
   }
 
   private boolean isDone() {
@@ -369,7 +385,7 @@ public final class Training implements AutoCloseable {
 
   private RunSession begin(Outputs outputs) {
     RunConfig running = config.from(firstStep).writing(outputs);
-    long last = running.maxSteps() > 0 ? firstStep + running.maxSteps() : 0;
+    long last = isDone() ? firstStep : running.maxSteps() > 0 ? firstStep + running.maxSteps() : 0;
     if (config.resuming().overwrite()) {
       outputs.runDir().ifPresent(RunFolder::clear);
     }

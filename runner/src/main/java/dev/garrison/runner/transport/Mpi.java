@@ -57,7 +57,7 @@ public final class Mpi implements Transport {
         "MPI: {}; messages are neither encrypted nor authenticated",
         recovers
             ? "the workers of a rank that dies are missing from then on"
-            : "a rank that dies ends the whole job at its latest checkpoint, unless Open MPI runs with --enable-recovery or ULFM");
+            : "a rank that dies ends the whole job, unless Open MPI runs with --enable-recovery or ULFM");
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.garrison.runner.transport;
 
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.cluster.codec.Codec;
 
 /**
@@ -11,4 +11,4 @@ import dev.garrison.cluster.codec.Codec;
  * @param codec how it travels
  * @param agreement hash of what all nodes have to agree on, hexadecimal
  */
-public record PeerRun(ImmutableIntArray neighbours, int dimension, Codec codec, String agreement) {}
+public record PeerRun(Indices neighbours, int dimension, Codec codec, String agreement) {}

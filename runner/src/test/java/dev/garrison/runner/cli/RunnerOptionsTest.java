@@ -50,6 +50,17 @@ class RunnerOptionsTest {
             --address-book here | CLUSTER
             --config {"seed":3}
             --experiment mnist
+            --dataset mnist
+            --model mlp
+            --lr 0.1
+            --f 1
+            --batch-size 5
+            --partition sorted
+            --worker-clip 2
+            --epochs 3
+            --from {"seed":3}
+            --record-proposals 2
+            --record-limit 5 | --record-proposals 2
             --experiment-args model:mlp
             --aggregator median
             --aggregator-args a:1

@@ -156,6 +156,7 @@ class ServerGraphTest {
               "momentum",
               "rmsprop",
               "sgd",
+              "sgdw",
               "signsgd",
               "signum"),
           found.stream().map(PluginDescription::name).toList());

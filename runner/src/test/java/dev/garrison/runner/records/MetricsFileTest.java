@@ -20,7 +20,7 @@ class MetricsFileTest {
   private static final String HEADER =
       "step,wall_time_s,mean_honest_loss,learning_rate,gradient_norm,compute_ms,attack_ms,"
           + "defence_runs,aggregate_ms,apply_ms,proposals,excluded,missing,late,malformed,skipped,"
-          + "bytes_out,bytes_in\n";
+          + "bytes_out,bytes_in,checksum\n";
 
   private static final ImmutableList<Integer> NONE = ImmutableList.of();
 
@@ -56,11 +56,12 @@ class MetricsFileTest {
               NONE,
               true,
               0,
-              0));
+              0,
+              "c0ffee"));
       assertEquals(
           HEADER
-              + "1,1700000001.500,0.5,0.05,1.25,2.500,0.125,20,0.250,1.000,11,3 10,2,,0 4,0,1234567890123,77\n"
-              + "2,3.500,2.25,0.1,NaN,1.000,0.000,0,0.000,0.000,7,,,,,1,0,0\n",
+              + "1,1700000001.500,0.5,0.05,1.25,2.500,0.125,20,0.250,1.000,11,3 10,2,,0 4,0,1234567890123,77,c0ffee\n"
+              + "2,3.500,2.25,0.1,NaN,1.000,0.000,0,0.000,0.000,7,,,,,1,0,0,c0ffee\n",
           Files.readString(file));
     }
   }
@@ -76,7 +77,7 @@ class MetricsFileTest {
     }
     assertEquals(
         HEADER
-            + "1,1700000001.500,0.5,0.05,1.25,2.500,0.125,20,0.250,1.000,11,3 10,2,,0 4,0,1234567890123,77\n",
+            + "1,1700000001.500,0.5,0.05,1.25,2.500,0.125,20,0.250,1.000,11,3 10,2,,0 4,0,1234567890123,77,c0ffee\n",
         Files.readString(file));
   }
 
@@ -152,6 +153,7 @@ class MetricsFileTest {
         ImmutableList.of(0, 4),
         false,
         1_234_567_890_123L,
-        77);
+        77,
+        "c0ffee");
   }
 }

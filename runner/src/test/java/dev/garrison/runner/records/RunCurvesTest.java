@@ -57,6 +57,7 @@ class RunCurvesTest {
   private static StepMetrics step(long number, double loss) {
     ImmutableList<Integer> none = ImmutableList.of();
     return new StepMetrics(
-        number, number, loss, 0.1f, 1, 1, 0, 0, 1, 1, 3, none, none, none, none, false, 0, 0);
+        number, number, loss, 0.1f, 1, 1, 0, 0, 1, 1, 3, none, none, none, none, false, 0, 0,
+        "c0ffee");
   }
 }

@@ -19,7 +19,8 @@ class WorkerSumsTest {
       ImmutableList<Integer> late,
       ImmutableList<Integer> malformed) {
     return new StepMetrics(
-        1, 0, 0, 0, 0, 0, 0, 0, 0, 0, proposals, excluded, missing, late, malformed, false, 0, 0);
+        1, 0, 0, 0, 0, 0, 0, 0, 0, 0, proposals, excluded, missing, late, malformed, false, 0, 0,
+        "c0ffee");
   }
 
   private static final WorkerCounts NONE = new WorkerCounts(0, 0, 0, 0);

@@ -15,11 +15,12 @@ class WorkersFileTest {
   @Test
   void hasARowForEveryWorkerAndReplacesTheOneBefore() throws IOException {
     Path file = folder.resolve("workers.csv");
-    WorkersFile.write(file, List.of(new WorkerTotals(0, 1, 0, 0, 0, 0, 0, 0)));
+    WorkersFile.write(file, List.of(new WorkerTotals(0, 1, 0, 0, 0, 0, 0, 0)), List.of());
     WorkersFile.write(
         file,
         List.of(
-            new WorkerTotals(0, 7, 0, 0, 0, 3, 0, 0), new WorkerTotals(1, 4, 2, 3, 9, 0, 70, 5)));
+            new WorkerTotals(0, 7, 0, 0, 0, 3, 0, 0), new WorkerTotals(1, 4, 2, 3, 9, 0, 70, 5)),
+        List.of());
     assertEquals(
         """
         worker,on_time,late,missing,malformed,excluded,datagrams,datagrams_lost

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.hash.Hashing;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.gossip.CopyMethod;
 import dev.garrison.aggregators.gossip.DualMethod;
@@ -239,7 +239,7 @@ final class PeerComponents implements AutoCloseable {
   private Course node(TrainerParts parts, Optional<Meetings> meetings) {
     PeerConfig peers = config.peers().orElseThrow();
     int node = peers.node();
-    ImmutableIntArray ids = network.graph().neighbours().get(node);
+    Indices ids = network.graph().neighbours().get(node);
     PeerTalk talk;
     try {
       talk =

@@ -1,7 +1,7 @@
 package dev.garrison.runner.trainers.peers;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.core.Seed;
 import dev.garrison.runner.trainers.local.LocalTraining;
@@ -25,7 +25,7 @@ final class PeerTalk {
    * @param ids of the neighbours
    * @param seed of garbage
    */
-  PeerTalk(Neighbours neighbours, Exchange exchange, int node, ImmutableIntArray ids, Seed seed) {
+  PeerTalk(Neighbours neighbours, Exchange exchange, int node, Indices ids, Seed seed) {
     this.neighbours = neighbours;
     this.exchange = exchange;
     this.node = node;

@@ -8,6 +8,7 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.attacks.AdversaryView;
+import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.WorkerResult;
@@ -101,5 +102,12 @@ final class Adversary {
   /** How many times the attack has run the defence to test its rows. */
   long defenceRuns() {
     return defence.runs();
+  }
+
+  /** Shows the attack an update, which it could work out from the parameters. */
+  void applied(float[] aggregate) {
+    if (attack instanceof AggregateWatcher watcher) {
+      watcher.applied(aggregate);
+    }
   }
 }

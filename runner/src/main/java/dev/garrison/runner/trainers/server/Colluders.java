@@ -38,7 +38,8 @@ interface Colluders {
             .collect(ImmutableSortedSet.toImmutableSortedSet(Integer::compare));
     Seed seed = config.numerics().seed().derive("byzantine");
     return step ->
-        copies.senders(
-            WorkerRoles.draw(copies.workers(), count, others, seed.derive("step", step)));
+        ImmutableSortedSet.copyOf(
+            copies.senders(
+                WorkerRoles.draw(copies.workers(), count, others, seed.derive("step", step))));
   }
 }

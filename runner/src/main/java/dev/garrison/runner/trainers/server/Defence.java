@@ -3,18 +3,23 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Requirement;
+import dev.garrison.aggregators.RowsNeeded;
+import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.asynchronous.Kardam;
-import dev.garrison.aggregators.asynchronous.ServerParameters;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
+import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -26,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -37,7 +43,7 @@ import java.util.stream.IntStream;
  * @param parts each pre-aggregator and the rule, by a name unique in the run
  * @param minimum least number of proposals that meets all their declared requirements
  */
-record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, int minimum)
+public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, int minimum)
     implements Stateful {
 
   /**
@@ -45,27 +51,31 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
    * @param copies which worker computes which batches
    * @param gradient the server's own gradient, for a rule that needs it; not called here
    * @param parameters the server's, for a pre-aggregator that needs them; not called here
+   * @param ranges of the model's weights; not called here
    * @param weights of all workers
    * @throws UserException if an argument is wrong or a part does not work with n and f
    */
-  static Defence build(
+  public static Defence build(
       PluginRegistry registry,
       RunConfig config,
       Cohort cohort,
       Copies copies,
       TrustedGradient gradient,
       ServerParameters parameters,
+      ParameterRanges ranges,
       Weights weights) {
     Seed seed = config.numerics().seed();
     Map<String, Object> parts = new HashMap<>();
     List<PreAggregator> before = new ArrayList<>();
     Cohort seen = cohort;
+    AtomicInteger minimum = new AtomicInteger();
     for (PluginSpec spec : config.preAggregators()) {
       String name = "pre-aggregator" + before.size();
       Bindings bindings =
           bindings(seen, seed.derive(name))
               .with(Copies.class, copies)
-              .with(ServerParameters.class, parameters);
+              .with(ServerParameters.class, parameters)
+              .with(RowsNeeded.class, minimum::get);
       PreAggregator step =
           inOption("pre-aggregators", () -> registry.create(PreAggregator.KIND, spec, bindings));
       if (step instanceof Vote && !before.isEmpty()) {
@@ -73,6 +83,12 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
             "pre-aggregators",
             "vote compares what workers sent, so it must come first, before %s"
                 .formatted(config.preAggregators().get(0).name()));
+      }
+      if (step instanceof Ledger && (seen.n() != cohort.n() || copies.replication() > 1)) {
+        throw UserException.option(
+            "pre-aggregators",
+            spec,
+            "needs one row for each worker; put it first, and leave --assignment out");
       }
       if (step instanceof Kardam) {
         checkKardam(config, before.isEmpty());
@@ -89,6 +105,8 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
             .with(Weights.class, weights)
             .with(PluginRegistry.class, registry)
             .with(TrustedGradient.class, gradient)
+            .with(ServerParameters.class, parameters)
+            .with(ParameterRanges.class, ranges)
             .with(TrustedWorkers.class, trusted);
     Aggregator rule =
         behind(cohort, seen, () -> registry.create(Aggregator.KIND, config.aggregator(), bindings));
@@ -97,10 +115,18 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
           "pre-aggregators",
           "--aggregator decode needs the rows as workers sent them; leave it out");
     }
+    if (before.stream().anyMatch(Ledger.class::isInstance)
+        && UnusedOptions.asks(registry, config, PluginRegistry.class)) {
+      throw UserException.option(
+          "pre-aggregators",
+          "evictions could leave the rule inside %s too few rows; take a plain rule"
+              .formatted(config.aggregator().name()));
+    }
     parts.put("aggregator", rule);
     Aggregator pipeline =
         before.isEmpty() ? rule : new Pipeline(ImmutableList.copyOf(before), rule);
-    return new Defence(cohort, pipeline, parts, minimum(cohort, before, rule));
+    minimum.set(minimum(cohort, before, rule));
+    return new Defence(cohort, pipeline, parts, minimum.get());
   }
 
   /**
@@ -154,20 +180,23 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
 
   private static int minimum(Cohort cohort, List<PreAggregator> before, Aggregator rule) {
     return IntStream.rangeClosed(1, cohort.n())
-        .filter(count -> suffices(new Cohort(count, cohort.f()), before, rule))
+        .filter(count -> suffices(count, cohort, before, rule))
         .findFirst()
         .orElse(cohort.n());
   }
 
-  private static boolean suffices(Cohort present, List<PreAggregator> before, Aggregator rule) {
-    Cohort seen = present;
+  private static boolean suffices(
+      int count, Cohort all, List<PreAggregator> before, Aggregator rule) {
+    int n = count;
+    Cohort seen = all;
     for (PreAggregator step : before) {
-      if (!Requirement.of(step.getClass()).holds(seen.n(), seen.f())) {
+      if (!Requirement.of(step.getClass()).holds(n, seen.f())) {
         return false;
       }
+      n = step.after(new Cohort(n, 0)).n();
       seen = step.after(seen);
     }
-    return Requirement.of(rule.getClass()).holds(seen.n(), seen.f());
+    return Requirement.of(rule.getClass()).holds(n, seen.f());
   }
 
   @Override
@@ -203,5 +232,24 @@ record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, in
     } catch (UserException e) {
       throw e.inOption(option);
     }
+  }
+
+  /**
+   * Checks that it goes with the run's weights and codec.
+   *
+   * @throws UserException if not
+   */
+  public void check(PluginRegistry registry, RunConfig config) {
+    if (config.rounds().weighted()) {
+      UnusedOptions.refuseWeights(registry, config);
+    }
+    if (ChosenCodec.of(registry, config.codec()).codec() instanceof SparseCodec codec) {
+      SparseRows.check(codec, registry, config, this);
+    }
+  }
+
+  /** What a searching attack may try its rows on. */
+  Aggregator rehearsed() {
+    return pipeline instanceof Pipeline all ? all.withoutLedgers() : pipeline;
   }
 }

@@ -2,9 +2,11 @@ package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Ledger;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
@@ -71,5 +73,13 @@ final class DefenceInUse implements Stateful {
   public void restore(Map<String, float[]> state) {
     pipeline();
     now.restore(state);
+  }
+
+  /** The pre-aggregator that keeps a record of each worker, if any. */
+  Optional<Ledger> ledger() {
+    return now.parts().values().stream()
+        .filter(Ledger.class::isInstance)
+        .map(Ledger.class::cast)
+        .findFirst();
   }
 }

@@ -53,6 +53,7 @@ final class ParameterServer implements AutoCloseable {
   private final StopSignal stop;
   private final RollCall rollCall;
   private final StepBuffers buffers;
+  private final Optional<SparseRows> sparse;
   private final RowNorms norms = new RowNorms();
   private final SearchWatch watch;
   private Optional<SignRow> voted = Optional.empty();
@@ -71,6 +72,7 @@ final class ParameterServer implements AutoCloseable {
    * @param ownGradient the server's own gradient, computed at every step for a rule that needs it
    * @param model closed with this
    * @param codec encodes the proposals
+   * @param sparse empty unless the codec sends only some coordinates
    * @param honestLoss computes the mean honest loss
    * @param step updates made before this run
    * @param stop asks the run to end: a cluster's pool, or a rule that searches, may then abandon a
@@ -87,6 +89,7 @@ final class ParameterServer implements AutoCloseable {
       Optional<ServerGradient> ownGradient,
       ServerModel model,
       Codec codec,
+      Optional<SparseRows> sparse,
       HonestLoss honestLoss,
       long step,
       StopSignal stop,
@@ -100,7 +103,10 @@ final class ParameterServer implements AutoCloseable {
     this.model = model;
     this.honestLoss = honestLoss;
     this.rollCall = new RollCall(pool.counts());
-    this.buffers = StepBuffers.of(codec, model.parameters().dimension());
+    this.buffers =
+        StepBuffers.of(
+            codec, sparse.map(SparseRows::length).orElse(model.parameters().dimension()));
+    this.sparse = sparse;
     this.step = step;
     this.stop = stop;
     this.watch = new SearchWatch(stop, longestWait, GRACE);
@@ -156,9 +162,11 @@ final class ParameterServer implements AutoCloseable {
     long computed = System.nanoTime();
     long runsBefore = defenceRuns();
     UnpackedRows unpacked = new UnpackedRows(buffers.vectors());
+    ImmutableList<WorkerResult> answers =
+        sparse.map(rows -> rows.received(step, checked.answers())).orElse(checked.answers());
     ImmutableList<WorkerResult> honest =
-        adversary.map(all -> all.honest(step, checked.answers())).orElse(checked.answers());
-    try (Step now = step(request, round, checked.answers(), honest, unpacked)) {
+        adversary.map(all -> all.honest(step, answers)).orElse(answers);
+    try (Step now = step(request, round, answers, honest, unpacked)) {
       long attacked = System.nanoTime();
       float rate = model.rate(step);
       Set<Integer> excluded = new TreeSet<>();
@@ -166,7 +174,10 @@ final class ParameterServer implements AutoCloseable {
       boolean applied = watch.during(step, () -> aggregate(now, excluded, disagreements));
       long aggregated = System.nanoTime();
       if (applied) {
-        model.apply(step, now.aggregate(), voted, now.answers());
+        float[] update =
+            sparse.map(rows -> rows.whole(step, now.aggregate())).orElse(now.aggregate());
+        model.apply(step, update, voted, now.answers());
+        adversary.ifPresent(all -> all.applied(update));
       } else {
         skipped++;
         model.skip();
@@ -244,6 +255,7 @@ final class ParameterServer implements AutoCloseable {
     try {
       List<WorkerResult> forged =
           watch.during(step, () -> forged(request, computed, honest, unpacked));
+      sparse.ifPresent(rows -> forged.forEach(answer -> rows.restrict(step, answer.row())));
       return new Step(step, round, honest, forged, buffers, unpacked);
     } catch (RuntimeException | Error e) {
       round.close();

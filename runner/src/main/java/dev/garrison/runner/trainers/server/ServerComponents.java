@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
@@ -18,6 +19,7 @@ import dev.garrison.cluster.SharedSetup;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -53,6 +55,7 @@ final class ServerComponents implements AutoCloseable {
 
   final Experiment experiment;
   final ChosenCodec codec;
+  final Optional<SparseRows> sparse;
   final Defence defence;
 
   /** The same for the workers that audits leave in the run. */
@@ -115,6 +118,7 @@ final class ServerComponents implements AutoCloseable {
             () -> registry.create(Optimizer.KIND, config.optimizer(), Bindings.none()));
     float momentum = numerics.workerMomentum(config.optimizer().name(), optimizer.workerMomentum());
     codec = Defence.inOption("codec", () -> ChosenCodec.of(registry, config.codec()));
+    unweighted.check(registry, config);
     UnusedOptions.refuse(registry, config, sendsVotes(unweighted));
     if (!parts.copies().code().isEmpty() && !codec.codec().isPlain()) {
       throw UserException.option(
@@ -154,7 +158,8 @@ final class ServerComponents implements AutoCloseable {
             momentum,
             numerics.seed(),
             batches(parts.copies(), momentum),
-            parts.copies().code());
+            ImmutableDoubleArray.copyOf(parts.copies().code()),
+            numerics.workerClip());
     defence = rounds.weighted() ? defence(parts, cohort, weights()) : unweighted;
     adversary =
         colluding.map(
@@ -163,9 +168,13 @@ final class ServerComponents implements AutoCloseable {
                     all,
                     Colluders.of(config, parts.copies()),
                     defence.cohort(),
-                    defence.pipeline(),
+                    defence.rehearsed(),
                     codec.codec()));
     replica = parts.replica();
+    sparse =
+        codec.codec() instanceof SparseCodec some
+            ? Optional.of(new SparseRows(some, parts, defence))
+            : Optional.empty();
     state = modelState(registry, config);
     memoryWarning =
         MemoryNeed.of(
@@ -235,6 +244,7 @@ final class ServerComponents implements AutoCloseable {
         parts.copies(),
         this::serverGradient,
         this::serverParameters,
+        parts.ranges(),
         weights);
   }
 

@@ -1,13 +1,19 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Sets;
+import dev.garrison.aggregators.Ledger;
+import dev.garrison.aggregators.Proposals;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.cluster.WorkerResult;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.StepListener;
 import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.Trainer;
@@ -15,6 +21,9 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A server that updates its model with the aggregate of what workers send. One thread. */
 abstract class ServerTrainer implements Trainer {
@@ -27,6 +36,7 @@ abstract class ServerTrainer implements Trainer {
   private final RowDistances distances;
   private final Senders senders;
   private ParameterServer server;
+  private Step current;
 
   /**
    * Builds the rule, the workers and the server.
@@ -64,6 +74,7 @@ abstract class ServerTrainer implements Trainer {
         parts.serverGradient,
         new ServerModel(parts.optimizer, parts.learningRate, parts.graph, parts.state),
         parts.codec.codec(),
+        parts.sparse,
         HonestLoss.of(config),
         step,
         run.stop(),
@@ -82,9 +93,19 @@ abstract class ServerTrainer implements Trainer {
   @Override
   public boolean advance(StepListener listener) {
     return server.advance(
-        (report, step) ->
-            listener.accept(
-                senders.ofWorkers(report), () -> report.skipped() ? Map.of() : distances.of(step)));
+        (report, step) -> {
+          Attendance who = report.attendance();
+          ledger()
+              .ifPresent(
+                  ledger ->
+                      ledger.note(
+                          Set.copyOf(who.excluded()),
+                          Sets.union(Set.copyOf(who.late()), Set.copyOf(who.missing())),
+                          Set.copyOf(who.malformed())));
+          current = step;
+          return listener.accept(
+              senders.ofWorkers(report), () -> report.skipped() ? Map.of() : distances.of(step));
+        });
   }
 
   @Override
@@ -153,5 +174,27 @@ abstract class ServerTrainer implements Trainer {
       server.close();
     }
     parts.close();
+  }
+
+  @Override
+  public Optional<Ledger> ledger() {
+    return parts.inUse.ledger();
+  }
+
+  @Override
+  public Optional<RecordedStep> proposals() {
+    Set<Integer> honest =
+        current.honest().stream()
+            .map(WorkerResult::worker)
+            .filter(
+                id ->
+                    !parts.settings.attacked().contains(id)
+                        && parts.experiment.attackOn(id).isEmpty())
+            .collect(Collectors.toSet());
+    if (current.answers().isEmpty()) {
+      return Optional.empty();
+    }
+    Proposals rows = current.proposals();
+    return Optional.of(new RecordedStep(rows, honest, run.ranges().of(rows.dimension())));
   }
 }

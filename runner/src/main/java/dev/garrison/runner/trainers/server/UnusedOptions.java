@@ -20,9 +20,7 @@ final class UnusedOptions {
    * @throws UserException naming the option
    */
   static void refuse(PluginRegistry registry, RunConfig config, boolean sendsVotes) {
-    if (config.rounds().weighted()) {
-      refuseWeights(registry, config);
-    }
+
     if (config.options().has("trusted-examples")
         && !asks(registry, config, TrustedGradient.class)) {
       throw UserException.option(
@@ -42,7 +40,7 @@ final class UnusedOptions {
    * Refuses weights that the rule does not use, or that a pre-aggregator makes meaningless: rows
    * mixed from several workers have no weight of their own.
    */
-  private static void refuseWeights(PluginRegistry registry, RunConfig config) {
+  static void refuseWeights(PluginRegistry registry, RunConfig config) {
     if (!asks(registry, config, Weights.class)) {
       throw UserException.option(
           "weights",

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.graphs.DoubleRing;
 import dev.garrison.core.Seed;
@@ -52,8 +52,8 @@ class MeetingsTest {
   void aFilesOwnSlotsCount() {
     PeerGraph pair =
         new PeerGraph(
-            ImmutableList.of(ImmutableIntArray.of(1), ImmutableIntArray.of(0)),
-            ImmutableList.of(ImmutableIntArray.of(4), ImmutableIntArray.of(0)));
+            ImmutableList.of(Indices.of(1), Indices.of(0)),
+            ImmutableList.of(Indices.of(4), Indices.of(0)));
     Meetings meetings = Meetings.scheduled(pair, 5);
     assertEquals(List.of(1), met(meetings, 0, 9));
     assertEquals(List.of(), met(meetings, 0, 5));

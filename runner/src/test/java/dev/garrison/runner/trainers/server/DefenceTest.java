@@ -9,6 +9,7 @@ import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.redundancy.Distinct;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
@@ -38,6 +39,7 @@ class DefenceTest {
           new Distinct().copies(1),
           (step, out) -> {},
           out -> {},
+          ParameterRanges.whole(),
           Weights.equal());
     }
   }

@@ -58,6 +58,7 @@ class ParameterServerTest {
         Optional.empty(),
         new ServerModel(new Sgd(), new Fixed(0.5f), graph, Optional.empty()),
         new Float32(),
+        Optional.empty(),
         new HonestLoss(ImmutableSet.of(), 0),
         0,
         stop,

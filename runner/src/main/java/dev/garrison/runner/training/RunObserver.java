@@ -4,9 +4,9 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
 
 /** Lets a program follow a run, for more than the runner's own files contain. */
-public interface Observer {
+public interface RunObserver {
   /** Called once, before the first step, when the run's folder exists. */
-  void begin(ObservedRun run);
+  default void begin(ObservedRun run) {}
 
   /**
    * Creates the run's progress display.
@@ -15,7 +15,9 @@ public interface Observer {
    * @param last the run's last step, or a non-positive number if it has no end
    * @return closed by the training
    */
-  ProgressView progress(long first, long last);
+  default ProgressView progress(long first, long last) {
+    return ProgressView.none();
+  }
 
   /**
    * Called after every evaluation, in order, on the evaluation thread, which waits for it.
@@ -24,7 +26,7 @@ public interface Observer {
    * @param parameters the evaluated parameters; not closed here
    * @param test the result on the test examples
    */
-  void evaluated(long step, Parameters parameters, Evaluation test);
+  default void evaluated(long step, Parameters parameters, Evaluation test) {}
 
   /**
    * Called before a checkpoint is written, after all evaluations up to it, on the thread that

@@ -1,0 +1,35 @@
+package dev.garrison.runner.optimizers;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Op;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
+
+/**
+ * Gradient descent with weight decay at the server, where no attack or rule touches it. Immutable.
+ */
+@Plugin(name = "sgdw", summary = "SGD with weight decay at the server: x ← x − η·(a + λx)")
+public final class Sgdw implements Optimizer {
+  private final float decay;
+
+  /** With λ = 0 it is {@code sgd}. */
+  public Sgdw(@Arg(name = "weight-decay", value = "1e-4", min = 0, help = "λ") float decay) {
+    this.decay = decay;
+  }
+
+  @Override
+  public ImmutableMap<String, Float> slots() {
+    return ImmutableMap.of();
+  }
+
+  @Override
+  public Op apply(Ops tf, Update update) {
+    Operand<TFloat32> pull =
+        tf.math.mul(tf.constant(decay), tf.readVariableOp(update.parameters(), TFloat32.class));
+    return tf.train.resourceApplyGradientDescent(
+        update.parameters(), update.learningRate(), tf.math.add(update.gradient(), pull));
+  }
+}

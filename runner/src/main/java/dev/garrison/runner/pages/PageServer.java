@@ -1,0 +1,157 @@
+package dev.garrison.runner.pages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Serves a folder, read-only and to this machine only, with pages that are made for each request.
+ * Has one thread of its own.
+ */
+public final class PageServer implements AutoCloseable {
+  /** Makes pages. Called by the server's thread. */
+  @FunctionalInterface
+  public interface Pages {
+    /** The page of a folder as it is now; empty if it has none. */
+    Optional<Html> of(Path folder) throws IOException;
+  }
+
+  /** Any other name would let a web site reach the server, by pointing its own name here. */
+  private static final Pattern LOCAL =
+      Pattern.compile("(localhost|127(?:\\.\\d{1,3}){3}|\\[::1]):(\\d{1,5})");
+
+  private static final Map<String, String> TYPES =
+      Map.of("png", "image/png", "svg", "image/svg+xml", "pdf", "application/pdf");
+  private static final String TEXT = "text/plain; charset=utf-8";
+  private final HttpServer server;
+  private final Path root;
+  private final String home;
+  private final Pages pages;
+
+  /**
+   * Begins to listen.
+   *
+   * @param address the value of {@code --serve}; port 0 for any
+   * @param home the folder of the first page; in the root, or the root itself
+   * @throws UserException if the address is not local, or taken
+   */
+  public PageServer(String address, Path root, Path home, Pages pages) throws IOException {
+    Matcher parts = LOCAL.matcher(address);
+    if (!parts.matches() || Integer.parseInt(parts.group(2)) > 0xffff) {
+      throw UserException.expected("serve", "a local address like 127.0.0.1:8080", address)
+          .withRemedy("ssh -L brings it to another machine");
+    }
+    this.root = root.toAbsolutePath().normalize();
+    this.home = "/" + Html.address(root.relativize(home).resolve(RunPage.FILE).toString());
+    this.pages = pages;
+    try {
+      server =
+          HttpServer.create(
+              new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2))), 0);
+    } catch (SocketException e) {
+      throw UserException.option("serve", address, Reason.of(e))
+          .withRemedy("take another port")
+          .because(e);
+    }
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            answer(exchange);
+          }
+        });
+    server.start();
+  }
+
+  /** What to open in a browser. */
+  public String url() {
+    return "http://"
+        + HostAndPort.fromParts(
+            InetAddresses.toAddrString(server.getAddress().getAddress()),
+            server.getAddress().getPort())
+        + "/";
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().getPath();
+    if (!exchange.getRequestMethod().equals("GET")
+        || !LOCAL
+            .matcher(String.valueOf(exchange.getRequestHeaders().getFirst("Host")))
+            .matches()) {
+      send(exchange, 403, TEXT, text("only GET, and only by a local address"));
+    } else if (path.equals("/")) {
+      exchange.getResponseHeaders().set("Location", home);
+      exchange.sendResponseHeaders(302, -1);
+    } else {
+      try {
+        serve(exchange, root.resolve(path.substring(1)).normalize());
+      } catch (IOException | RuntimeException e) {
+        send(exchange, e instanceof NoSuchFileException ? 404 : 500, TEXT, text(Reason.of(e)));
+      }
+    }
+  }
+
+  private void serve(HttpExchange exchange, Path file) throws IOException {
+    Optional<Html> page =
+        file.endsWith(RunPage.FILE) && isInside(file.getParent())
+            ? pages.of(file.getParent())
+            : Optional.empty();
+    if (page.isPresent()) {
+      send(
+          exchange,
+          200,
+          "text/html; charset=utf-8",
+          text(page.get().toString().replace("<main>", "<p id=\"live\">Live</p><main>")));
+    } else if (Files.isRegularFile(file) && isInside(file)) {
+      if (file.toString().endsWith(".svg")) {
+        exchange.getResponseHeaders().set("Content-Security-Policy", "sandbox");
+      }
+      send(
+          exchange,
+          200,
+          TYPES.getOrDefault(MoreFiles.getFileExtension(file), TEXT),
+          MoreFiles.asByteSource(file));
+    } else {
+      send(exchange, 404, TEXT, text("not there, or not yet"));
+    }
+  }
+
+  private boolean isInside(Path file) throws IOException {
+    return file.startsWith(root) && file.toRealPath().startsWith(root.toRealPath());
+  }
+
+  private static ByteSource text(String text) {
+    return ByteSource.wrap(text.getBytes(UTF_8));
+  }
+
+  private static void send(HttpExchange exchange, int status, String type, ByteSource content)
+      throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", type);
+    exchange.getResponseHeaders().set("Cache-Control", "no-store");
+    exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+    exchange.sendResponseHeaders(status, 0);
+    content.copyTo(exchange.getResponseBody());
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

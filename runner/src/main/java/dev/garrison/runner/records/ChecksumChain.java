@@ -1,0 +1,40 @@
+package dev.garrison.runner.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+import dev.garrison.experiments.Parameters;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.zip.CRC32C;
+
+/**
+ * The column {@code checksum} of {@code metrics.csv}: 64 bits made of the last checksum and the
+ * CRC-32C of the parameters. It shows where two runs part. It is no signature: somebody who wants
+ * to can find other parameters with the same CRC. One thread.
+ */
+public final class ChecksumChain {
+  private final float[] floats = new float[1 << 12];
+  private final ByteBuffer bytes =
+      ByteBuffer.allocate(Float.BYTES * floats.length).order(ByteOrder.LITTLE_ENDIAN);
+  private String last = "";
+
+  /** Goes on behind a step with this checksum. */
+  public void resume(String checksum) {
+    last = checksum;
+  }
+
+  /** The checksum of the next step, which led to these parameters. */
+  public String next(Parameters parameters) {
+    CRC32C sum = new CRC32C();
+    for (int at = 0; at < parameters.dimension(); at += floats.length) {
+      int count = Math.min(floats.length, parameters.dimension() - at);
+      parameters.read(at, floats, count);
+      bytes.asFloatBuffer().put(floats, 0, count);
+      sum.update(bytes.array(), 0, Float.BYTES * count);
+    }
+    last =
+        Hashing.farmHashFingerprint64().hashString(last + " " + sum.getValue(), UTF_8).toString();
+    return last;
+  }
+}

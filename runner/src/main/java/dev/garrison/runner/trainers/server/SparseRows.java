@@ -1,0 +1,158 @@
+package dev.garrison.runner.trainers.server;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Ledger;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.attacks.Attack;
+import dev.garrison.cluster.WorkerResult;
+import dev.garrison.cluster.codec.Payload;
+import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.Stateful;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The server's side of a sparse codec. Where all workers send the same k coordinates, attack and
+ * rule work on rows of length k. Otherwise, and for parts that need whole rows, the rows are
+ * unpacked to length d. One thread.
+ */
+final class SparseRows {
+  /** Rules that would give zero wherever most workers sent nothing. */
+  private static final Set<String> BY_COORDINATE =
+      Set.of(
+          "median",
+          "trimmed-mean",
+          "mean-around-median",
+          "phocas",
+          "median-of-means",
+          "bulyan",
+          "condense");
+
+  private final SparseCodec codec;
+  private final Seed seed;
+  private final boolean unpacks;
+  private final float[] whole;
+  private final float[] sent;
+  private final Map<Integer, Payload> unpacked = new HashMap<>();
+
+  /** Refuses a defence that cannot work with such rows. */
+  static void check(SparseCodec codec, PluginRegistry registry, RunConfig config, Defence defence) {
+    List<String> before =
+        config.preAggregators().stream()
+            .map(spec -> registry.describe(PreAggregator.KIND, spec.name()).name())
+            .toList();
+    if (codec.sharesMask() && remembers(defence) && before.indexOf("server-momentum") != 0) {
+      throw UserException.option(
+          "codec",
+          config.codec(),
+          "the defence remembers coordinates that change at every step; begin --pre-aggregators with server-momentum");
+    }
+    if (!codec.sharesMask()
+        && isByCoordinate(registry, config.aggregator())
+        && Collections.disjoint(before, List.of("nnm", "bucketing", "server-momentum"))) {
+      throw UserException.option(
+          "codec",
+          config.codec(),
+          "workers send different coordinates, so %s would see mostly zeros; add --pre-aggregators nnm, or take rand-k"
+              .formatted(config.aggregator().name()));
+    }
+  }
+
+  private static boolean isByCoordinate(PluginRegistry registry, PluginSpec spec) {
+    PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
+    return BY_COORDINATE.contains(rule.name())
+        || rule.arguments().stream()
+            .anyMatch(
+                inner ->
+                    inner.name().equals("rule")
+                        && inner.type().equals("plugin")
+                        && isByCoordinate(
+                            registry,
+                            PluginSpec.parse(
+                                spec.args().getOrDefault("rule", inner.defaultValue()))));
+  }
+
+  private static boolean remembers(Defence defence) {
+    return defence.parts().values().stream()
+        .anyMatch(part -> part instanceof Stateful && !(part instanceof Ledger));
+  }
+
+  SparseRows(SparseCodec codec, TrainerParts parts, Defence defence) {
+    RunConfig config = parts.config();
+    PluginRegistry registry = parts.registry();
+    int dimension = parts.replica().dimension();
+    this.codec = codec;
+    this.seed = config.numerics().seed();
+    this.whole = new float[dimension];
+    this.sent = new float[codec.length(dimension)];
+    this.unpacks =
+        !codec.sharesMask()
+            || remembers(defence)
+            || needsWholeRows(registry.describe(Aggregator.KIND, config.aggregator().name()))
+            || config
+                .attack()
+                .filter(spec -> needsWholeRows(registry.describe(Attack.KIND, spec.name())))
+                .isPresent();
+  }
+
+  private static boolean needsWholeRows(PluginDescription plugin) {
+    return Stateful.class.isAssignableFrom(plugin.type())
+        || plugin.arguments().stream()
+            .anyMatch(argument -> argument.name().matches("coordinate|mask"))
+        || plugin.provided().contains(ParameterRanges.class)
+        || plugin.provided().contains(TrustedGradient.class);
+  }
+
+  /** The length of the rows that attack and rule see. */
+  int length() {
+    return unpacks ? whole.length : sent.length;
+  }
+
+  /** The answers as attack and rule see them; valid for this step. */
+  ImmutableList<WorkerResult> received(long step, List<WorkerResult> answers) {
+    return answers.stream()
+        .map(answer -> received(step, answer))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private WorkerResult received(long step, WorkerResult answer) {
+    Vectors.scale(codec.scale(whole.length), answer.row(), answer.row(), 0, sent.length);
+    if (!unpacks) {
+      return answer;
+    }
+    Payload row = unpacked.computeIfAbsent(answer.worker(), worker -> codec.payload(whole.length));
+    codec.scatter(SparseCodec.ofStep(seed, step), answer.row(), row.toFloats());
+    return new WorkerResult(answer.worker(), row, answer.loss(), answer.averages());
+  }
+
+  /** Leaves of a forged row what a worker can send. */
+  void restrict(long step, float[] forged) {
+    if (unpacks) {
+      codec.select(SparseCodec.ofStep(seed, step), forged, sent);
+      codec.scatter(SparseCodec.ofStep(seed, step), sent, forged);
+    }
+  }
+
+  /** The aggregate at length d; valid for this step. */
+  float[] whole(long step, float[] aggregate) {
+    if (unpacks) {
+      return aggregate;
+    }
+    codec.scatter(SparseCodec.ofStep(seed, step), aggregate, whole);
+    return whole;
+  }
+}
