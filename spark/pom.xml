@@ -11,6 +11,11 @@
   <name>Garrison on Spark</name>
   <description>Runs Garrison in child processes of a Spark application</description>
 
+  <properties>
+    <!-- No library -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <!-- Only what the compiler needs of Spark's 117 jars. The jar has no dependency of its own, which could clash with Spark's -->
     <dependency>

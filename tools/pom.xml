@@ -9,7 +9,12 @@
 
   <artifactId>garrison-tools</artifactId>
   <name>Garrison tools</name>
-  <description>Programs around the runner: red team, study of signSGD, figures</description>
+  <description>Programs around the runner: sweeps, replay, red team, study of signSGD, figures</description>
+
+  <properties>
+    <!-- No library -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -66,6 +71,22 @@
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-test-fixtures</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-statistics-distribution</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>de.rototor.pdfbox</groupId>
+      <artifactId>graphics2d</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -75,6 +96,20 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <id>libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <includeGroupIds>org.xerial,org.ow2.asm,org.apache.commons,commons-logging,org.apache.pdfbox,de.rototor.pdfbox</includeGroupIds>
+              <!-- The runner has it -->
+              <excludeArtifactIds>commons-csv</excludeArtifactIds>
+            </configuration>
+          </execution>
           <execution>
             <id>own</id>
             <phase>package</phase>

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -21,22 +20,17 @@ final class Child implements AutoCloseable {
   private volatile String outcome = "";
 
   /**
-   * @param program in the distribution's {@code bin}
+   * @param command with {@code --end-with-stdin}
    * @param variables beside those of this process
    */
-  Child(String program, List<String> words, Map<String, String> variables) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of("/bin/sh", Archive.home().resolve("bin").resolve(program).toString()));
-    command.addAll(words);
-    command.add("--end-with-stdin");
+  Child(List<String> command, Map<String, String> variables) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     // A node has no use for Spark's secret
     builder.environment().remove("_SPARK_AUTH_SECRET");
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().putAll(variables);
     process = builder.start();
-    reader = new Thread(this::forward, "output of " + program);
+    reader = new Thread(this::forward, "output of " + process.pid());
     reader.setDaemon(true);
     reader.start();
   }

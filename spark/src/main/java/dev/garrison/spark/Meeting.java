@@ -49,10 +49,11 @@ record Meeting(Path parent) {
    * @param host what Spark calls this machine
    */
   Child start(int rank, int size, String host, List<String> words) throws IOException {
-    List<String> all = new ArrayList<>(words);
-    all.addAll(List.of("--rendezvous", parent.toString()));
+    List<String> all =
+        new ArrayList<>(List.of("/bin/sh", Archive.home().resolve("bin/garrison-task").toString()));
+    all.addAll(words);
+    all.addAll(List.of("--rendezvous", parent.toString(), "--end-with-stdin"));
     return new Child(
-        "garrison-task",
         all,
         Map.of(
             "GARRISON_RANK",

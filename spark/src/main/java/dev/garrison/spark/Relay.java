@@ -17,6 +17,9 @@ import org.apache.spark.api.plugin.SparkPlugin;
  * authenticated connections. Spark creates one on the driver and on each executor.
  */
 public final class Relay implements SparkPlugin {
+  /** Begins every token, so that a search finds one that has leaked. */
+  private static final String TOKEN = "garrison-token-";
+
   // Spark offers no other way from an application's code to its plugin
   private static final AtomicReference<PluginContext> EXECUTOR = new AtomicReference<>();
   private static final AtomicReference<Desk> DRIVER = new AtomicReference<>();
@@ -25,7 +28,7 @@ public final class Relay implements SparkPlugin {
    * A task's own data, which Spark gives to its executor alone. The token proves the slot, so that
    * one hostile executor cannot ask for all certificates.
    */
-  record Ticket(int node, UUID token) implements Serializable {
+  record Ticket(int node, String token) implements Serializable {
     @Override
     public String toString() {
       return "node " + node;
@@ -47,7 +50,9 @@ public final class Relay implements SparkPlugin {
       this.meeting = meeting;
       this.latest = new long[nodes];
       this.tickets =
-          IntStream.range(0, nodes).mapToObj(node -> new Ticket(node, UUID.randomUUID())).toList();
+          IntStream.range(0, nodes)
+              .mapToObj(node -> new Ticket(node, TOKEN + UUID.randomUUID()))
+              .toList();
     }
 
     List<Ticket> tickets() {

@@ -1,74 +1,73 @@
 package dev.garrison.spark;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.spark.SparkConf;
 import org.apache.spark.TaskContext;
+import org.apache.spark.api.java.JavaFutureAction;
 import org.apache.spark.api.java.JavaSparkContext;
 
 /**
- * Many runs on Spark, each a task in one process. Spark tries a run again if its machine fails, but
- * not after a mistake in its options or a model that diverged.
+ * The driver of {@code bin/sweep --on spark}. Each task makes one run, and Spark tries a task again
+ * if it dies.
  */
 public final class Sweep {
-  /** The runner's exit statuses that another try would repeat. */
-  private static final Set<Integer> FINAL = Set.of(0, 2, 3);
-
   private Sweep() {}
 
   /**
-   * Prints each run's result behind the number of its line. Exit status 1 if a run has none.
+   * Runs the tasks, until they are done or standard input ends.
    *
-   * @param words a file with the runner's options for one run on each line, split at spaces
+   * @param words the number of tasks, and their command for a shell
    */
-  public static void main(String[] words) throws IOException {
-    int status;
-    try {
-      status = run(words);
-    } catch (Refusal e) {
-      status = e.report();
+  public static void main(String[] words) throws InterruptedException, ExecutionException {
+    if (words.length != 2 || !words[0].matches("[1-9]\\d{0,8}")) {
+      System.exit(new Refusal("this is started by bin/sweep GRID.json --on spark").report());
     }
-    if (status != 0) {
-      System.exit(status);
-    }
-  }
-
-  private static int run(String... words) throws IOException {
-    if (words.length != 1 || !Files.isRegularFile(Path.of(words[0]))) {
-      throw new Refusal("expected a file with one run on each line, got " + List.of(words));
-    }
-    List<String> lines = Files.readAllLines(Path.of(words[0]));
-    List<Integer> runs =
-        IntStream.range(0, lines.size())
-            .filter(k -> !lines.get(k).matches("\\s*(#.*)?"))
-            .boxed()
-            .toList();
-    runs.forEach(k -> Folders.checkLasting(lines.get(k)));
+    int count = Integer.parseInt(words[0]);
     SparkConf conf = new SparkConf().set("spark.speculation", "false");
-    Archive.check(conf);
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
-      List<String> outcomes =
-          spark.parallelize(runs, Math.max(1, runs.size())).map(k -> train(lines.get(k))).collect();
-      for (int k = 0; k < runs.size(); k++) {
-        System.out.println("line " + (runs.get(k) + 1) + ": " + outcomes.get(k));
+      JavaFutureAction<Void> tasks =
+          spark.parallelize(Collections.nCopies(count, words[1]), count).foreachAsync(Sweep::work);
+      // A driver in the cluster has no input from the sweep
+      if (!conf.get("spark.submit.deployMode", "").equals("cluster")) {
+        cancelWithInput(tasks);
       }
-      return outcomes.stream().allMatch(outcome -> outcome.startsWith("result: ")) ? 0 : 1;
+      tasks.get();
+    } catch (CancellationException e) {
+      System.err.println("info: the sweep has ended");
     }
   }
 
-  private static String train(String line) throws IOException, InterruptedException {
-    Child run = new Child("runner", List.of(line.strip().split("\\s+")), Map.of());
+  private static void cancelWithInput(Future<?> tasks) {
+    Thread watcher =
+        new Thread(
+            () -> {
+              try {
+                System.in.readAllBytes();
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              } finally {
+                tasks.cancel(true);
+              }
+            },
+            "standard input");
+    watcher.setDaemon(true);
+    watcher.start();
+  }
+
+  private static void work(String command) throws IOException, InterruptedException {
+    Child run = new Child(List.of("/bin/sh", "-c", command), Map.of());
     try (run) {
       while (!run.awaitBriefly() && !TaskContext.get().isInterrupted()) {}
     }
-    if (!FINAL.contains(run.status())) {
+    if (run.status() != 0) {
       throw new IOException("the run ended with status " + run.status() + " " + run.outcome());
     }
-    return run.outcome();
   }
 }

@@ -72,7 +72,10 @@ public final class Train {
   private static List<String> withConfigInline(String... words) {
     List<String> all = new ArrayList<>();
     for (String word : words) {
-      all.addAll(word.startsWith("--config=") ? List.of(word.split("=", 2)) : List.of(word));
+      all.addAll(
+          word.matches("(?s)--(config|from)(=.*)?")
+              ? List.of(word.replaceFirst("^--from", "--config").split("=", 2))
+              : List.of(word));
     }
     int at = all.indexOf("--config") + 1;
     if (at > 0 && at < all.size() && !all.get(at).strip().startsWith("{")) {

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -98,25 +97,18 @@ class SparkIT extends EngineSuite {
   }
 
   @Test
-  void aSweepTriesAKilledRunAgainButNoMistake() throws Exception {
+  void aSweepTriesAKilledRunAgain() throws Exception {
     startSpark("3.5");
-    Files.write(
-        folder.resolve("grid"),
-        List.of(
-            LIGHT + " --until-step 3 --checkpoint-dir " + folder + "/run",
-            "",
-            "--checkpoint-dir - --aggregator"));
-    RunningProgram job = start(submit(1, "--class dev.garrison.spark.Sweep", "grid"));
-    until(
-        "a run has begun",
-        () ->
-            processes("dev.garrison.runner.Main").stream()
-                .filter(process -> proc(process, "comm").startsWith("java"))
-                .anyMatch(ProcessHandle::destroyForcibly));
+    RunningProgram job =
+        start(
+            sweep(3)
+                + "--on spark --submit '%sSparkSubmit --properties-file spark.conf --master %s --total-executor-cores 1'"
+                    .formatted(java, master));
+    sweepWorker().destroyForcibly();
     job.await("the run ended with status 137");
-    job.await("line 1: result: step=3 ");
-    job.await("line 3: error: --aggregator");
-    assertEquals(1, job.status());
+    job.await("2 of 2 runs are done");
+    assertEquals(0, job.status(), job::text);
+    assertNothingIsLeft();
   }
 
   private String page(String name) throws IOException {

@@ -11,7 +11,10 @@ import dev.garrison.tools.evaluate.Evaluate;
 import dev.garrison.tools.peer.Peer;
 import dev.garrison.tools.plot.Plot;
 import dev.garrison.tools.redteam.RedTeam;
+import dev.garrison.tools.replay.Replay;
 import dev.garrison.tools.signsgd.SignSgd;
+import dev.garrison.tools.sweep.Sweep;
+import dev.garrison.tools.watch.Watch;
 import org.junit.jupiter.api.Test;
 
 /** The programs around the runner: what they may do, and that nothing needs them. */
@@ -45,6 +48,9 @@ class ArchitectureTest {
         Data.class,
         Detox.class,
         Peer.class,
-        Evaluate.class);
+        Evaluate.class,
+        Sweep.class,
+        Replay.class,
+        Watch.class);
   }
 }

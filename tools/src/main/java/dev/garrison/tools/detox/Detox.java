@@ -1,7 +1,7 @@
 package dev.garrison.tools.detox;
 
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Program;
-import dev.garrison.core.cli.ShellWords;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;

@@ -2,8 +2,8 @@ package dev.garrison.tools.peer;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Program;
-import dev.garrison.core.cli.ShellWords;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;

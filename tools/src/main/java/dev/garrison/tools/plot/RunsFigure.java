@@ -114,7 +114,8 @@ final class RunsFigure {
         notes.addAll(change.note("The run \"" + group.label() + "\""));
       }
     }
-    if (Double.isFinite(ceiling)) {
+    if (Double.isFinite(ceiling)
+        && request.metrics().stream().anyMatch(metric -> metric != RunMetric.ACC)) {
       notes.add("Losses above %s are not shown".formatted(Axes.text(ceiling)));
     }
     return notes;

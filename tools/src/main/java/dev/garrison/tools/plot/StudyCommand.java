@@ -1,6 +1,6 @@
 package dev.garrison.tools.plot;
 
-import dev.garrison.core.cli.ShellWords;
+import dev.garrison.core.ShellWords;
 import dev.garrison.tools.signsgd.DataName;
 import dev.garrison.tools.signsgd.Method;
 import dev.garrison.tools.signsgd.Study;

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Chooses the number of parallel runs. */
-final class Processes {
+public final class Processes {
   private static final long GIB = 1 << 30;
 
   /** Assumed memory of a run if the machine does not report it. */
@@ -51,7 +51,7 @@ final class Processes {
    * @param available bytes of free memory
    * @param need bytes that one process needs; a quarter is added as a reserve
    */
-  static int fitting(int cores, int runs, long available, long need) {
+  public static int fitting(int cores, int runs, long available, long need) {
     long room = available / (need + need / 4);
     return (int) Math.max(1, Math.min(room, Math.min(cores, runs)));
   }

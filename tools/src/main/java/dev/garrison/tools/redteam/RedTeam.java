@@ -1,8 +1,8 @@
 package dev.garrison.tools.redteam;
 
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Program;
-import dev.garrison.core.cli.ShellWords;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.cli.CommandLineOptions;
+import java.util.List;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
@@ -35,6 +36,8 @@ final class RedTeamOptions {
           .put("audit", "an audit looks for broken machines, and most attacks forge rows")
           .put("exclude-after", "it goes with --audit")
           .put("max-epoch", IN_STEPS)
+          .put("epochs", IN_STEPS)
+          .put("from", "give the options themselves")
           .put("evaluation-epoch", IN_STEPS)
           .put("until-step", IN_STEPS)
           .put("resume-with-changes", NO_FILES)
@@ -42,6 +45,8 @@ final class RedTeamOptions {
           .put("summary-dir", NO_FILES)
           .put("evaluation-file", NO_FILES)
           .put("predictions", NO_FILES)
+          .put("record-proposals", NO_FILES)
+          .put("record-limit", NO_FILES)
           .put("export-dir", NO_FILES)
           .put("checkpoint-delta", NO_FILES)
           .put("checkpoint-period", NO_FILES)
@@ -96,6 +101,10 @@ final class RedTeamOptions {
     Options all = CommandLineOptions.all();
     // The red team's options replace the runner's of the same name: --seed has another default.
     own().getOptions().forEach(all::addOption);
+    // No longer other names, so that a refusal names what was typed
+    List.of("epochs", "from")
+        .forEach(
+            name -> all.addOption(Option.builder().longOpt(name).hasArg().argName("VALUE").get()));
     return all;
   }
 

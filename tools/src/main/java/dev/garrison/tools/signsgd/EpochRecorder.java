@@ -4,8 +4,8 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.training.ObservedRun;
-import dev.garrison.runner.training.Observer;
 import dev.garrison.runner.training.ProgressView;
+import dev.garrison.runner.training.RunObserver;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -20,7 +20,7 @@ import org.apache.logging.log4j.Logger;
  * own training examples and on all test examples. All workers have the same model, so they share
  * the test scores. Byzantine workers, whose rows are forged, are not measured.
  */
-final class EpochRecorder implements Observer, AutoCloseable {
+final class EpochRecorder implements RunObserver, AutoCloseable {
   private static final Logger LOG = LogManager.getLogger();
 
   private final SignSgdRequest request;

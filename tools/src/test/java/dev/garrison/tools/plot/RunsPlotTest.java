@@ -124,6 +124,9 @@ class RunsPlotTest {
     String svg = svg("d.svg");
     assertTrue(svg.contains(">average (diverged at step 30)<"), svg);
     assertTrue(svg.contains(">Losses above 10 are not shown<"), svg);
+    assertEquals(
+        0, plot("runs %s %s --metrics acc --out %s/a.svg".formatted(good, bad, folder)).status());
+    assertFalse(svg("a.svg").contains("Losses above"));
     assertFalse(svg.contains(">100000<"), "an axis for the run that is lost");
   }
 

@@ -43,6 +43,13 @@ class RedTeamOptionsTest {
                 --state-aggregator-args a:1
                 --trainer-args a:1
                 --experiment mnist
+                --dataset mnist
+                --model mlp
+                --lr 0.1
+                --f 1 | only --aggregator=average --nb-workers=7 --nb-real-byz-workers=1
+                --batch-size 5
+                --partition sorted
+                --worker-clip 2
                 --experiment-args model:mlp
                 --aggregator median
                 --aggregator-args a:1

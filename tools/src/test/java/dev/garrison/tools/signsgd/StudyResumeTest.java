@@ -110,11 +110,11 @@ class StudyResumeTest {
       Path one = expected.resolve(name);
       Path other = actual.resolve(name);
       if (name.equals("metrics.csv")) {
-        int[] untimed = {0, 2, 3, 4, 7, 10, 11, 12, 13, 14, 15, 16, 17};
+        int[] untimed = {0, 2, 3, 4, 7, 10, 11, 12, 13, 14, 15, 16, 17, 18};
         assertEquals(columns(one, ",", untimed), columns(other, ",", untimed), name);
       } else if (name.equals("eval")) {
         assertEquals(columns(one, "\t", 1, 2, 3), columns(other, "\t", 1, 2, 3), name);
-      } else if (!name.equals("run.json")) {
+      } else if (!name.equals("run.json") && !name.equals("report.html")) {
         assertArrayEquals(Files.readAllBytes(one), Files.readAllBytes(other), name);
       }
     }

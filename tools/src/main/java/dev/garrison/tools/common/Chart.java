@@ -1,0 +1,57 @@
+package dev.garrison.tools.common;
+
+import com.google.common.collect.ImmutableList;
+import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.figures.Figure;
+import dev.garrison.runner.figures.FigureFile;
+import dev.garrison.runner.internal.DurableFiles;
+import java.awt.Rectangle;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+
+/**
+ * A figure and the numbers behind it.
+ *
+ * @param title what it shows
+ * @param figure called only if this Java can draw
+ */
+public record Chart(String title, Supplier<Figure> figure, TextTable numbers) {
+  /** The endings of the files that it is written to. */
+  public static final ImmutableList<String> ENDINGS = ImmutableList.of("csv", "png", "svg", "pdf");
+
+  /**
+   * Writes all formats, the numbers first.
+   *
+   * @param name without an ending
+   * @throws UserException if this Java cannot draw
+   */
+  public void write(Path name) throws IOException {
+    DurableFiles.write(Path.of(name + ".csv"), numbers.in(TextTable.Format.CSV));
+    FigureFile.write(name, figure);
+    DurableFiles.write(Path.of(name + ".pdf"), pdf(figure.get()));
+  }
+
+  /** Letters become outlines, so the file needs no font. */
+  private static byte[] pdf(Figure figure) throws IOException {
+    try (PDDocument document = new PDDocument()) {
+      PDPage page = new PDPage(new PDRectangle(figure.width(), figure.height()));
+      document.addPage(page);
+      PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, figure.width(), figure.height());
+      figure.chart().draw(graphics, new Rectangle(figure.width(), figure.height()));
+      graphics.dispose();
+      try (PDPageContentStream content = new PDPageContentStream(document, page)) {
+        content.drawForm(graphics.getXFormObject());
+      }
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      document.save(bytes);
+      return bytes.toByteArray();
+    }
+  }
+}

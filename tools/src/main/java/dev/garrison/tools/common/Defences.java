@@ -1,0 +1,43 @@
+package dev.garrison.tools.common;
+
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.redundancy.Copies;
+import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.server.Defence;
+
+/** Builds a run's defence without its data or its model. */
+public final class Defences {
+  private Defences() {}
+
+  /**
+   * The pre-aggregators and the rule, with equal weights. One that needs the model fails when it is
+   * run.
+   *
+   * @throws UserException if an argument is wrong, or n and f do not suit a part
+   */
+  public static Defence of(PluginRegistry registry, RunConfig config, ParameterRanges ranges) {
+    Copies copies = TrainerParts.copies(registry, config);
+    RunConfig sending = copies.replication() == 1 ? config : config.sending(copies);
+    return Defence.build(
+        registry,
+        sending,
+        new Cohort(sending.rounds().participants(), sending.rounds().declared()),
+        copies,
+        (step, out) -> refuse(config),
+        out -> refuse(config),
+        ranges,
+        Weights.equal());
+  }
+
+  private static void refuse(RunConfig config) {
+    throw UserException.option(
+        "aggregator",
+        config.aggregator(),
+        "this defence needs the model, and only proposals are recorded; take another");
+  }
+}

@@ -1,0 +1,108 @@
+package dev.garrison.tools.common;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Enums;
+import com.google.common.base.Strings;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.commons.csv.CSVFormat;
+
+/**
+ * A table for people, papers and programs.
+ *
+ * @param columns their names
+ * @param rows a text for each column
+ */
+public record TextTable(List<String> columns, List<List<String>> rows) {
+  /** How a table is written. */
+  public enum Format {
+    TEXT,
+    CSV,
+    MARKDOWN,
+    LATEX;
+
+    /** The one that an option names; text by default. */
+    public static Format of(OptionValues options, String option) {
+      String name = options.text(option).orElse("text");
+      return Enums.getIfPresent(Format.class, Ascii.toUpperCase(name))
+          .toJavaUtil()
+          .orElseThrow(() -> UserException.expected(option, "text, csv, markdown or latex", name));
+    }
+  }
+
+  /** A number with four decimals or digits; empty for NaN. */
+  public static String number(double value) {
+    if (!Double.isFinite(value)) {
+      return Double.isNaN(value) ? "" : value > 0 ? "inf" : "-inf";
+    }
+    double size = Math.abs(value);
+    return String.format(
+        Locale.ROOT, size > 1 ? "%.4g" : size >= 1e-4 || size == 0 ? "%.4f" : "%.1e", value);
+  }
+
+  /** The whole table. */
+  public String in(Format format) {
+    return switch (format) {
+      case TEXT -> text();
+      case CSV -> lines(row -> CSVFormat.RFC4180.format(row.toArray()), "");
+      case MARKDOWN ->
+          lines(
+              row ->
+                  row.stream()
+                      .map(cell -> cell.replace("|", "\\|"))
+                      .collect(Collectors.joining(" | ", "| ", " |")),
+              "|---".repeat(columns.size()) + "|\n");
+      case LATEX ->
+          "\\begin{tabular}{"
+              + "l".repeat(columns.size())
+              + "}\n"
+              + lines(
+                  row ->
+                      row.stream()
+                          .map(TextTable::latex)
+                          .collect(Collectors.joining(" & ", "", " \\\\")),
+                  "\\hline\n")
+              + "\\end{tabular}\n";
+    };
+  }
+
+  private String text() {
+    int[] widths = columns.stream().mapToInt(String::length).toArray();
+    rows.forEach(row -> Arrays.setAll(widths, c -> Math.max(widths[c], row.get(c).length())));
+    return lines(
+        row ->
+            IntStream.range(0, widths.length)
+                .mapToObj(c -> Strings.padEnd(row.get(c), widths[c] + 2, ' '))
+                .collect(Collectors.joining())
+                .stripTrailing(),
+        "");
+  }
+
+  private String lines(Function<List<String>, String> line, String rule) {
+    return line.apply(columns)
+        + "\n"
+        + rule
+        + rows.stream().map(row -> line.apply(row) + "\n").collect(Collectors.joining());
+  }
+
+  private static String latex(String text) {
+    return text.chars()
+        .mapToObj(
+            c ->
+                switch (c) {
+                  case '&', '%', '$', '#', '_', '{', '}' -> "\\" + (char) c;
+                  case '\\' -> "\\textbackslash{}";
+                  case '~', '^' -> "\\" + (char) c + "{}";
+                  case '<', '>', '|' -> "$" + (char) c + "$";
+                  case '±' -> "$\\pm$";
+                  default -> "" + (char) c;
+                })
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,207 @@
+package dev.garrison.tools.replay;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.math.Quantiles;
+import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.NotEnoughProposalsException;
+import dev.garrison.aggregators.Pipeline;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.attacks.KnownDefence;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.OutputPlace;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.figures.Axes;
+import dev.garrison.runner.figures.Figure;
+import dev.garrison.runner.figures.Means;
+import dev.garrison.runner.figures.Panel;
+import dev.garrison.runner.records.RecordedStep;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.server.Defence;
+import dev.garrison.tools.common.Chart;
+import dev.garrison.tools.common.Defences;
+import dev.garrison.tools.common.TextTable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jfree.data.Range;
+import org.jfree.data.xy.YIntervalSeriesCollection;
+
+/** Runs defences over a run's recorded steps, and reports their {@link Measures}. One thread. */
+final class RuleReplay {
+  private record Line(String rule, long step, Measures measures, String excluded) {}
+
+  private final Map<String, Defence> defences = new LinkedHashMap<>();
+  private final List<Line> lines = new ArrayList<>();
+  private final NavigableMap<Long, Path> files;
+  private final Path out;
+  private RecordedStep current;
+
+  RuleReplay(PluginRegistry registry, Path dir, OptionValues run, OptionValues asked)
+      throws IOException {
+    files = RecordedStep.files(dir);
+    if (files.isEmpty()) {
+      throw new UserException(
+          dir + ": has no recorded proposals; make the run with --record-proposals 10");
+    }
+    out = asked.path("out").orElse(dir.resolve("replay"));
+    OutputPlace.checkFile("out", Path.of(out + ".csv"));
+    RunFileNames.refuse("out", Path.of(out + ".csv"));
+    if (run.text("weights").orElse("").equals("examples")) {
+      System.err.println("warn: the run's weights are not recorded; all rows count the same");
+    }
+    List<String> rules =
+        asked.all("aggregator").isEmpty()
+            ? List.of(run.plugin("aggregator").orElseThrow().toString())
+            : asked.all("aggregator");
+    for (String rule : rules) {
+      OptionValues options =
+          run.with(asked).without(Set.of("out", "aggregator-args")).with("aggregator", rule);
+      Defence defence = Defences.of(registry, RunConfig.of(options), dimension -> current.spans());
+      String name =
+          String.join(" + ", Iterables.concat(options.all("pre-aggregators"), List.of(rule)));
+      defences.put(name, defence);
+      if (defence.pipeline() instanceof Pipeline all && !all.keepsRowsApart(defence.cohort().n())) {
+        System.err.printf("warn: %s merges rows, so no worker counts as excluded%n", name);
+      }
+      if (files.size() < files.lastKey() && !new KnownDefence(defence.pipeline()).mayBeRun()) {
+        System.err.printf(
+            "warn: %s has a memory, and sees only the recorded steps; use --record-proposals 1%n",
+            name);
+      }
+    }
+  }
+
+  /** Returns the exit status. */
+  int run(StopSignal stop) throws IOException {
+    for (Map.Entry<Long, Path> file : files.entrySet()) {
+      if (stop.isAsked()) {
+        break;
+      }
+      current = RecordedStep.read(file.getValue());
+      if (!current.honest().isEmpty()) {
+        defences.forEach((name, defence) -> replay(name, defence, file.getKey()));
+      }
+    }
+    System.out.printf(
+        "%d recorded steps: the middle value, and the worst in brackets%n%s",
+        lines.stream().mapToLong(Line::step).distinct().count(),
+        summary().in(TextTable.Format.TEXT));
+    List<List<String>> rows =
+        lines.stream()
+            .map(
+                line ->
+                    join(
+                        List.of(line.rule(), "" + line.step(), line.excluded()),
+                        Arrays.stream(line.measures().values()).mapToObj(TextTable::number)))
+            .toList();
+    try {
+      new Chart(
+              "",
+              this::figure,
+              new TextTable(
+                  join(List.of("rule", "step", "excluded"), Measures.NAMES.stream()), rows))
+          .write(out);
+      System.out.println("each step: " + out + ".csv, .png, .svg, .pdf");
+    } catch (UserException e) {
+      System.err.println("warn: only " + out + ".csv is written: " + e.getMessage());
+    }
+    return stop.isAsked() ? Program.INTERRUPTED : 0;
+  }
+
+  private void replay(String name, Defence defence, long step) {
+    Proposals proposals = current.proposals();
+    proposals.clearExcluded();
+    float[] aggregate = new float[proposals.dimension()];
+    try {
+      defence.pipeline().aggregate(proposals, aggregate);
+      lines.add(
+          new Line(
+              name,
+              step,
+              Measures.of(current, aggregate, defence.cohort().f()),
+              Ints.join(" ", proposals.excludedWorkers())));
+    } catch (NotEnoughProposalsException e) {
+      System.err.printf("warn: step %d is skipped: %s%n", step, e.getMessage());
+    }
+  }
+
+  private static List<String> join(List<String> first, Stream<String> rest) {
+    return Stream.concat(first.stream(), rest).toList();
+  }
+
+  private Stream<Line> of(String rule) {
+    return lines.stream().filter(line -> line.rule().equals(rule));
+  }
+
+  private TextTable summary() {
+    return new TextTable(
+        join(List.of(""), defences.keySet().stream()),
+        IntStream.range(0, Measures.NAMES.size())
+            .mapToObj(
+                k ->
+                    join(
+                        List.of(Measures.NAMES.get(k)),
+                        defences.keySet().stream().map(rule -> summary(rule, k))))
+            .toList());
+  }
+
+  private String summary(String rule, int measure) {
+    double[] values =
+        of(rule)
+            .mapToDouble(line -> line.measures().values()[measure])
+            .filter(value -> !Double.isNaN(value))
+            .toArray();
+    return values.length == 0
+        ? ""
+        : "%s (%s)"
+            .formatted(
+                TextTable.number(Quantiles.median().compute(values)),
+                TextTable.number(
+                    Measures.NAMES.get(measure).equals("recall")
+                        ? Doubles.min(values)
+                        : Doubles.max(values)));
+  }
+
+  private Figure figure() {
+    return Figure.of(
+        "Aggregates against the honest mean",
+        ImmutableList.of(
+            ImmutableList.of(panel("Distance", Measures::distance), panel("κ", Measures::kappa)),
+            ImmutableList.of(
+                panel("Angle (degrees)", Measures::angle),
+                panel("Byzantine rows excluded (%)", measures -> 100 * measures.recall()))),
+        "Infinite values are not drawn.");
+  }
+
+  private Panel panel(String label, ToDoubleFunction<Measures> measure) {
+    YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
+    for (String rule : defences.keySet()) {
+      Means means = new Means();
+      of(rule)
+          .filter(line -> Double.isFinite(measure.applyAsDouble(line.measures())))
+          .forEach(line -> means.add((double) line.step(), measure.applyAsDouble(line.measures())));
+      curves.addSeries(means.curve(rule, Double.POSITIVE_INFINITY));
+    }
+    Range steps = Axes.upTo(files.lastKey());
+    return new Panel(
+        "",
+        Axes.counts("Step", steps),
+        Axes.loss(label, List.of(curves), steps, Double.POSITIVE_INFINITY, false),
+        curves);
+  }
+}

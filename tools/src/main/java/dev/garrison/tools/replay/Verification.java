@@ -1,0 +1,175 @@
+package dev.garrison.tools.replay;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.garrison.core.Failure;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.config.ConfigFile;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.provenance.Build;
+import dev.garrison.runner.provenance.Provenance;
+import dev.garrison.runner.records.ChecksumChain;
+import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.runner.records.RunChange;
+import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Training;
+import dev.garrison.tools.common.ScratchFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+
+/** Computes a stretch of a run again, in a temporary folder, and compares the checksums. */
+record Verification(PluginRegistry registry, Path dir, OptionValues options) {
+  private static final String METRICS = "metrics.csv";
+  private static final Pattern STRETCH = Pattern.compile("(\\d{1,18})?\\.\\.(\\d{1,18})?");
+
+  /** Returns the exit status. */
+  int run(String stretch, StopSignal stop) throws IOException {
+    NavigableMap<Long, StepMetrics> claimed = steps(dir);
+    long last = claimed.isEmpty() ? 0 : claimed.lastKey();
+    Matcher ends = STRETCH.matcher(stretch);
+    boolean readable = ends.matches();
+    long from = readable && ends.group(1) != null ? Long.parseLong(ends.group(1)) : 0;
+    long to = readable && ends.group(2) != null ? Long.parseLong(ends.group(2)) : last;
+    if (!readable || from >= to || to > last) {
+      throw UserException.expected("verify", "a stretch within 0.." + last, stretch);
+    }
+    JsonObject run =
+        JsonParser.parseString(Files.readString(dir.resolve("run.json"))).getAsJsonObject();
+    CheckpointStore store = new CheckpointStore(dir, Integer.MAX_VALUE, 1);
+    long start = Objects.requireNonNullElse(store.steps().floor(from), 0L);
+    if (options(run).has("peers")
+        || RunChange.all(run).stream().anyMatch(change -> change.step() >= start)
+        || claimed.higherEntry(start).getValue().checksum().isEmpty()) {
+      throw UserException.option(
+          "verify",
+          stretch,
+          "the steps after the checkpoint of step %d have changed settings, no checksums, or were one peer's; try a later stretch"
+              .formatted(start));
+    }
+    System.out.printf(
+        "then: Garrison %s (%s), %s%nnow:  Garrison %s (%s), %s%n",
+        run.get("garrison").getAsString(),
+        run.get("git-revision").getAsString(),
+        Provenance.machineText(run.getAsJsonObject("machine")),
+        Build.read().version(),
+        Build.read().revision(),
+        Provenance.machineText(Provenance.machine()));
+    NavigableMap<Long, StepMetrics> again = compute(store, start, to, stop);
+    if (stop.isAsked()) {
+      return Program.INTERRUPTED;
+    }
+    Optional<String> difference =
+        LongStream.rangeClosed(start + 1, to)
+            .mapToObj(step -> difference(step, claimed.get(step), again.get(step)))
+            .flatMap(Optional::stream)
+            .findFirst();
+    for (long step : store.steps().subSet(Math.max(1, start), true, to, true)) {
+      if (difference.isEmpty() && !holds(store, step, claimed)) {
+        difference =
+            Optional.of("the checkpoint of step %d is not the model of that step".formatted(step));
+      }
+    }
+    System.out.println(
+        difference
+            .map(text -> "differs: " + text)
+            .orElse(
+                "verified: steps %d to %d, from %s"
+                    .formatted(
+                        start + 1,
+                        to,
+                        start == 0 ? "the seed" : "the checkpoint of step " + start)));
+    return difference.isPresent() ? Failure.STATUS : 0;
+  }
+
+  private static JsonObject options(JsonObject run) {
+    return run.getAsJsonObject(ConfigFile.OPTIONS);
+  }
+
+  private static Optional<String> difference(long step, StepMetrics then, StepMetrics now) {
+    if (then == null || now == null) {
+      return Optional.of("step %d was not made %s".formatted(step, then == null ? "then" : "now"));
+    }
+    return then.checksum().equals(now.checksum())
+        ? Optional.empty()
+        : Optional.of(
+            "step %d has the checksum %s, and %s now%s"
+                .formatted(
+                    step,
+                    then.checksum(),
+                    now.checksum(),
+                    then.missing().equals(now.missing())
+                        ? ""
+                        : "; workers %s were missing then".formatted(then.missing())));
+  }
+
+  private static boolean holds(CheckpointStore store, long step, Map<Long, StepMetrics> claimed)
+      throws IOException {
+    Optional<Checkpoint> saved = claimed.containsKey(step) ? store.read(step) : Optional.empty();
+    if (saved.isEmpty()) {
+      return false;
+    }
+    try (Checkpoint checkpoint = saved.get()) {
+      ChecksumChain chain = new ChecksumChain();
+      chain.resume(claimed.containsKey(step - 1) ? claimed.get(step - 1).checksum() : "");
+      return chain.next(checkpoint.parameters()).equals(claimed.get(step).checksum());
+    }
+  }
+
+  private NavigableMap<Long, StepMetrics> compute(
+      CheckpointStore store, long start, long to, StopSignal stop) throws IOException {
+    try (ScratchFolder scratch = ScratchFolder.create()) {
+      if (start > 0) {
+        Files.copy(dir.resolve(METRICS), scratch.path().resolve(METRICS));
+        try (Checkpoint checkpoint =
+            store
+                .read(start)
+                .orElseThrow(
+                    () ->
+                        UserException.option(
+                            "verify",
+                            "the checkpoint of step %d cannot be read; begin earlier"
+                                .formatted(start)))) {
+          new CheckpointStore(scratch.path(), 1, 1).save(checkpoint);
+        }
+      }
+      RunConfig config =
+          RunConfig.of(
+              options
+                  .without(Set.of("max-step", "max-steps", "max-epoch"))
+                  .with("until-step", to)
+                  .with("checkpoint-dir", scratch.path())
+                  .with("evaluation-delta", -1)
+                  .with("evaluation-period", -1));
+      try (Training training = Training.prepare(registry, config, stop, Terminal.width(0))) {
+        training.run();
+      } catch (DivergedException e) {
+        System.err.println("info: " + e.getMessage());
+      }
+      return steps(scratch.path());
+    }
+  }
+
+  private static NavigableMap<Long, StepMetrics> steps(Path run) throws IOException {
+    NavigableMap<Long, StepMetrics> steps = new TreeMap<>();
+    MetricsFile.read(run.resolve(METRICS), row -> steps.put(row.step(), row));
+    return steps;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.garrison.tools.sweep;
+
+import com.google.common.collect.Sets;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.OutputPlace;
+import dev.garrison.core.ShellWords;
+import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.EndOfInput;
+import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.common.Chart;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.sweep.results.Query;
+import dev.garrison.tools.sweep.results.SqlIndex;
+import dev.garrison.tools.sweep.store.RunStore;
+import dev.garrison.tools.sweep.store.SweepFile;
+import dev.garrison.tools.sweep.store.SweepWorker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The program {@code bin/sweep}. */
+public final class Sweep {
+  private Sweep() {}
+
+  /**
+   * Runs the program and ends the process with its status.
+   *
+   * @param words the command line, see {@code --help}
+   */
+  public static void main(String[] words) throws InterruptedException {
+    Terminal.writeToItDirectly();
+    System.exit(run(StopSignal.install(), words));
+  }
+
+  static int run(StopSignal stop, String... words) throws InterruptedException {
+    return Program.<InterruptedException>run(() -> perform(stop, words));
+  }
+
+  private static int perform(StopSignal stop, String... words)
+      throws IOException, InterruptedException {
+    String verb = words.length > 0 && words[0].matches("query|work") ? words[0] : "";
+    Arguments arguments =
+        Arguments.parse(
+            verb.isEmpty()
+                ? SweepOptions.run()
+                : verb.equals("query") ? SweepOptions.query() : SweepOptions.work(),
+            List.of("GRID"),
+            Arrays.copyOfRange(words, verb.isEmpty() ? 0 : 1, words.length));
+    if (arguments.has("help")) {
+      System.out.print(SweepOptions.help(Terminal.pageWidth()));
+      return 0;
+    }
+    Path file =
+        UserPath.parse(arguments.operand(0, "GRID", "name a file like examples/sweeps/first.json"));
+    switch (verb) {
+      case "query" ->
+          query(arguments, Files.isDirectory(file) ? file : SweepOptions.folder(arguments, file));
+      case "work" -> {
+        if (arguments.has("end-with-stdin")) {
+          EndOfInput.watch(stop::ask);
+        }
+        new SweepWorker(stop).work(file, arguments.integer("limit", Integer.MAX_VALUE, 1));
+      }
+      default -> {
+        try (SweepRun sweep =
+            new SweepRun(arguments, file, "bin/sweep " + ShellWords.join(List.of(words)), stop)) {
+          return sweep.run();
+        }
+      }
+    }
+    return 0;
+  }
+
+  private static void query(Arguments arguments, Path folder) throws IOException {
+    TextTable.Format format = TextTable.Format.of(arguments, "as");
+    if (!Files.exists(folder.resolve(SweepFile.NAME))) {
+      throw new UserException(folder + ": has no sweep; run it first, or give its --dir");
+    }
+    SweepFile sweep = SweepFile.read(folder);
+    RunStore store = RunStore.beside(folder);
+    if (Path.of(sweep.grid()).toFile().lastModified()
+        > folder.resolve(SweepFile.NAME).toFile().lastModified()) {
+      System.err.println(
+          "warn: the grid has changed since its sweep; these are the earlier grid's results");
+    }
+    if (arguments.has("sql")) {
+      Sets.difference(arguments.given(), Set.of("sql", "as", "dir", "quick"))
+          .forEach(
+              option -> {
+                throw UserException.option(
+                    option, "does not go with --sql; leave one of the two out");
+              });
+      System.out.print(
+          SqlIndex.select(sweep, store, arguments.text("sql").orElseThrow()).in(format));
+      return;
+    }
+    if (arguments.has("out") && !arguments.has("figure")) {
+      throw UserException.option("out", "goes with --figure KIND");
+    }
+    Query query = new Query(sweep, store, arguments);
+    Optional<Chart> chart = arguments.text("figure").map(query::chart);
+    print(query, format);
+    if (chart.isPresent()) {
+      Path name =
+          OptionValues.path(
+              "out",
+              arguments
+                  .text("out")
+                  .or(() -> arguments.text("figure"))
+                  .orElseThrow()
+                  .replaceFirst("\\.(png|svg|pdf|csv)$", ""));
+      OutputPlace.checkFile("out", Path.of(name + ".csv"));
+      chart.get().write(name);
+      System.err.println("wrote " + name + ".png, .svg, .pdf, .csv");
+    }
+  }
+
+  static void print(Query query, TextTable.Format format) {
+    TextTable table = query.table();
+    query.warnings().forEach(warning -> System.err.println("warn: " + warning));
+    boolean forPeople = format == TextTable.Format.TEXT || format == TextTable.Format.MARKDOWN;
+    System.out.print(
+        forPeople ? query.title() + ":\n\n" + table.in(format) + "\n" : table.in(format));
+  }
+}

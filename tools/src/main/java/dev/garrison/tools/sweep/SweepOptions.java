@@ -1,0 +1,98 @@
+package dev.garrison.tools.sweep;
+
+import com.google.common.io.MoreFiles;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.tools.sweep.results.Query;
+import dev.garrison.tools.sweep.store.RunStore;
+import dev.garrison.tools.sweep.store.SweepFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.commons.cli.Options;
+
+/** The options of {@code bin/sweep} and its two further commands. */
+final class SweepOptions {
+  private SweepOptions() {}
+
+  static Options run() {
+    OptionSet set = shared();
+    addRun(set);
+    return set.options();
+  }
+
+  static Options query() {
+    OptionSet set = shared();
+    addQuery(set);
+    return set.options();
+  }
+
+  static Options work() {
+    OptionSet set = OptionSet.withHelp();
+    addWork(set);
+    return set.options();
+  }
+
+  static String help(int width) {
+    OptionSet set = shared();
+    addRun(set);
+    addQuery(set);
+    addWork(set);
+    return HelpText.of(
+        width,
+        "sweep GRID.json | query GRID.json [options]",
+        "Makes the runs of a grid that are not there yet, and then tables, figures and a report. docs/sweeps.md describes grids; examples/sweeps/first.json is one.\n\nOptions:",
+        set.options(),
+        "\nExit status: 0 done, 1 a run or the machine failed, 2 a mistake in the command or the grid, 130 interrupted. The same command goes on from there.");
+  }
+
+  private static OptionSet shared() {
+    OptionSet set = OptionSet.withHelp();
+    set.one("dir", "DIR", "folder of all sweeps and their runs; default runs/sweeps");
+    set.flag("quick", "the grid's short form");
+    set.one("as", "FORMAT", "tables as text, csv, markdown or latex; default text");
+    return set;
+  }
+
+  private static void addRun(OptionSet set) {
+    set.group("Running");
+    set.flag("plan", "say what would be run and what it costs, and exit");
+    set.flag("estimate", "say what it costs, and run");
+    set.one("format", "garrison|byzfl", "whose grid it is; default garrison");
+    set.one(
+        "processes",
+        "K",
+        "runs at once: here (default: as cores and memory allow), on each host (1), or in Slurm's array (20)");
+    set.one(
+        "on", "WHERE", "local, ssh:HOST,HOST, slurm or spark; the machines share a file system");
+    set.one("submit", "COMMAND", "ssh, sbatch or spark-submit with options of your own");
+    set.one("serve", "HOST:PORT", "show the report at a local address while the sweep runs");
+  }
+
+  private static void addQuery(OptionSet set) {
+    set.group("sweep query");
+    Query.addOptions(set);
+    set.one("figure", "KIND", "also draw a map, curves or a breakdown");
+    set.one("out", "NAME", "where it goes, as .png, .svg, .pdf and .csv; default: its kind");
+    set.one("sql", "SELECT", "ask the tables runs, settings and evaluations");
+  }
+
+  private static void addWork(OptionSet set) {
+    set.group("sweep work LIST, a sweep's process");
+    set.one("limit", "K", "make at most K runs");
+    set.flag("end-with-stdin", "save and end when standard input ends");
+  }
+
+  /** The folder of a grid's report. */
+  static Path folder(Arguments arguments, Path grid) throws IOException {
+    String name =
+        MoreFiles.getNameWithoutExtension(grid) + (arguments.has("quick") ? "-quick" : "");
+    if (name.equals(RunStore.NAME) || name.matches("\\.*")) {
+      throw new UserException(grid + ": a sweep cannot have this name; rename the file");
+    }
+    Path folder = arguments.path("dir").orElse(Path.of("runs", "sweeps")).resolve(name);
+    SweepFile.checkOwner(folder, grid);
+    return folder;
+  }
+}

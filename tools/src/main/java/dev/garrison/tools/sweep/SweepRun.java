@@ -1,0 +1,269 @@
+package dev.garrison.tools.sweep;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.io.Closer;
+import dev.garrison.core.Failure;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.OutputPlace;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.Machine;
+import dev.garrison.runner.pages.Html;
+import dev.garrison.runner.pages.PageServer;
+import dev.garrison.runner.pages.RunPage;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.redteam.Processes;
+import dev.garrison.tools.sweep.grid.Grid;
+import dev.garrison.tools.sweep.grid.Setting;
+import dev.garrison.tools.sweep.results.Query;
+import dev.garrison.tools.sweep.results.SqlIndex;
+import dev.garrison.tools.sweep.results.SweepReport;
+import dev.garrison.tools.sweep.results.Tuning;
+import dev.garrison.tools.sweep.store.Cost;
+import dev.garrison.tools.sweep.store.Engine;
+import dev.garrison.tools.sweep.store.Manifest;
+import dev.garrison.tools.sweep.store.Manifests;
+import dev.garrison.tools.sweep.store.RunStore;
+import dev.garrison.tools.sweep.store.Stage;
+import dev.garrison.tools.sweep.store.StoredRun;
+import dev.garrison.tools.sweep.store.Supervisor;
+import dev.garrison.tools.sweep.store.SweepFile;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One sweep, from its plan to its report. Tables go to standard output, all else to standard error.
+ * One thread.
+ */
+final class SweepRun implements AutoCloseable {
+  private static final int ARRAY_TASKS = 20;
+  private final Arguments arguments;
+  private final String command;
+  private final StopSignal stop;
+  private final Path file;
+  private final Grid grid;
+  private final Engine engine;
+  private final TextTable.Format format;
+  private final Path folder;
+  private final RunStore store;
+  private final List<OptionValues> tables;
+  private final Manifests manifests;
+  private final PrintStream plan;
+
+  /** What is ordered so far; the page's server reads it. */
+  private volatile SweepFile ordered;
+
+  SweepRun(Arguments arguments, Path file, String command, StopSignal stop) throws IOException {
+    this.file = file;
+    this.arguments = arguments;
+    this.command = command;
+    this.stop = stop;
+    String whose = arguments.text("format").orElse("garrison");
+    if (!whose.matches("garrison|byzfl")) {
+      throw UserException.expected("format", "garrison or byzfl", whose)
+          .withRemedy("--as chooses the tables' format");
+    }
+    arguments.integer("processes", 1, 1);
+    engine = Engine.of(arguments);
+    format = TextTable.Format.of(arguments, "as");
+    grid = Grid.read(file, whose.equals("byzfl"), arguments.has("quick"));
+    folder = SweepOptions.folder(arguments, file);
+    OutputPlace.checkFolder("dir", folder);
+    store = RunStore.beside(folder);
+    tables = grid.tables().stream().map(Query::parse).toList();
+    plan = arguments.has("plan") ? System.out : System.err;
+    ordered = sweep(List.of());
+    manifests = new Manifests(grid.cells().get(0).options());
+  }
+
+  /** Returns the exit status. */
+  int run() throws IOException, InterruptedException {
+    Stage tuning = new Stage(manifests, store, true);
+    for (long seed : grid.tuningSeeds()) {
+      grid.cells()
+          .forEach(
+              cell -> grid.candidates().forEach(candidate -> tuning.add(cell, candidate, seed)));
+    }
+    Stage last = finalStage(tuning);
+    boolean tuned = tuning.missing().isEmpty();
+    if (last.runs().isEmpty()) {
+      throw new UserException("no run can be made: " + last.entries().get(0).obstacle());
+    }
+    // A mistake in a table shows now, and not after hours
+    for (OptionValues table : tables) {
+      new Query(sweep(Iterables.concat(tuning.entries(), last.entries())), store, table);
+    }
+    describe(tuning, last, tuned);
+    if (arguments.has("plan") || stop.isAsked()) {
+      return stop.isAsked() ? Program.INTERRUPTED : 0;
+    }
+    try (Closer resources = Closer.create()) {
+      if (arguments.has("serve")) {
+        PageServer server =
+            new PageServer(
+                arguments.text("serve").orElseThrow(), folder.getParent(), folder, this::page);
+        resources.register(server::close);
+        System.err.println("live: " + server.url());
+      }
+      boolean complete = make(tuning) && make(tuned ? last : finalStage(tuning));
+      report(complete);
+      return complete ? 0 : stop.isAsked() ? Program.INTERRUPTED : Failure.STATUS;
+    }
+  }
+
+  /** Seed by seed, so that an interrupted sweep has something of every cell. */
+  private Stage finalStage(Stage tuning) {
+    Tuning choices = new Tuning(tuning.entries(), store);
+    Stage stage = new Stage(manifests, store, false);
+    for (long seed : grid.seeds()) {
+      grid.cells()
+          .forEach(
+              cell ->
+                  stage.add(
+                      cell,
+                      grid.candidates().isEmpty() ? Setting.EMPTY : choices.choice(cell),
+                      seed));
+    }
+    return stage;
+  }
+
+  private void describe(Stage tuning, Stage last, boolean tuned) throws IOException {
+    grid.notes().forEach(note -> plan.println("note: " + note));
+    plan.print(
+        (grid.candidates().isEmpty() ? "" : tuning.describe())
+            + (tuned
+                ? last.describe()
+                : "then %d runs with the chosen values%n".formatted(last.entries().size())));
+    List<Manifest> missing =
+        Stream.concat(tuning.missing().stream(), last.missing().stream()).distinct().toList();
+    if (!missing.isEmpty() && (arguments.has("plan") || arguments.has("estimate"))) {
+      System.err.println("measuring a few steps of each kind ...");
+      Cost cost = Cost.of(manifests, missing, stop);
+      if (!stop.isAsked()) {
+        plan.printf(
+            Locale.ROOT,
+            "cost: roughly %s on this machine, %.1f GB of memory for each process, %.0f MB of disk%n",
+            Html.duration(cost.seconds()),
+            Machine.peakMemory().orElse(Runtime.getRuntime().totalMemory()) / 1e9,
+            Math.ceil(cost.disk() / 1e6));
+      }
+    }
+    if (arguments.has("plan")) {
+      plan.printf(
+          "it writes report.html, index.sqlite and figures to %s, and the runs to %s%n",
+          folder, folder.resolveSibling(RunStore.NAME));
+    }
+  }
+
+  /** Returns whether all runs of the stage are done. */
+  private boolean make(Stage stage) throws IOException, InterruptedException {
+    if (stage.entries().isEmpty()) {
+      return true;
+    }
+    Path list = stage.order();
+    ordered = sweep(Iterables.concat(ordered.entries(), stage.entries()));
+    store.alone(() -> ordered.write(folder));
+    List<Manifest> missing = stage.missing();
+    if (!missing.isEmpty()) {
+      try (Supervisor supervisor =
+          new Supervisor(
+              engine.commands(
+                  Sweep.class, list, Math.min(missing.size(), processes(missing)), missing.size()),
+              stage.runs())) {
+        supervisor.run(stop);
+      }
+    }
+    ListMultimap<String, Path> failed = LinkedListMultimap.create();
+    for (StoredRun run : stage.runs()) {
+      run.failure().ifPresent(reason -> failed.put(reason, run.folder().resolve(StoredRun.LOG)));
+    }
+    Multimaps.asMap(failed)
+        .forEach(
+            (reason, logs) ->
+                System.err.printf(
+                    "error: %d failed: %s; see %s%n", logs.size(), reason, logs.get(0)));
+    return stage.missing().isEmpty();
+  }
+
+  private int processes(List<Manifest> runs) throws IOException {
+    if (arguments.has("processes") || !engine.isLocal()) {
+      return arguments.integer("processes", engine.kind().equals("slurm") ? ARRAY_TASKS : 1, 1);
+    }
+    if (runs.size() == 1
+        || runs.stream().anyMatch(run -> run.settings().get("gpu").getAsBoolean())) {
+      return 1;
+    }
+    long need = Cost.memory(manifests, runs, stop);
+    int threads =
+        runs.stream()
+            .mapToInt(run -> run.settings().get("worker-threads").getAsInt())
+            .max()
+            .orElseThrow();
+    return Processes.fitting(
+        Runtime.getRuntime().availableProcessors() / threads,
+        runs.size(),
+        Machine.availableMemory(),
+        need);
+  }
+
+  private void report(boolean complete) throws IOException {
+    SweepReport report = report();
+    store.alone(
+        () -> {
+          report.write();
+          SqlIndex.write(folder, ordered);
+        });
+    if (complete) {
+      tables.forEach(table -> Sweep.print(new Query(ordered, store, table), format));
+    }
+    System.err.printf(
+        "%s%s%nreport: %s%n",
+        report.progress(),
+        complete ? "" : "; the same command goes on",
+        folder.resolve(RunPage.FILE));
+  }
+
+  private SweepReport report() {
+    return new SweepReport(folder, ordered, tables.get(0).text("metric"));
+  }
+
+  private Optional<Html> page(Path place) throws IOException {
+    return !ordered.entries().isEmpty() && Files.isSameFile(place, folder)
+        ? Optional.of(report().live())
+        : RunPage.of(place);
+  }
+
+  private SweepFile sweep(Iterable<SweepFile.Entry> entries) {
+    List<String> axes = grid.axes();
+    String title =
+        folder.getFileName()
+            + (axes.isEmpty()
+                ? ""
+                : ": " + axes.stream().map(Setting::shortName).collect(Collectors.joining(" × ")));
+    return new SweepFile(
+        grid.title().isEmpty() ? title : grid.title(),
+        grid.notes(),
+        command,
+        file.toAbsolutePath().toString(),
+        axes,
+        ImmutableList.copyOf(entries));
+  }
+
+  @Override
+  public void close() {
+    manifests.close();
+  }
+}

@@ -1,0 +1,127 @@
+package dev.garrison.tools.sweep.results;
+
+import com.google.common.math.Quantiles;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.tools.sweep.store.StoredRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+
+/**
+ * The numbers of a run that has a result.
+ *
+ * @param evaluations metrics by step and name; only those that the run has however often it was
+ *     interrupted
+ */
+record FinishedRun(
+    StoredRun stored,
+    StoredRun.Result result,
+    NavigableMap<Long, Map<String, Double>> evaluations) {
+  static FinishedRun read(StoredRun run) {
+    try {
+      StoredRun.Result result = run.result();
+      NavigableMap<Long, Map<String, Double>> evaluations = new TreeMap<>();
+      long delta =
+          JsonParser.parseString(Files.readString(run.folder().resolve("run.json")))
+              .getAsJsonObject()
+              .getAsJsonObject("run")
+              .getAsJsonObject("evaluation")
+              .get("delta")
+              .getAsLong();
+      for (EvaluationLine line : EvaluationFile.read(run.folder().resolve("eval"))) {
+        if (delta <= 0 || line.step() % delta == 0 || line.step() == result.step()) {
+          evaluations.put(line.step(), line.metrics());
+        }
+      }
+      evaluations.putIfAbsent(result.step(), result.scores());
+      return new FinishedRun(run, result, evaluations);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * A metric's latest value up to a step. A model that has diverged has accuracy 0 and an infinite
+   * loss.
+   */
+  double at(long step, String metric) {
+    if (result.diverged() && step >= result.step()) {
+      return metric.endsWith(EvaluationLine.LOSS) ? Double.POSITIVE_INFINITY : 0;
+    }
+    Map.Entry<Long, Map<String, Double>> latest = evaluations.floorEntry(step);
+    return latest == null ? Double.NaN : latest.getValue().getOrDefault(metric, Double.NaN);
+  }
+
+  boolean has(String metric) {
+    return evaluations.values().stream().anyMatch(metrics -> metrics.containsKey(metric));
+  }
+
+  /** The first evaluated step with a test accuracy; infinite if there is none. */
+  double stepsTo(double accuracy) {
+    return evaluations.keySet().stream()
+        .filter(step -> at(step, EvaluationLine.ACCURACY) >= accuracy)
+        .mapToDouble(Long::doubleValue)
+        .findFirst()
+        .orElse(Double.POSITIVE_INFINITY);
+  }
+
+  /** The megabytes of all proposals up to a step. */
+  double sent(double step) {
+    return Double.isInfinite(step)
+        ? step
+        : ofSteps(row -> row.step() <= step ? row.proposals() : 0).sum()
+            * result.proposalBytes()
+            / 1e6;
+  }
+
+  /** The share of the steps at which the defence kept a Byzantine worker's row. */
+  double taken() {
+    JsonObject settings = stored.manifest().settings();
+    // Nobody notes who is left out of a mean of rows, or was not drawn
+    if (settings.has("participation")
+        || String.valueOf(settings.get("pre-aggregators")).matches(".*\"(bucketing|buffers)\".*")
+        || !(settings.get("byzantine-ids") instanceof JsonArray given)
+        || given.isEmpty()) {
+      return Double.NaN;
+    }
+    List<Integer> ids = given.asList().stream().map(JsonElement::getAsInt).toList();
+    return ofSteps(
+            row ->
+                row.skipped()
+                        || ids.stream()
+                            .allMatch(
+                                id -> row.excluded().contains(id) || row.missing().contains(id))
+                    ? 0
+                    : 1)
+        .average()
+        .orElse(Double.NaN);
+  }
+
+  double median(ToDoubleFunction<StepMetrics> value) {
+    return Quantiles.median().compute(ofSteps(value).toArray());
+  }
+
+  DoubleStream ofSteps(ToDoubleFunction<StepMetrics> value) {
+    DoubleStream.Builder values = DoubleStream.builder();
+    try {
+      MetricsFile.read(
+          stored.folder().resolve("metrics.csv"), row -> values.add(value.applyAsDouble(row)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return values.build();
+  }
+}

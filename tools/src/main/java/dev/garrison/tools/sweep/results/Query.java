@@ -1,0 +1,231 @@
+package dev.garrison.tools.sweep.results;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.tools.common.Chart;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.sweep.grid.Setting;
+import dev.garrison.tools.sweep.store.RunStore;
+import dev.garrison.tools.sweep.store.SweepFile;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** One question to a sweep's results. One thread. */
+public final class Query {
+  private static final int ENOUGH_FOR_BOOTSTRAP = 10;
+  private static final int ENOUGH_FOR_FLIPS = 6;
+  private final OptionValues options;
+  private final List<Cell> cells;
+  private final Set<String> keys = new LinkedHashSet<>();
+  private final Answer answer;
+
+  /** Adds the options of a query. */
+  public static void addOptions(OptionSet set) {
+    set.one("metric", "NAME", Score.NAMES + "; default last");
+    set.many("where", "KEY=VALUE", "only the cells with these values");
+    set.many("worst", "AXIS", "keep the worst along an axis, like attack");
+    set.many("select", "AXIS", "then keep the best on the validation examples");
+    set.many("best", "AXIS", "then keep the best by the metric itself, which flatters");
+    set.one("columns", "AXIS", "a column for each value; in curves, a line");
+    set.many("compare", "AXIS A B", "paired tests of two values over equal seeds");
+    set.flag("bootstrap", "BCa intervals in place of Student's t; for ten seeds or more");
+    set.flag("tuning", "the runs of the tuning stage in place of the final ones");
+  }
+
+  /** The options in a line of a grid's {@code tables}. */
+  public static OptionValues parse(String line) {
+    OptionSet set = new OptionSet();
+    addOptions(set);
+    return Arguments.parse(
+        set.options(),
+        Splitter.on(' ').omitEmptyStrings().splitToList(line).toArray(String[]::new));
+  }
+
+  /**
+   * Reads the runs.
+   *
+   * @throws UserException for a mistake in the options
+   */
+  public Query(SweepFile sweep, RunStore store, OptionValues options) {
+    this.options = options;
+    boolean tuning = options.has("tuning");
+    cells = Cell.of(sweep.entries().stream().filter(entry -> entry.tuning() == tuning), store);
+    if (cells.isEmpty()) {
+      throw UserException.option(
+          "tuning",
+          tuning
+              ? "the grid has no \"tune\"; leave it out"
+              : "the sweep has only tuning runs so far; give this option");
+    }
+    keys.addAll(sweep.axes());
+    if (tuning) {
+      cells.forEach(cell -> keys.addAll(cell.tuned().values().keySet()));
+    }
+    List<String> axes = List.copyOf(keys);
+    cells.forEach(cell -> keys.addAll(cell.setting().values().keySet()));
+    options.all("where").forEach(this::keep);
+    Answer all =
+        Answer.of(
+            cells,
+            axes.stream()
+                .filter(
+                    key ->
+                        cells.stream().map(cell -> cell.setting().get(key)).distinct().count() > 1)
+                .toList(),
+            score(),
+            options.has("bootstrap"));
+    for (String axis : options.all("worst")) {
+      all = all.worst(reducible("worst", axis, all));
+    }
+    for (String axis : options.all("select")) {
+      all = all.select(reducible("select", axis, all));
+    }
+    for (String axis : options.all("best")) {
+      all = all.best(reducible("best", axis, all));
+    }
+    answer = all;
+    columns();
+    if (options.has("compare")) {
+      compared();
+    }
+  }
+
+  private Score score() {
+    boolean any = cells.stream().anyMatch(cell -> cell.has(EvaluationLine.LOSS));
+    String name =
+        options
+            .text("metric")
+            .orElse(
+                any && cells.stream().noneMatch(cell -> cell.has(EvaluationLine.ACCURACY))
+                    ? "loss"
+                    : "last");
+    if ((name.startsWith("validat") || options.has("select"))
+        && cells.stream()
+            .map(cell -> cell.entries().get(0))
+            .noneMatch(entry -> entry.cell().with(entry.tuned()).isValidated())) {
+      throw UserException.option(
+          options.has("select") ? "select" : "metric",
+          "the runs have no validation examples; add \"validation\": 0.1 to the grid");
+    }
+    return Score.named(name);
+  }
+
+  private void keep(String condition) {
+    String[] parts = condition.split("=", 2);
+    if (parts.length < 2) {
+      throw UserException.expected("where", "KEY=VALUE", condition);
+    }
+    String key = key("where", parts[0], keys);
+    List<String> values = cells.stream().map(cell -> cell.setting().get(key)).distinct().toList();
+    cells.removeIf(
+        cell ->
+            values.contains(parts[1])
+                ? !cell.setting().get(key).equals(parts[1])
+                : !cell.setting().matches(Setting.EMPTY.with(key, parts[1])));
+    if (cells.isEmpty()) {
+      throw UserException.option(
+          "where", condition, "no cell has that; there are: " + String.join(" ", values));
+    }
+  }
+
+  /** An axis, or a key with a single value. One that follows another axis would reduce nothing. */
+  private String reducible(String option, String name, Answer from) {
+    return key(
+        option,
+        name,
+        Sets.filter(keys, key -> from.axes().contains(key) || from.values(key).size() == 1));
+  }
+
+  private static String key(String option, String name, Collection<String> among) {
+    return among.contains(name)
+        ? name
+        : among.stream()
+            .filter(key -> Setting.shortName(key).equals(name))
+            .findFirst()
+            .orElseThrow(() -> UserException.expected(option, "one of " + among, name));
+  }
+
+  Answer answer() {
+    return answer;
+  }
+
+  /** What the numbers are. */
+  public String title() {
+    return answer.title()
+        + (options.has("where") ? " (" + String.join(", ", options.all("where")) + ")" : "");
+  }
+
+  /** Ways in which the numbers may mislead. */
+  public List<String> warnings() {
+    int seeds = answer.lines().stream().mapToInt(line -> line.values().size()).max().orElse(0);
+    List<String> warnings = new ArrayList<>();
+    if (options.has("bootstrap") && seeds < ENOUGH_FOR_BOOTSTRAP) {
+      warnings.add("--bootstrap: its intervals are too narrow for %d seeds".formatted(seeds));
+    }
+    if (options.has("compare") && seeds < ENOUGH_FOR_FLIPS) {
+      warnings.add(
+          "with %d seeds the sign flips cannot reach p < 0.05, and the t-test assumes normal differences"
+              .formatted(seeds));
+    }
+    return warnings;
+  }
+
+  /** The numbers. */
+  public TextTable table() {
+    if (options.has("compare")) {
+      return Tables.comparison(
+          answer, compared(), options.all("compare").get(1), options.all("compare").get(2));
+    }
+    return options.has("columns") ? Tables.pivot(answer, columns()) : Tables.list(answer);
+  }
+
+  private String compared() {
+    List<String> words = options.all("compare");
+    if (words.size() != 3 || options.has("columns")) {
+      throw UserException.expected(
+          "compare", "an axis and two of its values, without --columns", String.join(" ", words));
+    }
+    String axis = key("compare", words.get(0), answer.axes());
+    for (String value : words.subList(1, 3)) {
+      if (!answer.values(axis).contains(value)) {
+        throw UserException.expected(
+            "compare", "two of " + String.join(" ", answer.values(axis)), value);
+      }
+    }
+    return axis;
+  }
+
+  private String columns() {
+    return options
+        .text("columns")
+        .map(name -> reducible("columns", name, answer))
+        .orElseGet(() -> usualColumns(answer));
+  }
+
+  static String usualColumns(Answer answer) {
+    return Stream.of("attack", "nb-decl-byz-workers", "nb-real-byz-workers")
+        .filter(answer.axes()::contains)
+        .findFirst()
+        .orElse(Iterables.getLast(answer.axes(), "aggregator"));
+  }
+
+  /** A figure: map, curves or breakdown. */
+  public Chart chart(String kind) {
+    return switch (kind) {
+      case "map" -> Charts.map(answer, columns());
+      case "curves" -> Charts.curves(answer, columns());
+      case "breakdown" -> Charts.breakdown(answer, columns());
+      default -> throw UserException.expected("figure", "map, curves or breakdown", kind);
+    };
+  }
+}

@@ -1,0 +1,180 @@
+package dev.garrison.tools.sweep.results;
+
+import com.google.common.collect.Streams;
+import dev.garrison.core.UserException;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.sweep.grid.Setting;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/** An answer as a table. */
+final class Tables {
+  private Tables() {}
+
+  /** A row for each line. Columns without any value are left out. */
+  static TextTable list(Answer answer) {
+    Map<String, Function<Answer.Line, String>> columns = new LinkedHashMap<>();
+    List<String> keys =
+        Streams.concat(
+                answer.axes().stream(),
+                answer.picked().stream(),
+                answer.lines().stream()
+                    .flatMap(line -> line.cell().tuned().values().keySet().stream()))
+            .distinct()
+            .toList();
+    Streams.forEachPair(
+        Answer.names(keys).stream(),
+        keys.stream(),
+        (name, key) -> columns.put(name, line -> line.get(key)));
+    columns.put("seeds", line -> "" + line.values().size());
+    columns.put("mean", line -> TextTable.number(line.mean()));
+    columns.put("95% from", line -> TextTable.number(answer.interval(line).low()));
+    columns.put("to", line -> TextTable.number(answer.interval(line).high()));
+    Set<String> always = Set.copyOf(columns.keySet());
+    List<String> defence =
+        answer.axes().stream().filter(key -> !Setting.isUnder("attack", key)).toList();
+    Map<Setting, List<Answer.Line>> alike = answer.by(defence);
+    columns.put(
+        "difference to clean",
+        line ->
+            Answer.find(alike.get(line.cell().setting().only(defence)), "attack", Setting.NONE)
+                .filter(clean -> !clean.equals(line))
+                .map(clean -> TextTable.number(line.mean() - clean.mean()))
+                .orElse(""));
+    columns.put(Setting.PUBLISHED, line -> line.get(Setting.PUBLISHED));
+    columns.put("remark", line -> remark(line.cell()));
+    columns
+        .entrySet()
+        .removeIf(
+            column ->
+                !always.contains(column.getKey())
+                    && answer.lines().stream().map(column.getValue()).allMatch(String::isEmpty));
+    return new TextTable(
+        List.copyOf(columns.keySet()),
+        answer.lines().stream()
+            .map(line -> columns.values().stream().map(column -> column.apply(line)).toList())
+            .toList());
+  }
+
+  private static String remark(Cell cell) {
+    long diverged = cell.runs().values().stream().filter(run -> run.result().diverged()).count();
+    int missing = cell.entries().size() - cell.runs().size();
+    return !cell.isPossible()
+        ? "cannot be"
+        : ((diverged > 0 ? diverged + " diverged " : "")
+                + (missing > 0 ? missing + " missing" : ""))
+            .strip();
+  }
+
+  /** A column for each value of an axis. */
+  static TextTable pivot(Answer answer, String axis) {
+    List<List<String>> rows = new ArrayList<>();
+    answer
+        .by(answer.others(axis))
+        .forEach(
+            (name, group) ->
+                rows.add(
+                    row(
+                        name.values().values(),
+                        answer.values(axis).stream()
+                            .map(
+                                value ->
+                                    Answer.find(group, axis, value)
+                                        .map(line -> brief(answer, line))
+                                        .orElse("")))));
+    return new TextTable(
+        row(
+            Answer.names(answer.others(axis)),
+            answer.values(axis).stream().map(value -> Setting.EMPTY.with(axis, value).toString())),
+        rows);
+  }
+
+  private static String brief(Answer answer, Answer.Line line) {
+    Statistics.Interval interval = answer.interval(line);
+    String remark = remark(line.cell());
+    String spread =
+        Double.isNaN(interval.low())
+            ? ""
+            : answer.bootstrap()
+                ? " [%s, %s]"
+                    .formatted(TextTable.number(interval.low()), TextTable.number(interval.high()))
+                : " ± " + TextTable.number(interval.high() - interval.mean());
+    return (TextTable.number(interval.mean())
+            + spread
+            + (remark.isEmpty() ? "" : " (" + remark + ")"))
+        .strip();
+  }
+
+  /** One value of an axis less another, over equal seeds, for each setting that has both. */
+  static TextTable comparison(Answer answer, String axis, String first, String second) {
+
+    Map<Setting, double[]> differences = new LinkedHashMap<>();
+    answer
+        .by(answer.others(axis))
+        .forEach(
+            (name, group) -> {
+              Map<Long, Double> a = values(group, axis, first);
+              Map<Long, Double> b = values(group, axis, second);
+              differences.put(
+                  name,
+                  a.keySet().stream()
+                      .filter(b::containsKey)
+                      .mapToDouble(seed -> a.get(seed) - b.get(seed))
+                      .toArray());
+            });
+    differences.values().removeIf(some -> some.length == 0);
+    if (differences.isEmpty()) {
+      throw UserException.option(
+          "compare",
+          "no two finished runs differ only in that; reduce other axes with --where, --worst or --best");
+    }
+    double[] raw = differences.values().stream().mapToDouble(Statistics::paired).toArray();
+    double[] adjusted = Statistics.holm(raw);
+    List<List<String>> rows = new ArrayList<>();
+    differences.forEach(
+        (name, some) -> {
+          Statistics.Interval interval = answer.interval(some);
+          rows.add(
+              row(
+                  name.values().values(),
+                  Stream.concat(
+                      Stream.of("" + some.length),
+                      DoubleStream.of(
+                              interval.mean(),
+                              interval.low(),
+                              interval.high(),
+                              raw[rows.size()],
+                              adjusted[rows.size()],
+                              Statistics.signFlip(some))
+                          .mapToObj(TextTable::number))));
+        });
+    return new TextTable(
+        row(
+            Answer.names(answer.others(axis)),
+            Stream.of(
+                "seeds",
+                first + " - " + second,
+                "95% from",
+                "to",
+                "p",
+                "p, Holm over " + raw.length,
+                "p, sign flips")),
+        rows);
+  }
+
+  private static Map<Long, Double> values(List<Answer.Line> group, String axis, String value) {
+    return Answer.find(group, axis, value).map(Answer.Line::values).orElseGet(TreeMap::new);
+  }
+
+  static List<String> row(Collection<String> first, Stream<String> rest) {
+    return Stream.concat(first.stream(), rest).toList();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.garrison.tools.sweep.store;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.graph.Traverser;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLClassLoader;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+
+/**
+ * Hashes a class with all that it refers to, of Garrison and of the user's plugins. Line numbers
+ * are left out, so a new comment changes nothing. Libraries, resources and what is found by
+ * reflection are not seen. One thread.
+ */
+final class CodeHash {
+  private record ClassFile(HashCode hash, Set<String> uses) {}
+
+  private final Map<String, Optional<ClassFile>> files = new HashMap<>();
+  private final Map<String, String> hashes = new HashMap<>();
+
+  String of(Class<?> root) {
+    return of(root.getClassLoader(), root.getName());
+  }
+
+  /** They are found by name, and cannot be loaded in every JVM. */
+  String ofVectorKernels() {
+    return of(Vectors.class.getClassLoader(), Vectors.class.getPackageName() + ".VectorKernels");
+  }
+
+  private String of(ClassLoader loader, String root) {
+    return hashes.computeIfAbsent(
+        root,
+        first ->
+            Hashing.combineOrdered(
+                    reached(loader, root).stream()
+                        .flatMap(name -> files.get(name).stream())
+                        .map(ClassFile::hash)
+                        .toList())
+                .toString());
+  }
+
+  /** Names with slashes. */
+  SortedSet<String> reached(ClassLoader loader, String root) {
+    return ImmutableSortedSet.copyOf(
+        Traverser.<String>forGraph(
+                name ->
+                    files
+                        .computeIfAbsent(name, first -> read(loader, name))
+                        .map(ClassFile::uses)
+                        .orElse(Set.of()))
+            .breadthFirst(root.replace('.', '/')));
+  }
+
+  private static Optional<ClassFile> read(ClassLoader loader, String name) {
+    String file = name + ".class";
+    boolean users =
+        loader != CodeHash.class.getClassLoader()
+            && loader instanceof URLClassLoader plugins
+            && plugins.findResource(file) != null;
+    if (!users && !name.startsWith("dev/garrison/")) {
+      return Optional.empty();
+    }
+    try (InputStream in = loader.getResourceAsStream(file)) {
+      Set<String> uses = new HashSet<>();
+      ClassWriter plain = new ClassWriter(0);
+      Remapper collector =
+          new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String other) {
+              uses.add(other);
+              return other;
+            }
+          };
+      new ClassReader(in)
+          .accept(
+              new ClassRemapper(plain, collector),
+              ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+      return Optional.of(new ClassFile(Hashing.sha256().hashBytes(plain.toByteArray()), uses));
+    } catch (IOException e) {
+      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+    }
+  }
+}

@@ -1,0 +1,260 @@
+package dev.garrison.tools.sweep.store;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
+import com.google.gson.JsonObject;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.redundancy.BatchAssignment;
+import dev.garrison.attacks.Attack;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.core.ArgDescription;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.PluginKind;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.experiments.Devices;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.provenance.Build;
+import dev.garrison.runner.provenance.Provenance;
+import dev.garrison.runner.schedules.LearningRate;
+import dev.garrison.runner.schedules.StepsPerEpoch;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.training.Training;
+import dev.garrison.runner.transport.Transport;
+import dev.garrison.tools.common.Defences;
+import dev.garrison.tools.sweep.grid.Setting;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Checks runs and works out their manifests, without building a model. One thread. */
+public final class Manifests implements AutoCloseable {
+  /** Beside a run's identity, these change its results or its files. */
+  private static final List<String> COUNTING =
+      List.of(
+          "until-step",
+          "max-epoch",
+          "evaluation-delta",
+          "evaluation-epoch",
+          "evaluation-period",
+          "step-timeout",
+          "record-proposals",
+          "record-limit");
+
+  private record Source(DataFingerprint fingerprint, DataShape shape, Set<Class<?>> plugins) {}
+
+  private final List<Path> places;
+  private final PluginRegistry registry;
+  private final CodeHash code = new CodeHash();
+  private final Map<String, Source> sources = new HashMap<>();
+  private final Build build = Build.read();
+
+  /** Loads the plugins that a run names; all others must name the same. */
+  public Manifests(OptionValues first) {
+    this.places = RunConfig.plugins(first);
+    this.registry = PluginRegistry.load(Kinds.ALL, places);
+  }
+
+  PluginRegistry registry() {
+    return registry;
+  }
+
+  /**
+   * The options of a cell's run.
+   *
+   * @throws UserException for one that is not for a sweep
+   */
+  OptionValues options(Setting setting, long seed) {
+    OptionValues options = setting.options();
+    for (String option : options.given()) {
+      if (option.equals("seed")) {
+        throw UserException.option(option, "a grid calls it \"seeds\"");
+      }
+      if (RunOptions.ELSEWHERE.contains(option) || !RunOptions.repeatable(options).has(option)) {
+        throw UserException.option(
+            option, "a sweep gives each run one process and a folder; leave it out");
+      }
+    }
+    if (options.has("attack") && !options.has("nb-real-byz-workers")) {
+      throw UserException.option("nb-decl-byz-workers", "missing; a grid with an attack needs f");
+    }
+    if (!RunConfig.plugins(options).equals(places)) {
+      throw UserException.option(
+          "plugins", "all cells share them; write several as [[\"a.jar\", \"b.jar\"]]");
+    }
+    if (!options.has("until-step") && !options.has("max-epoch")) {
+      long steps = RunConfig.steps(options);
+      if (steps < 1) {
+        throw UserException.expected("max-step", "an integer >= 1", steps);
+      }
+      options = options.without(Set.of("max-step", "max-steps")).with("until-step", steps);
+    }
+    String share = setting.get(Setting.VALIDATION);
+    if (!share.matches("[0.]*")) {
+      PluginSpec experiment = registry.spelled(Experiment.KIND, RunConfig.experiment(options));
+      options =
+          options
+              .without(Set.of("experiment-args", "model", "batch-size", "partition"))
+              .with(
+                  "experiment",
+                  experiment.set(
+                      "partition",
+                      PluginSpec.of("holdout")
+                          .set("share", share)
+                          .set("of", experiment.args().getOrDefault("partition", "iid"))
+                          .toString()));
+    }
+    return options.with("seed", seed);
+  }
+
+  /** A run's configuration. Evaluations are never put off, so that all runs have the same ones. */
+  static RunConfig config(OptionValues options, Path folder) {
+    OptionValues placed = options.with("checkpoint-dir", folder);
+    RunConfig config = RunConfig.of(placed);
+    RunConfig waiting =
+        config.evaluation().isEnabled()
+            ? RunConfig.of(placed.with("evaluation-wait", List.of()))
+            : config;
+    return options.has("max-epoch") ? waiting.withEpochsInAll() : waiting;
+  }
+
+  /**
+   * Why a run's values do not go together, like a rule and its n and f; empty if they do.
+   *
+   * @throws UserException for a mistake, like an unknown name
+   */
+  Optional<String> obstacle(OptionValues options, Path folder) {
+    try {
+      RunConfig config = config(options, folder);
+      if (config.hasOneServer()) {
+        Defences.of(registry, config, ParameterRanges.whole()).check(registry, config);
+      }
+      return Optional.empty();
+    } catch (UserException e) {
+      if (Throwables.getRootCause(e) instanceof IllegalArgumentException
+          || e.option()
+              .filter(option -> option.matches("nb-.*-workers|codec|weights"))
+              .isPresent()) {
+        return Optional.of(e.getMessage());
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Reads the data, unless an earlier run had the same.
+   *
+   * @throws UserException for a mistake
+   */
+  Manifest of(OptionValues options, RunConfig config) {
+    Source source = source(config);
+    Seed seed = config.numerics().seed();
+    Bindings bindings =
+        Bindings.none()
+            .with(Seed.class, seed)
+            .with(DataShape.class, source.shape())
+            .with(ParameterRanges.class, ParameterRanges.whole())
+            .with(StepsPerEpoch.class, () -> 1);
+    Iterables.concat(
+            config.attack().stream().toList(),
+            config.localAttack().stream().toList(),
+            config.idleAttacks().values())
+        .forEach(spec -> registry.create(Attack.KIND, spec, bindings));
+    registry.create(LearningRate.KIND, config.learningRate(), bindings);
+    registry.create(Codec.KIND, config.codec(), bindings);
+    JsonObject settings =
+        new Provenance(registry, source.fingerprint())
+            .identity(config.placed(TrainerParts.copies(registry, config)));
+    Map<String, String> ingredients =
+        new TreeMap<>(
+            Map.of(
+                "the data",
+                Manifest.hash(settings.remove("data")),
+                "the engine",
+                Manifest.hash(code.of(Training.class) + code.ofVectorKernels()),
+                "TensorFlow",
+                Devices.tensorFlowVersion(),
+                "Garrison's version",
+                build.version()));
+    Set<Class<?>> plugins = new HashSet<>(source.plugins());
+    add(Trainer.KIND, config.trainer(), plugins);
+    add(Transport.KIND, config.transport(), plugins);
+    add(BatchAssignment.KIND, config.assignment(), plugins);
+    add(Codec.KIND, config.codec(), plugins);
+    add(Optimizer.KIND, config.optimizer(), plugins);
+    add(LearningRate.KIND, config.learningRate(), plugins);
+    add(Aggregator.KIND, config.aggregator(), plugins);
+    config.preAggregators().forEach(spec -> add(PreAggregator.KIND, spec, plugins));
+    config.attack().ifPresent(spec -> add(Attack.KIND, spec, plugins));
+    config.localAttack().ifPresent(spec -> add(Attack.KIND, spec, plugins));
+    config.rounds().localLearningRate().ifPresent(spec -> add(LearningRate.KIND, spec, plugins));
+    plugins.forEach(type -> ingredients.put(type.getName(), code.of(type)));
+    COUNTING.forEach(
+        option -> options.text(option).ifPresent(value -> settings.addProperty(option, value)));
+    return new Manifest(options.toJson(), settings, ingredients, build.revision());
+  }
+
+  private Source source(RunConfig config) {
+    PluginSpec spec = config.experiment();
+    Seed seed = config.numerics().seed();
+    boolean seeded =
+        registry.describe(Experiment.KIND, spec.name()).provided().contains(Seed.class);
+    return sources.computeIfAbsent(
+        spec + " " + config.stateAggregator() + (seeded ? seed : ""),
+        first -> {
+          Set<Class<?>> plugins = new HashSet<>();
+          Experiment experiment = Experiment.create(registry.watchedBy(plugins::add), spec, seed);
+          DataShape shape = experiment.train().shape();
+          if (!experiment.model().state(shape).isEmpty()) {
+            add(Aggregator.KIND, config.stateAggregator(), plugins);
+          }
+          experiment.attackOn(0).ifPresent(attack -> add(Attack.KIND, attack, plugins));
+          return new Source(experiment.fingerprint(), shape, plugins);
+        });
+  }
+
+  /**
+   * Adds a plugin and those that its arguments name. An argument does not say of which kind, so all
+   * of that name count.
+   */
+  private void add(PluginKind<?> kind, PluginSpec spec, Set<Class<?>> plugins) {
+    PluginDescription plugin = registry.describe(kind, spec.name());
+    plugins.add(plugin.type());
+    for (ArgDescription argument : plugin.arguments()) {
+      if (argument.type().equals("plugin")) {
+        PluginSpec nested =
+            PluginSpec.parse(
+                registry
+                    .spelled(kind, spec)
+                    .args()
+                    .getOrDefault(argument.name(), argument.defaultValue()));
+        registry.kinds().stream()
+            .filter(other -> registry.knows(other, nested.name()))
+            .forEach(other -> add(other, nested, plugins));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    registry.close();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.garrison.tools.sweep.store;
+
+import dev.garrison.core.UserException;
+import dev.garrison.tools.sweep.grid.Setting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Which runs belong to a sweep: its {@code sweep.json}.
+ *
+ * @param axes the keys that tell its cells apart
+ * @param command that makes the sweep
+ * @param grid the absolute path of its file
+ */
+public record SweepFile(
+    String title,
+    List<String> notes,
+    String command,
+    String grid,
+    List<String> axes,
+    List<Entry> entries) {
+  /** The file's name. */
+  public static final String NAME = "sweep.json";
+
+  /**
+   * One run of one cell.
+   *
+   * @param tuned the values that are tried, or were chosen
+   * @param tuning whether it belongs to the first stage
+   * @param key its folder's name; empty if it cannot be run
+   * @param obstacle why not; else empty
+   */
+  public record Entry(
+      Setting cell, Setting tuned, long seed, boolean tuning, String key, String obstacle) {}
+
+  /** Reads the file in a sweep's folder. */
+  public static SweepFile read(Path folder) {
+    return JsonFiles.read(folder.resolve(NAME), SweepFile.class);
+  }
+
+  /** Writes it there. */
+  public void write(Path folder) throws IOException {
+    JsonFiles.write(folder.resolve(NAME), this);
+  }
+
+  /** Refuses a folder that has the sweep of another grid of the same name. */
+  public static void checkOwner(Path folder, Path file) throws IOException {
+    if (Files.exists(folder.resolve(NAME)) && Files.isRegularFile(file)) {
+      Path owner = Path.of(read(folder).grid);
+      if (Files.exists(owner) && !Files.isSameFile(owner, file)) {
+        throw new UserException(
+            "%s: has the sweep of %s; rename your file, or give another --dir"
+                .formatted(folder, owner));
+      }
+    }
+  }
+}

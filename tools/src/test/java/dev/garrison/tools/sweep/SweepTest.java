@@ -1,0 +1,209 @@
+package dev.garrison.tools.sweep;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ObjectArrays;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.Resources;
+import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.testing.Outcome;
+import dev.garrison.testing.OwnJvm;
+import dev.garrison.testing.RunningProgram;
+import dev.garrison.tools.sweep.store.RunStore;
+import dev.garrison.tools.sweep.store.StoredRun;
+import dev.garrison.tools.sweep.store.SweepFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("process")
+class SweepTest {
+  @TempDir private Path folder;
+
+  private String[] words(String grid, String... more) throws IOException {
+    Path file = folder.resolve("grid.json");
+    DurableFiles.write(
+        file, "{experiment: blobs, 'nb-workers': 5, 'nb-decl-byz-workers': 1, " + grid + "}");
+    return ObjectArrays.concat(
+        new String[] {file.toString(), "--dir", folder.toString()}, more, String.class);
+  }
+
+  private static Outcome sweep(int status, String... words) {
+    Outcome outcome = Outcome.of(() -> Sweep.run(new StopSignal(), words));
+    assertEquals(status, outcome.status(), outcome.err());
+    return outcome;
+  }
+
+  private List<StoredRun> runs() {
+    return SweepFile.read(folder.resolve("grid")).entries().stream()
+        .map(entry -> new RunStore(folder.resolve("store")).run(entry.key()))
+        .toList();
+  }
+
+  /** An attack whose work is in another class. */
+  private String plugin(String statement) throws IOException {
+    Path source =
+        Files.writeString(
+            folder.resolve("Mine.java"),
+"""
+ package mine; import dev.garrison.attacks.*;
+class Helper { static void at(long step, float[] row) throws Exception { java.util.Arrays.fill(row, 1); %s } }
+@dev.garrison.core.Plugin(name = "mine", summary = "") public final class Mine implements ColludingAttack {
+  public void forge(AdversaryView view, float[][] rows) {
+    try { Helper.at(view.honest().step(), rows[0]); } catch (Exception e) { throw new IllegalStateException(e); } } }
+"""
+                .formatted(statement));
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "-d", folder + "/classes", source.toString()));
+    return "plugins: '" + folder + "/classes', ";
+  }
+
+  @Test
+  void repeatsOnlyWhatAnEditTouchesAndOutlivesAFailure() throws IOException {
+    String[] words =
+        words(
+            plugin("") + "'max-step': 3, aggregator: [median, krum, bulyan], attack: [mine, zero]",
+            "--processes",
+            "1");
+    assertTrue(
+        sweep(0, ObjectArrays.concat(words, "--plan"))
+            .out()
+            .matches("(?s)6 runs\n +2 cannot be: [^\n]*bulyan.* 4 new\ncost: .*"));
+    assertFalse(Files.exists(folder.resolve("store")));
+    String table = sweep(0, words).out();
+    plugin("\n// only a comment\n");
+    Outcome again = sweep(0, words);
+    assertTrue(again.err().contains("4 already there"), again.err());
+    assertEquals(table, again.out());
+    plugin("throw new Exception(\"broken\");");
+    String said = sweep(1, words).err();
+    assertTrue(
+        said.matches(
+            "(?s).* 2 already there.* 2 repeated, because of changes in mine.Mine\n.*error: 2 failed: .*broken.*"),
+        said);
+  }
+
+  @Test
+  void aRunWhoseProcessDiesGoesOnToTheSameBits() throws IOException {
+    sweep(
+        0,
+        words(
+            plugin(
+                    "if (step == 12 && new java.io.File(\""
+                        + folder
+                        + "/died\").createNewFile()) Runtime.getRuntime().halt(137);")
+                + "'max-step': 20, 'checkpoint-delta': 5, 'worker-momentum': 0.5, aggregator: median, attack: [mine, 'constant,value:1']",
+            "--processes",
+            "1"));
+    assertTrue(
+        Files.readString(runs().get(0).folder().resolve(StoredRun.LOG))
+            .contains("going on from the checkpoint"));
+    assertEquals(runs().get(1).result().scores(), runs().get(0).result().scores());
+  }
+
+  @Test
+  void twoSweepsMakeEachRunOnce() throws Exception {
+    String[] words = words("'max-step': 5, aggregator: median, seeds: 8", "--processes", "1");
+    try (RunningProgram one = new RunningProgram(OwnJvm.of(Sweep.class, words))) {
+      one.await("8 runs");
+      sweep(0, words);
+      assertEquals(0, one.status(), one::text);
+    }
+    for (StoredRun run : runs()) {
+      assertEquals(
+          1,
+          Files.readAllLines(run.folder().resolve(StoredRun.LOG)).stream()
+              .filter(line -> line.startsWith("result: "))
+              .count());
+    }
+  }
+
+  @Test
+  void servesItsPageAndSavesAtASignal() throws Exception {
+    String grid =
+        plugin(
+                "if (step == 3) new java.io.FileOutputStream(java.io.FileDescriptor.err).write(\"under way\\n\".getBytes());")
+            + "'max-step': 99999999, aggregator: median, attack: mine";
+    try (RunningProgram sweep =
+        new RunningProgram(OwnJvm.of(Sweep.class, words(grid, "--serve", "127.0.0.1:0")))) {
+      URI page = URI.create(sweep.await("live: ").substring("live: ".length()));
+      sweep.await("under way");
+      assertTrue(Resources.toString(page.toURL(), UTF_8).contains("1 (begun)"));
+      sweep.terminate();
+      assertEquals(130, sweep.status(), sweep::text);
+    }
+    assertEquals("begun", runs().get(0).state());
+    assertTrue(new CheckpointStore(runs().get(0).folder(), 3, 1).steps().last() > 3);
+  }
+
+  @Test
+  void tunesOnValidationExamplesAndRunsWithOtherSeeds() throws IOException {
+    sweep(
+        0,
+        words(
+            "'max-step': 20, aggregator: median, tune: {'learning-rate': [0, 0.1]}",
+            "--processes",
+            "1"));
+    assertEquals(
+        List.of("1001 0", "1001 0.1", "1 0.1"),
+        SweepFile.read(folder.resolve("grid")).entries().stream()
+            .map(entry -> entry.seed() + " " + entry.tuned().get("learning-rate"))
+            .toList());
+  }
+
+  @Test
+  void givesUpAHostThatNeverAnswers() throws Exception {
+    Outcome outcome =
+        Outcome.of(
+            OwnJvm.with(
+                List.of("-Dgarrison.home=."),
+                Sweep.class,
+                words("aggregator: median", "--on", "ssh:far", "--submit", "false")));
+    assertEquals(1, outcome.status());
+    assertTrue(outcome.err().contains("giving up"), outcome.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "aggregator: [median, medain]",
+        "aggregator: bulyan",
+        "aggregator: median, attack: 'little,zz:1'",
+        "aggregator: median, seed: 1",
+        "aggregator: median, 'checkpoint-dir': x",
+        "aggregator: median, tables: '--worst atack'",
+        "aggregator: median, tables: '--metric validated'",
+        "aggregator: median, tune: {validation: 0}"
+      })
+  void aMistakeIsOneLineAndWritesNothing(String grid) throws IOException {
+    assertEquals(1, sweep(2, words(grid)).err().lines().count());
+    assertEquals(1, MoreFiles.listFiles(folder).size());
+  }
+
+  @Test
+  void thePlanTellsPlacementsApartAndNamesWhatCannotBe() throws IOException {
+    String plan =
+        sweep(
+                0,
+                words(
+                    "'max-step': 2, aggregator: median, attack: zero, cases: [{codec: 'top-k'}, {'nb-real-byz-workers': 5}, {'nb-workers': 15, 'nb-real-byz-workers': 3, assignment: groups, 'byzantine-placement': [random, worst]}]",
+                    "--plan"))
+            .out();
+    assertTrue(plan.matches("(?s)4 runs\n( +1 cannot be[^\n]*\n){2} +2 new\n.*"), plan);
+  }
+}

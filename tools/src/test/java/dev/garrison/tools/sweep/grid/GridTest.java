@@ -1,0 +1,118 @@
+package dev.garrison.tools.sweep.grid;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.io.MoreFiles;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.config.RunConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GridTest {
+  @TempDir private Path folder;
+
+  private Grid grid(String json) throws IOException {
+    return Grid.read(
+        Files.writeString(folder.resolve("grid.json"), json),
+        json.contains("benchmark_config"),
+        false);
+  }
+
+  private List<String> commands(String json) throws IOException {
+    return grid(json).cells().stream().map(cell -> cell.options().toString()).toList();
+  }
+
+  @Test
+  void multipliesNestedArguments() throws IOException {
+    assertEquals(
+        List.of(
+            "--experiment mnist,partition:iid",
+            "--experiment mnist,partition:(dirichlet,alpha:1)",
+            "--experiment mnist,partition:(dirichlet,alpha:0.5)"),
+        commands(
+            "{experiment: {name: mnist, partition: [iid, {name: dirichlet, alpha: [1, 0.5]}]}}"));
+  }
+
+  @Test
+  void zipsAndExcludes() throws IOException {
+    String json =
+        "{zip: {'nb-workers': [5, 9], 'nb-decl-byz-workers': [1, 2]}, attack: [none, 'little,z:1'], exclude: {attack: little, 'nb-workers': 5}}";
+    assertEquals(
+        List.of(
+            "--nb-workers 5 --nb-decl-byz-workers 1",
+            "--nb-workers 9 --nb-decl-byz-workers 2",
+            "--nb-workers 9 --nb-decl-byz-workers 2 --attack little,z:1 --nb-real-byz-workers 2"),
+        commands(json));
+    assertEquals(List.of("attack", "nb-decl-byz-workers"), grid(json).axes());
+  }
+
+  @Test
+  void aListInAListIsAChain() throws IOException {
+    assertEquals(
+        List.of("", "--pre-aggregators arc", "--pre-aggregators clipping nnm"),
+        commands("{'pre-aggregators': [[], arc, [clipping, nnm]], trace: false}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "[1] | expected a JSON object",
+        "{a: | not JSON",
+        "{agregator: median} | did you mean --aggregator",
+        "{attack: []} | empty list",
+        "{zip: {a: [1], b: [1, 2]}} | one length",
+        "{seeds: 0} | expected a count",
+        "{attack: nan, exclude: {attack: inf}} | no cell has",
+        "{attack: {z: 1}} | no name",
+        "{benchmark_config: {}} | benchmark_config.f",
+        "{benchmark_config: {f: 1}, attack: Mimik} | Mimic"
+      })
+  void namesAMistake(String json, String part) {
+    String message = assertThrows(UserException.class, () -> commands(json)).getMessage();
+    assertTrue(message.contains(part), message);
+  }
+
+  @Test
+  void readsByzfl() throws IOException {
+    Grid grid =
+        grid(
+"""
+{benchmark_config: {f: [1, 3], tolerated_f: [2, 3], nb_training_seeds: 2, device: cuda,
+  data_distribution: [{name: dirichlet_niid, distribution_parameter: [0.5, 9]}],},
+ model: {learning_rate: [0.1, 0.2], milestones: [5, 7], learning_rate_decay: 0.5},
+ aggregator: {name: GeometricMedian, parameters: {T: 4}}, attack: [{name: ALittleIsEnough, parameters: {}}],
+ pre_aggregators: [{name: Clipping, parameters: {}}, {name: NNM}]}
+""");
+    assertEquals(6, grid.cells().size());
+    assertEquals(List.of(0L, 1L), grid.seeds());
+    assertTrue(grid.notes().contains("Ignored: benchmark_config.device."));
+    assertEquals(
+        "--aggregator rfa,start:zero,nu:0.1,iterations:4 --pre-aggregators clipping,threshold:2 nnm --attack little,sign:1,ddof:1,z:1.5"
+            + " --experiment mnist,mean:0.1307,std:0.3081,eval-batch-size:128 --model cnn --partition dirichlet,alpha:0.5 --batch-size 32"
+            + " --max-step 1000 --evaluation-delta 50 --nb-decl-byz-workers 2 --nb-real-byz-workers 1 --nb-workers 11"
+            + " --learning-rate milestones,steps:5-7,decay-rate:0.5,initial-rate:0.2 --optimizer sgdw,weight-decay:0.0001 --worker-momentum 0.9",
+        grid.cells().get(0).with(grid.candidates().get(1)).options().toString());
+  }
+
+  @Test
+  void everyPublishedGridConfiguresRuns() throws IOException {
+    for (Path file : MoreFiles.listFiles(Path.of("..", "examples", "published"))) {
+      for (boolean quick : List.of(false, true)) {
+        Grid.read(file, false, quick)
+            .cells()
+            .forEach(
+                cell -> assertDoesNotThrow(() -> RunConfig.of(cell.options()), file::toString));
+      }
+    }
+  }
+}
