@@ -22,7 +22,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -55,9 +57,10 @@ public abstract class EngineSuite {
 
   private static final String THIRTIETH = "model.ckpt-30.data-00000-of-00001";
 
-  /** PEM blocks, and a key on P-256 without its block. */
+  /** PEM blocks, a key on P-256 without its block, and a Spark task's token. */
   private static final Pattern SECRET =
-      Pattern.compile("PRIVATE KEY|BEGIN CERTIFICATE|AgEAMBMGByqGSM49|CAQAwEwYHKoZIzj0");
+      Pattern.compile(
+          "PRIVATE KEY|BEGIN CERTIFICATE|AgEAMBMGByqGSM49|CAQAwEwYHKoZIzj0|garrison-token-[0-9a-f]");
 
   private static byte[] inOneProcess;
 
@@ -260,5 +263,26 @@ public abstract class EngineSuite {
       assertTrue(System.nanoTime() - start < most.toNanos(), "waited in vain until " + what);
       Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(250));
     }
+  }
+
+  /** Writes a grid of two runs; returns the command that sweeps it. */
+  protected final String sweep(int steps) throws IOException {
+    Files.writeString(
+        folder.resolve("grid.json"),
+        "{experiment: blobs, aggregator: median, 'nb-workers': 3, seeds: 2, 'max-step': "
+            + steps
+            + "}");
+    return "BIN/sweep grid.json ";
+  }
+
+  /** Waits for a process that makes a sweep's runs. */
+  protected final ProcessHandle sweepWorker() {
+    Supplier<Optional<ProcessHandle>> worker =
+        () ->
+            processes("Sweep\0work").stream()
+                .filter(process -> proc(process, "comm").startsWith("java"))
+                .findFirst();
+    until("a sweep's process is there", () -> worker.get().isPresent());
+    return worker.get().orElseThrow();
   }
 }

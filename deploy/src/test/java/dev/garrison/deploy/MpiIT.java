@@ -57,9 +57,10 @@ class MpiIT extends EngineSuite {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"openmpi", "mpich"})
-  void theRunIsSavedWhenMpirunAborts(String kind) throws Exception {
-    RunningProgram job = start(mpirun(kind) + " -np 3 BIN/garrison-task " + ENDLESS);
+  @CsvSource({"openmpi, ''", "mpich, ''", "openmpi, --MPI", "mpich, --MPI"})
+  void theRunIsSavedWhenMpirunAborts(String kind, String transport) throws Exception {
+    RunningProgram job =
+        start(mpirun(kind) + " -np 3 BIN/garrison-task " + transport + " " + ENDLESS);
     awaitStep("run", true);
     assertNoSecretShows(job.text());
     kill(2);

@@ -45,11 +45,12 @@ class ReadmeClusterIT {
             .replace("127.0.0.1:7002", "127.0.0.1:" + ports[2])
             .replace("../garrison-nodes", "nodes");
     List<String> commands = commands(section);
-    assertEquals(2, commands.size(), section);
+    assertEquals(3, commands.size(), section);
+    assertEquals(0, run(commands.get(0)).status());
 
-    RunningProgram deploy = run(commands.get(0));
+    RunningProgram deploy = run(commands.get(1));
     deploy.await("cluster is up: 2 nodes; ");
-    String across = numbers(run(commands.get(1)));
+    String across = numbers(run(commands.get(2)));
     deploy.terminate();
     assertEquals(0, deploy.status(), deploy::text);
 

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.garrison.testing.Engines;
 import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,10 +89,12 @@ class SlurmIT extends EngineSuite {
   }
 
   @Test
-  void eachTaskOfAnArrayMakesOneRun() throws Exception {
-    Files.write(
-        folder.resolve("grid"), List.of(LIGHT + " --until-step 2", LIGHT + " --until-step 3"));
-    run("sbatch --wait --array=1-2 $GARRISON_HOME/examples/slurm/sweep.sbatch grid");
-    assertEquals(List.of(2, 3), List.of(steps("runs/grid/1").size(), steps("runs/grid/2").size()));
+  void anArrayMakesASweepAndEndsWithIt() throws Exception {
+    assertTrue(run(sweep(3) + "--on slurm --processes 1").contains("2 of 2 runs are done"));
+    RunningProgram endless = start(sweep(99_999_999) + "--on slurm");
+    sweepWorker();
+    endless.terminate();
+    assertEquals(130, endless.status(), endless::text);
+    assertNothingIsLeft();
   }
 }

@@ -29,6 +29,7 @@ public final class TaskMain {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
+    Terminal.writeToItDirectly();
     System.exit(Program.<InterruptedException>run(() -> run(words)));
   }
 
@@ -53,8 +54,7 @@ public final class TaskMain {
     // In every rank, so that none waits for another that has given up
     PluginNames.check(task.run());
     if (task.isMpi()) {
-      overMpi(task);
-      return 0;
+      return overMpi(task);
     }
     StopSignal stop = StopSignal.install();
     if (arguments.has("end-with-stdin")) {
@@ -69,15 +69,21 @@ public final class TaskMain {
   }
 
   /** Nodes heed no first signal: they end when rank 0 has saved and left. */
-  private static void overMpi(TaskRequest task) throws InterruptedException {
+  private static int overMpi(TaskRequest task) throws InterruptedException {
     MpiWorld world = MpiWorld.get();
+    StopSignal stop = StopSignal.install();
     if (task.isServer()) {
-      dev.garrison.runner.Main.main(task.runner().toArray(String[]::new));
-    } else {
-      StopSignal.install();
-      try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, task.plugins())) {
-        world.serve(registry);
-      }
+      RankShell.watch(
+          System.getenv(),
+          () -> {
+            stop.ask();
+            world.close();
+          });
+      return dev.garrison.runner.Main.run(stop, task.runner().toArray(String[]::new));
     }
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, task.plugins())) {
+      world.serve(registry);
+    }
+    return 0;
   }
 }
