@@ -11,6 +11,11 @@
   <name>Garrison benchmarks</name>
   <description>JMH benchmarks</description>
 
+  <properties>
+    <!-- No library -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.garrison</groupId>

@@ -3,6 +3,7 @@ package dev.garrison.benchmarks;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.internal.Terminal;
 import java.io.IOException;
@@ -30,7 +31,8 @@ record BenchmarkProgram(String usage, String header, Options options, Work work)
 
   /** The whole program but for the end of the process; returns the exit status. */
   int run(String... words) {
-    options.addOption("h", "help", false, "show this help and exit");
+    OptionSet.withHelp().options().getOptions().forEach(options::addOption);
+    Terminal.writeToItDirectly();
     return Program.run(
         () -> {
           Arguments arguments = Arguments.parse(options, words);

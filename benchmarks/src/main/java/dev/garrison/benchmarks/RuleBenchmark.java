@@ -13,6 +13,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.pages.Html;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ public final class RuleBenchmark {
                 one(
                     "scaling",
                     "FILE",
-                    "sweep n and d, f = n/5, and draw it: .png, .svg, or neither for both"));
+                    "go through many n and d, unless they are given, with f = n/5, and draw it: .png, .svg, or neither for both"));
     OTHERS.forEach((name, text) -> options.addOption(flag(name, text)));
     return new BenchmarkProgram(
         "benchmark [--n N] [--f F] [--d D] [options]",
@@ -79,11 +80,7 @@ public final class RuleBenchmark {
         throw UserException.option(other, "another benchmark; give it as the first word");
       }
     }
-    for (String size : List.of("n", "f", "d")) {
-      if (arguments.has("scaling") && arguments.has(size)) {
-        throw UserException.option(size, "--scaling goes through many; leave it out");
-      }
-    }
+
     int n = arguments.integer("n", 20, 1);
     int f = arguments.integer("f", 4, 0);
     int d = arguments.integer("d", 1_000_000, 1);
@@ -101,7 +98,7 @@ public final class RuleBenchmark {
           Runtime.getRuntime().availableProcessors(),
           Vectors.implementation());
       if (scaling.isPresent()) {
-        sweep(timer);
+        sweep(timer, arguments);
         ScalingChart.write(timings, scaling.get());
       } else {
         time(timer, n, f, d);
@@ -126,21 +123,30 @@ public final class RuleBenchmark {
     return file;
   }
 
-  private void sweep(RuleTimer timer) {
+  private void sweep(RuleTimer timer, Arguments arguments) {
+    int[] workers = arguments.has("n") ? new int[] {arguments.integer("n", 1, 1)} : WORKERS;
+    int[] dimensions = arguments.has("d") ? new int[] {arguments.integer("d", 1, 1)} : DIMENSIONS;
+    out.printf(
+        "%d sizes: this takes about %s, and longer where a step takes seconds%n",
+        workers.length * dimensions.length,
+        Html.duration(workers.length * dimensions.length * timer.seconds()));
     long most = Runtime.getRuntime().maxMemory() / 3;
-    for (int n : WORKERS) {
-      for (int d : DIMENSIONS) {
+    for (int n : workers) {
+      for (int d : dimensions) {
         if ((long) n * d * Float.BYTES > most) {
           out.printf(
               "n=%d d=%d: left out, the rows alone are %d MB%n", n, d, (long) n * d / 250_000);
         } else {
-          time(timer, n, n / 5, d);
+          time(timer, n, arguments.integer("f", n / 5, 0), d);
         }
       }
     }
   }
 
   private void time(RuleTimer timer, int n, int f, int d) {
+    if (f > n) {
+      throw UserException.expected("f", "at most n = " + n, f);
+    }
     float[][] rows = Rows.random(n, d);
     double floor = timer.floor(rows);
     out.printf(

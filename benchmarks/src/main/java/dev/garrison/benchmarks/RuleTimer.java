@@ -4,15 +4,19 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RowsNeeded;
+import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.asynchronous.Kardam;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.aggregators.redundancy.Groups;
 import dev.garrison.core.Bindings;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -79,7 +83,10 @@ final class RuleTimer {
     RowMeans.mean(rows, mean);
     Bindings bindings =
         Bindings.none()
+            .with(ParameterRanges.class, ParameterRanges.whole())
+            .with(RowsNeeded.class, () -> 1)
             .with(Cohort.class, cohort)
+            .with(ServerParameters.class, own -> System.arraycopy(mean, 0, own, 0, own.length))
             .with(Seed.class, new Seed(1))
             .with(PluginRegistry.class, registry)
             .with(Weights.class, Weights.equal())
@@ -107,7 +114,8 @@ final class RuleTimer {
     }
     for (PluginDescription rule : registry.list(PreAggregator.KIND)) {
       boolean votes = rule.provided().contains(Copies.class);
-      if (isWanted(rule) && (!votes || rows.length % GROUP == 0)) {
+      // Kardam follows a training; the same rows again and again tell nothing
+      if (isWanted(rule) && rule.type() != Kardam.class && (!votes || rows.length % GROUP == 0)) {
         float[][] given = votes ? inGroups(rows) : rows;
         PreAggregator step =
             registry.create(
@@ -154,5 +162,15 @@ final class RuleTimer {
     double[] sorted = Arrays.copyOf(times, count);
     Arrays.sort(sorted);
     return new double[] {sorted[0], sorted[count / 2], sorted[count - 1]};
+  }
+
+  /** The usual time for one size. */
+  double seconds() {
+    return (WARM_UP_SECONDS + SECONDS)
+        * (2
+            + registry.kinds().stream()
+                .flatMap(kind -> registry.list(kind).stream())
+                .filter(this::isWanted)
+                .count());
   }
 }

@@ -1,6 +1,8 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.Axes;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.FigureFile;
@@ -14,43 +16,44 @@ import java.util.Map;
 import org.jfree.data.general.DatasetUtils;
 import org.jfree.data.xy.YIntervalSeriesCollection;
 
-/** Growth of the time with n, a curve per rule, a figure per d, both axes logarithmic. */
+/** Draws the rules' times against n. */
 final class ScalingChart {
   private ScalingChart() {}
 
-  /**
-   * Writes one figure per d beside the given name: {@code scaling-1000000.png} for {@code
-   * scaling.png}.
-   */
+  /** Writes one figure, with a panel for each d. */
   static void write(List<Timing> timings, Path file) throws IOException {
-    String name = file.toString();
-    String ending = name.replaceFirst("^.*?(\\.png|\\.svg|)$", "$1");
-    String base = name.substring(0, name.length() - ending.length());
-    for (int d : timings.stream().mapToInt(Timing::d).distinct().toArray()) {
-      FigureFile.write(Path.of(base + "-" + d + ending), () -> figure(d, timings));
+    if (timings.isEmpty()) {
+      throw UserException.option(
+          "scaling", "no rule ran at these sizes; take other --n, --f or --d");
     }
+    FigureFile.write(file, () -> figure(timings));
   }
 
-  static Figure figure(int d, List<Timing> timings) {
+  static Figure figure(List<Timing> timings) {
+    List<Panel> panels =
+        timings.stream().map(Timing::d).distinct().map(d -> panel(d, timings)).toList();
+    return Figure.of(
+        "Time of one step",
+        Lists.partition(panels, 2).stream()
+            .map(ImmutableList::copyOf)
+            .collect(ImmutableList.toImmutableList()),
+        "");
+  }
+
+  private static Panel panel(int d, List<Timing> timings) {
     Map<String, Means> rules = new LinkedHashMap<>();
-    timings.stream()
-        .filter(timing -> timing.d() == d)
-        .forEach(
-            timing ->
-                rules
-                    .computeIfAbsent(timing.name(), name -> new Means())
-                    .add(timing.n(), timing.median()));
+    for (Timing timing : timings) {
+      Means means = rules.computeIfAbsent(timing.name(), name -> new Means());
+      if (timing.d() == d) {
+        means.add(timing.n(), timing.median());
+      }
+    }
     YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
     rules.forEach((name, means) -> curves.addSeries(means.curve(name, Double.POSITIVE_INFINITY)));
-    return Figure.of(
-        "Time of one step, d = %,d, f = n/5".formatted(d),
-        ImmutableList.of(
-            ImmutableList.of(
-                new Panel(
-                    "",
-                    Axes.logarithmic("n (workers)", DatasetUtils.findDomainBounds(curves)),
-                    Axes.logarithmic("Median (ms)", DatasetUtils.findRangeBounds(curves)),
-                    curves))),
-        "");
+    return new Panel(
+        "d = %,d".formatted(d),
+        Axes.logarithmic("n (workers)", DatasetUtils.findDomainBounds(curves)),
+        Axes.logarithmic("Median (ms)", DatasetUtils.findRangeBounds(curves)),
+        curves);
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.benchmarks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,10 +51,19 @@ class BenchmarkOptionsTest {
   }
 
   @Test
-  void sizesAreRefusedWhereManyAreGoneThrough() {
-    for (String size : new String[] {"--n", "--f", "--d"}) {
-      assertRefused(RuleBenchmark.program(), size, "3", "--scaling", folder + "/figure.png");
-    }
+  @NeedsFonts
+  void scalingHeedsTheSizesAndSaysHowLongItTakes() {
+    Outcome outcome =
+        Outcome.of(
+            () ->
+                RuleBenchmark.program()
+                    .run(
+                        ("--n 5 --d 99 --only median,kardam --scaling " + folder + "/figure.png")
+                            .split(" ")));
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(
+        outcome.out().matches("(?s).*1 sizes: this takes about .*n=5 f=1 d=99:.*"), outcome.out());
+    assertTrue(Files.exists(folder.resolve("figure.png")));
   }
 
   private static void assertRefused(BenchmarkProgram program, String... words) {

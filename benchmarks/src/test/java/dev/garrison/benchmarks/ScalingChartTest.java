@@ -20,7 +20,7 @@ class ScalingChartTest {
   }
 
   @Test
-  void writesAFigurePerSizeOfTheModel() throws Exception {
+  void writesTheNamedFileWithAPanelPerSize() throws Exception {
     List<Timing> timings =
         List.of(
             timing("krum", 10, 1000, 0.5),
@@ -33,18 +33,11 @@ class ScalingChartTest {
 
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(
-          List.of(
-              "a-1000.svg",
-              "a-100000.svg",
-              "b-1000.png",
-              "b-1000.svg",
-              "b-100000.png",
-              "b-100000.svg"),
+          List.of("a.svg", "b.png", "b.svg"),
           files.map(file -> file.getFileName().toString()).sorted().toList());
     }
-    String svg = Files.readString(folder.resolve("a-1000.svg"));
-    for (String text :
-        List.of("Time of one step, d = 1,000, f = n/5", "krum", "median", "20", "50", "0.5")) {
+    String svg = Files.readString(folder.resolve("a.svg"));
+    for (String text : List.of("d = 1,000", "d = 100,000", "krum", "median", "20", "50", "0.5")) {
       assertTrue(svg.contains(">" + text + "<"), text);
     }
   }
