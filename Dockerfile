@@ -1,9 +1,11 @@
 # bin/deploy --export archive --to garrison.tar.gz && docker build -t garrison .
+# The release tarball (docs/release.md) does as well, under that name.
 # Any base with bash and a JDK, 17 or newer, will do.
 ARG BASE=eclipse-temurin:17-jdk
 FROM ${BASE}
 ADD garrison.tar.gz /opt/garrison
-RUN chmod -R a+rX /opt/garrison && mkdir -p /home/garrison && chown 10001 /home/garrison \
+RUN cd /opt/garrison && { [ -d bin ] || ln -s garrison-*/* .; } \
+  && chmod -R a+rX /opt/garrison && mkdir -p /home/garrison && chown 10001 /home/garrison \
   && echo 'garrison:x:10001:10001::/home/garrison:/bin/sh' >>/etc/passwd
 USER 10001
 ENV HOME=/home/garrison

@@ -11,6 +11,11 @@
   <name>Garrison cloud</name>
   <description>Machines on EC2 for a cluster</description>
 
+  <properties>
+    <!-- No library -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -11,6 +11,11 @@
   <name>Garrison test fixtures</name>
   <description>What tests of several modules share and that knows no module; contracts are in their modules' test jars</description>
 
+  <properties>
+    <!-- No library -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
