@@ -137,10 +137,15 @@ abstract class ColludingAttackContract {
             .submit(
                 () -> {
                   ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-                  attack.forge(view, forged);
-                  long before = threads.getCurrentThreadAllocatedBytes();
-                  attack.forge(view, forged);
-                  return threads.getCurrentThreadAllocatedBytes() - before;
+                  // Vectors are objects until the compiler has got to the kernel, which takes a
+                  // while on a busy machine
+                  long least = Long.MAX_VALUE;
+                  for (int step = 0; step < 2000 && least >= d / 4; step++) {
+                    long before = threads.getCurrentThreadAllocatedBytes();
+                    attack.forge(view, forged);
+                    least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+                  }
+                  return least;
                 })
             .join();
     oneThread.shutdown();

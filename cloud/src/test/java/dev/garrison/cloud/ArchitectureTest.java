@@ -21,7 +21,8 @@ class ArchitectureTest {
     try (DirectoryStream<Path> poms = Files.newDirectoryStream(Path.of(".."), "*")) {
       for (Path module : poms) {
         Path pom = module.resolve("pom.xml");
-        if (Files.exists(pom) && !module.endsWith("cloud")) {
+        // The release packs all modules
+        if (Files.exists(pom) && !module.endsWith("cloud") && !module.endsWith("release")) {
           String text = Files.readString(pom);
           assertFalse(text.contains("garrison-cloud") || text.contains("awssdk"), pom.toString());
           others++;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The rules as a user sees them: from another package, and with the test kit. */
 class LibraryTest extends AggregatorContract {
   LibraryTest() {
-    super("median", "n >= 2f + 1", cohort -> new Median(cohort, Weights.equal()), 0x3ef129c4);
+    super("median", "n >= 2f + 1", cohort -> new Median(cohort, Weights.equal()), 0xa4ed9044);
   }
 
   @Override

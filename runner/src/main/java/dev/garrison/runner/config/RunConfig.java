@@ -10,6 +10,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -272,6 +273,14 @@ public record RunConfig(
 
   /** Whether a single parameter server gets all proposals. */
   public boolean hasOneServer() {
-    return trainer.name().equals(PARAMETER_SERVER) || arrivals.isPresent();
+    return hasOneServer(options);
+  }
+
+  /** Reads only that. */
+  public static boolean hasOneServer(OptionValues options) {
+    return options
+        .plugin("trainer")
+        .map(spec -> Set.of(PARAMETER_SERVER, Arrivals.TRAINER).contains(spec.name()))
+        .orElse(true);
   }
 }

@@ -18,9 +18,8 @@ public final class Terminal {
   private Terminal() {}
 
   /**
-   * Connects {@code System.err} directly to the terminal, past the launcher's filter: that works on
-   * whole lines, and a progress bar is not one. Changes nothing if the terminal cannot be opened.
-   * For entry points.
+   * Connects {@code System.err} to the real standard error, past the launcher's filter: that delays
+   * lines, and would hold back a progress bar. For entry points.
    */
   public static void writeToItDirectly() {
     String stderr = System.getProperty("garrison.stderr");

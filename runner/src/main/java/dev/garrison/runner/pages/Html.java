@@ -94,8 +94,9 @@ public final class Html {
                 .append("</button></th>"));
     body.append("</tr></thead><tbody>\n");
     for (List<Part> row : rows) {
-      body.append("<tr>");
-      row.forEach(cell -> body.append("<td>").append(cell.markup).append("</td>"));
+      body.append("<tr><th scope=\"row\">").append(row.get(0).markup).append("</th>");
+      row.subList(1, row.size())
+          .forEach(cell -> body.append("<td>").append(cell.markup).append("</td>"));
       body.append("</tr>\n");
     }
     body.append("</tbody></table></div></section>\n");

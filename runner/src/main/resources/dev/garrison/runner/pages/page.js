@@ -19,7 +19,7 @@ function arrange(section) {
 }
 document.addEventListener("input", event => arrange(event.target.closest("section")));
 document.addEventListener("click", event => {
-  const head = event.target.closest("th");
+  const head = event.target.closest("thead th");
   if (head) {
     const order = head.getAttribute("aria-sort") === "ascending" ? "descending" : "ascending";
     for (const other of head.parentNode.cells) other.removeAttribute("aria-sort");

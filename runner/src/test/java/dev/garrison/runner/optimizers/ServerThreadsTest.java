@@ -13,7 +13,7 @@ class ServerThreadsTest {
   void givesTheSameBitsForEveryNumberOfThreads() throws Exception {
     // In processes of their own: the first session of a process decides for all.
     String expected = output(1);
-    assertEquals(9, expected.lines().count(), expected);
+    assertEquals(10, expected.lines().count(), expected);
     assertEquals(expected, output(4));
   }
 

@@ -28,14 +28,18 @@ public final class Defences {
         sending,
         new Cohort(sending.rounds().participants(), sending.rounds().declared()),
         copies,
-        (step, out) -> refuse(config),
-        out -> refuse(config),
+        (step, out) -> {
+          throw refusal(config);
+        },
+        out -> {
+          throw refusal(config);
+        },
         ranges,
         Weights.equal());
   }
 
-  private static void refuse(RunConfig config) {
-    throw UserException.option(
+  private static UserException refusal(RunConfig config) {
+    return UserException.option(
         "aggregator",
         config.aggregator(),
         "this defence needs the model, and only proposals are recorded; take another");

@@ -1,6 +1,7 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.core.OptionValues;
@@ -34,7 +35,13 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks) {
    */
   static Plan of(RedTeamRequest request, PluginRegistry registry) {
     return new Plan(
-        request, request.attacks().orElseGet(() -> allAttacks(registry, isEndless(request))));
+        request,
+        request
+            .attacks()
+            .orElseGet(
+                () ->
+                    allAttacks(
+                        registry, isEndless(request), RunConfig.hasOneServer(request.shared()))));
   }
 
   private static boolean isEndless(RedTeamRequest request) {
@@ -45,13 +52,16 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks) {
    * The clean run and every attack that may change a result.
    *
    * @param endless whether steps wait for all workers without a time limit
+   * @param oneServer whether there are updates that an attack can follow
    */
-  static ImmutableList<String> allAttacks(PluginRegistry registry, boolean endless) {
+  static ImmutableList<String> allAttacks(
+      PluginRegistry registry, boolean endless, boolean oneServer) {
     ImmutableList.Builder<String> names = ImmutableList.builder();
     names.add(NONE);
     registry.list(Attack.KIND).stream()
         // These need nodes that talk to each other
         .filter(attack -> !NeighbourhoodAttack.class.isAssignableFrom(attack.type()))
+        .filter(attack -> oneServer || !AggregateWatcher.class.isAssignableFrom(attack.type()))
         .map(PluginDescription::name)
         .filter(name -> !(endless && name.equals(SLOW)))
         .forEach(names::add);

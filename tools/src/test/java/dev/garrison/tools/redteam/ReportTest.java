@@ -85,14 +85,15 @@ class ReportTest {
         page);
     assertTrue(
         page.contains(
-            "<tr><td>none</td><td>0.4167</td><td>–</td><td>0.1179</td>"
+            "<tr><th scope=\"row\">none</th><td>0.4167</td><td>–</td><td>0.1179</td>"
                 + "<td>0.3333 (1)</td><td>0.5000</td><td>0.6250</td><td>1.6</td>"
                 + "<td>skipped 7</td></tr>"),
         page);
     assertTrue(
         page.contains("<h1>Attacks against nnm + median</h1><main>\n<p>n = 7, f = 2</p>"), page);
     assertTrue(
-        page.contains("<tr><td>own&lt;b&gt;,z:1</td><td>0.0000</td><td>-0.3333</td><td>–</td>"),
+        page.contains(
+            "<tr><th scope=\"row\">own&lt;b&gt;,z:1</th><td>0.0000</td><td>-0.3333</td><td>–</td>"),
         page);
   }
 
@@ -100,7 +101,7 @@ class ReportTest {
   void withoutAPictureTheRestIsThere() {
     String page = Page.html(findings, "bin/redteam", DEFENCE, Optional.empty());
     assertFalse(page.contains("<img"), page);
-    assertTrue(page.contains("<td>none</td>"), page);
+    assertTrue(page.contains("<th scope=\"row\">none</th>"), page);
   }
 
   @Test
