@@ -8,6 +8,7 @@ import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Parameters;
 import java.time.Duration;
 import java.util.Arrays;
@@ -205,7 +206,9 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       ComputeSlot bench,
       float[] row,
       float[] averages) {
+    long start = System.nanoTime();
     source.sampler().fill(number, bench.batch());
+    Timeline.note("batch", start);
     for (LocalAttack attack : attacks) {
       attack.poison(number, bench.batch());
     }

@@ -44,8 +44,17 @@ public final class OutputPlace {
     checkFolder(option, dir);
   }
 
-  /** Checks that a file is there and can be written to, or can be made. */
+  /** Checks that a file can be made or replaced as a whole, which a device or a pipe cannot. */
   public static void checkFile(String option, Path file) {
+    checkStream(option, file);
+    if ((Files.exists(file) && !Files.isRegularFile(file))
+        || file.toString().matches("/dev/(std...|fd/.*)")) {
+      throw UserException.option(option, file, "is a device or a pipe; name a file");
+    }
+  }
+
+  /** Checks that a file or a device is there and can be written to, or that a file can be made. */
+  public static void checkStream(String option, Path file) {
     if (Files.isDirectory(file)) {
       throw new UserException("--" + option + " " + file + ": is a folder, expected a file");
     }

@@ -177,6 +177,13 @@ record PeersRequest(
         run.with("peers", spec.canonical())
             .with("node", node)
             .with(FOLDER, folder.equals("-") ? folder : folder + "/node" + node);
+    if (!run.all("trace").isEmpty() && run.path("trace").isPresent()) {
+      // Nodes may share a disk
+      Path file = Path.of(run.all("trace").get(0));
+      own =
+          own.with(
+              "trace", file.resolveSibling("node" + node + "-" + file.getFileName()).toString());
+    }
     own = insecure ? own.with("insecure", List.of()) : own.with("credentials", "-");
     own = places.isEmpty() ? own : own.with("plugins", places);
 

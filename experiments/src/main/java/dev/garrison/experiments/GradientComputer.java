@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
+import dev.garrison.core.Timeline;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.types.TFloat32;
@@ -54,6 +55,7 @@ public final class GradientComputer implements AutoCloseable {
           "statistics: expected length " + graph.stateSize() + ", got " + statistics.length);
     }
     checkLength("parameters", parameters.dimension());
+    long start = System.nanoTime();
     tensors.set(batch);
     Session.Runner runner = session.runner().feed(graph.parameters(), parameters.tensor());
     tensors.feed(runner, graph.inputs(), graph.targets());
@@ -71,6 +73,8 @@ public final class GradientComputer implements AutoCloseable {
         result.get(2).asRawTensor().data().asFloats().read(statistics);
       }
       return ((TFloat32) result.get(1)).getFloat();
+    } finally {
+      Timeline.note("gradient", start);
     }
   }
 

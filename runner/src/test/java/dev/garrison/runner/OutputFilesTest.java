@@ -1,12 +1,19 @@
 package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
+import dev.garrison.core.OutputPlace;
+import dev.garrison.core.UserException;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,5 +95,31 @@ class OutputFilesTest {
     assertTrue(
         outcome.err().startsWith("error: --stderr-to " + loop + ": cannot be written: "),
         outcome.err());
+  }
+
+  @Test
+  void theTimelineHasEveryGradientAndPhase() throws IOException {
+    Path file = folder.resolve("new/trace.json");
+    String run =
+        "--experiment logreg --aggregator average --nb-workers 3 --max-step 2 --checkpoint-dir - --trace ";
+    Outcome outcome = Runs.run(RunFiles.words(run + file));
+    assertEquals(0, outcome.status(), outcome.err());
+    List<String> names =
+        JsonParser.parseString(Files.readString(file)).getAsJsonArray().asList().stream()
+            .map(event -> event.getAsJsonObject().get("name").getAsString())
+            .toList();
+    assertEquals(
+        List.of(6, 6, 2, 2, 2),
+        Stream.of("batch", "gradient", "aggregate", "apply", "step")
+            .map(name -> Collections.frequency(names, name))
+            .toList());
+    assertEquals(2, Runs.run(RunFiles.words(run + folder)).status());
+    assertEquals(
+        2,
+        Runs.run(
+                RunFiles.words(
+                    run.replace("dir -", "dir " + folder) + folder.resolve("metrics.csv")))
+            .status());
+    assertThrows(UserException.class, () -> OutputPlace.checkFile("trace", Path.of("/dev/null")));
   }
 }

@@ -85,7 +85,7 @@ class ResumeAfterKillTest {
         "5",
         "--summary-delta",
         "3",
-        momentum.isEmpty() ? "--trace" : momentum,
+        momentum.isEmpty() ? "--no-progress" : momentum,
         "--trace");
   }
 

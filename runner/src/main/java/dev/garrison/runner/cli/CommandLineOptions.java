@@ -271,7 +271,10 @@ public final class CommandLineOptions {
     set.flag("no-wait", "do not wait for a signal before exiting when --server is given");
     set.flag("no-progress", "no progress bar, no progress lines");
     set.flag("end-with-stdin", "stop in order when standard input ends");
-    set.flag("trace", "print the time of every phase of every step, and their totals");
+    set.maybe(
+        "trace",
+        "FILE",
+        "print the time of every phase of every step, and their totals; with FILE, write a timeline of all threads for Perfetto instead");
     set.unlisted();
     set.flag("use-tpu", "not supported");
     set.flag("reuse-tpu", "not supported");

@@ -88,7 +88,7 @@ public record Request(
   }
 
   private static void checkLog(String option, Path file) {
-    OutputPlace.checkFile(option, file);
+    OutputPlace.checkStream(option, file);
     RunFileNames.refuse(option, file);
   }
 

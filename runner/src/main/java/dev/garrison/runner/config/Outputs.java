@@ -40,7 +40,7 @@ public record Outputs(
         options.has("evaluation-file")
             ? options.path("evaluation-file")
             : runDir.map(dir -> dir.resolve(EVALUATIONS));
-    evaluationFile.ifPresent(file -> OutputPlace.checkFile("evaluation-file", file));
+    evaluationFile.ifPresent(file -> OutputPlace.checkStream("evaluation-file", file));
     evaluationFile
         .filter(file -> !file.endsWith(EVALUATIONS))
         .ifPresent(file -> RunFileNames.refuse("evaluation-file", file));
@@ -50,12 +50,7 @@ public record Outputs(
         options.has("until-step")
             ? dir -> OutputPlace.checkFolder("export-dir", dir)
             : dir -> OutputPlace.checkNewFolder("export-dir", dir));
-    Optional<Path> predictions = options.path("predictions");
-    predictions.ifPresent(
-        file -> {
-          OutputPlace.checkFile("predictions", file);
-          RunFileNames.refuse("predictions", file);
-        });
+    Optional<Path> predictions = RunFileNames.output(options, "predictions");
     return new Outputs(
         runDir,
         isNew,

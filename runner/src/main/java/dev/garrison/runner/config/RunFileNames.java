@@ -1,8 +1,11 @@
 package dev.garrison.runner.config;
 
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The names of the files that a run writes into its folder. */
@@ -29,5 +32,26 @@ public final class RunFileNames {
       throw new UserException(
           "--%s %s: a run's records are there; name another file".formatted(option, file));
     }
+  }
+
+  /**
+   * The file that an option names, if the run can write it at its end without harm to any records.
+   */
+  static Optional<Path> output(OptionValues options, String option) {
+    Optional<Path> output = options.path(option);
+    output.ifPresent(
+        file -> {
+          OutputPlace.checkFile(option, file);
+          refuse(option, file);
+          if (include(file)
+              && options
+                  .path("checkpoint-dir")
+                  .map(dir -> dir.toAbsolutePath().normalize())
+                  .equals(Optional.of(file.toAbsolutePath().normalize().getParent()))) {
+            throw UserException.option(
+                option, file, "the run keeps its records there; name another file");
+          }
+        });
+    return output;
   }
 }

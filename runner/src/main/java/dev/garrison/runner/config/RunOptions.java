@@ -138,7 +138,9 @@ public final class RunOptions {
 
   /** The options that a repetition of a run may copy. */
   public static OptionValues repeatable(OptionValues options) {
-    return options.without(ITS_OWN);
+    return options
+        .without(ITS_OWN)
+        .without(options.all("trace").isEmpty() ? Set.of() : Set.of("trace"));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param longestWait longest wait for enough nodes, or for the rule or the attack at one step;
  *     empty for no limit
  * @param trace whether every phase of every step is printed
+ * @param timeline where the timeline of all threads goes; empty for none
  * @param progress whether progress is shown
  * @param waitAtEnd whether the process waits for a signal when the run is over
  * @param endWithInput whether the end of standard input asks the run to stop
@@ -25,18 +27,22 @@ public record RuntimeOptions(
     StepWait stepWait,
     Optional<Duration> longestWait,
     boolean trace,
+    Optional<Path> timeline,
     boolean progress,
     boolean waitAtEnd,
     boolean endWithInput,
     Optional<Recording> recording) {
 
   static RuntimeOptions read(OptionValues options, boolean cluster) {
+    Optional<Path> timeline =
+        options.all("trace").isEmpty() ? Optional.empty() : RunFileNames.output(options, "trace");
     return new RuntimeOptions(
         options.has("use-gpu") || options.has("reuse-gpu"),
         options.has("evaluation-wait"),
         StepWait.read(options, cluster),
         LongestWait.read(options),
-        options.has("trace"),
+        options.has("trace") && timeline.isEmpty(),
+        timeline,
         !options.has("no-progress"),
         options.has("server") && !options.has("no-wait"),
         options.has("end-with-stdin"),

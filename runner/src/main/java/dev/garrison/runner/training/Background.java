@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.core.Timeline;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -86,8 +87,10 @@ final class Background implements AutoCloseable {
   }
 
   private void run(Runnable job) {
+    long start = System.nanoTime();
     try {
       job.run();
+      Timeline.note(Thread.currentThread().getName(), start);
     } catch (Throwable e) {
       // Errors too: a job that ran out of memory must not count as done.
       failure.compareAndSet(null, e);

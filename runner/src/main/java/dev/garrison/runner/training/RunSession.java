@@ -1,10 +1,12 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.partitions.Holdout;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.PeerModels;
@@ -20,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * Makes the steps of one run with its trainer, and keeps its records, evaluations and checkpoints.
@@ -145,6 +148,7 @@ final class RunSession {
 
   /** Trains, then shuts down in order. Throws nothing: {@link #failure} has what went wrong. */
   void run() {
+    Optional<Timeline> timeline = config.behaviour().timeline().map(file -> Timeline.start());
     attempts.go(this::steps);
     // Shutdown. Each action runs even if earlier ones failed. Nothing that can fail may come before
     // the checkpoint.
@@ -160,6 +164,7 @@ final class RunSession {
     // Completes the files and draws the plots.
     attempts.go(records::close);
     nodeLog.ifPresent(log -> attempts.go(log::draw));
+    timeline.ifPresent(recorded -> attempts.go(() -> write(recorded)));
     // Last: whoever follows the run from elsewhere takes this for its end.
     attempts.go(this::conclude);
   }
@@ -174,10 +179,12 @@ final class RunSession {
     latest.step();
     boolean more = !stop.isAsked() && (last <= 0 || trainer.step() < last);
     while (more) {
+      long start = System.nanoTime();
       more = trainer.advance(this::note);
       latest.step();
       evaluations.step(trainer.step(), trainer::parameters);
       checkpoints.step(trainer.step());
+      Timeline.note("step", start);
     }
   }
 
@@ -252,6 +259,18 @@ final class RunSession {
           .ifPresent(
               file ->
                   Predictions.write(file, parts.experiment(), parts.replica(), end.get().model()));
+    }
+  }
+
+  private void write(Timeline timeline) {
+    if (timeline.isFull()) {
+      LogManager.getLogger()
+          .warn("--trace: the timeline has only the first {} spans", Timeline.MAXIMUM_SPANS);
+    }
+    try {
+      DurableFiles.write(config.behaviour().timeline().orElseThrow(), timeline.finish());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

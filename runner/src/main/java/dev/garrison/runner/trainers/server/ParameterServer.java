@@ -14,6 +14,7 @@ import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepPhase;
@@ -195,6 +196,10 @@ final class ParameterServer implements AutoCloseable {
               applyEnd - aggregated,
               end - previousEnd);
       previousEnd = end;
+      Timeline.note("wait for proposals", start, computed);
+      Timeline.note("attack", computed, attacked);
+      Timeline.note("aggregate", attacked, aggregated);
+      Timeline.note("apply", aggregated, applyEnd);
       return user.accept(
           new StepReport(
               step,

@@ -128,7 +128,7 @@ public record Setting(Map<String, String> values) {
       RunOptions.check(option);
     }
     String value = text(option);
-    if (!RUNNER.getOption(option).hasArg()) {
+    if (!RUNNER.getOption(option).hasArg() || option.equals("trace")) {
       if (!value.matches("true|false")) {
         throw UserException.expected(option, "true or false", value);
       }
