@@ -40,4 +40,14 @@ public interface Aggregator {
   default float[] aggregate(float[]... rows) {
     return aggregate(Proposals.of(rows));
   }
+
+  /**
+   * Excludes the rows that {@link #aggregate(Proposals, float[])} would, and skips the same steps.
+   * A rule overrides this where it can save computing the result.
+   *
+   * @param scratch of length d; undefined afterwards
+   */
+  default void select(Proposals proposals, float[] scratch) {
+    aggregate(proposals, scratch);
+  }
 }

@@ -91,4 +91,14 @@ public final class Bulyan implements Aggregator {
       mixtures.combine(groups, 2 * f, out);
     }
   }
+
+  @Override
+  public void select(Proposals proposals, float[] scratch) {
+    if (variant == Variant.PAPER) {
+      rows.measure(proposals);
+      rows.excludeAllBut(BulyanSelection.paper(rows.count(), rows.f(), rows::squaredDistance));
+    } else {
+      aggregate(proposals, scratch);
+    }
+  }
 }

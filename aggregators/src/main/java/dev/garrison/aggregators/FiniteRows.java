@@ -1,6 +1,8 @@
 package dev.garrison.aggregators;
 
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.Vectors;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -138,5 +140,13 @@ final class FiniteRows {
       selected[k] = row(numbers[k]);
     }
     return selected;
+  }
+
+  /** As {@link #select(Proposals, IntPredicate)}, and finds the finite rows itself, in parallel. */
+  void selectFinite(Proposals step) {
+    boolean[] finite = new boolean[step.count()];
+    ColumnBlocks.forEach(
+        finite.length, 1, (i, next, block) -> finite[i] = Vectors.allFinite(step.row(i)));
+    select(step, i -> finite[i]);
   }
 }

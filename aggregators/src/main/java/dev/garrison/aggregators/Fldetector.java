@@ -1,5 +1,6 @@
 package dev.garrison.aggregators;
 
+import com.google.common.collect.Sets;
 import com.google.common.math.Stats;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Floats;
@@ -13,10 +14,13 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -54,11 +58,13 @@ public final class Fldetector implements Aggregator, Stateful {
   private final WorkerRows sent = new WorkerRows();
   private final WorkerRows errors = new WorkerRows();
 
-  /**
-   * The changes of parameters and output, in turns, and behind them their last values. No array
-   * here ever changes.
-   */
+  /** The changes of parameters and output, in turns, and behind them their last values. */
   private final List<float[]> history = new ArrayList<>();
+
+  /** Vectors of the history that a checkpoint holds: they are never written again. */
+  private final Set<float[]> handedOver = Sets.newIdentityHashSet();
+
+  private final Deque<float[]> spare = new ArrayDeque<>();
 
   /** The other rule must have no memory. */
   public Fldetector(
@@ -84,8 +90,8 @@ public final class Fldetector implements Aggregator, Stateful {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
-    float[] now = new float[out.length];
+    rows.selectFinite(proposals);
+    float[] now = vector(out.length);
     parameters.copyTo(now);
     int last = history.size() - 2;
     float[] moved = difference(now, last < 0 ? now : history.get(last));
@@ -99,12 +105,26 @@ public final class Fldetector implements Aggregator, Stateful {
         rules.get(rules.size() - 1 - f),
         out);
     if (last >= 0) {
-      history.set(last, moved);
-      history.set(last + 1, difference(out, history.get(last + 1)));
+      recycle(history.set(last, moved));
+      recycle(history.set(last + 1, difference(out, history.get(last + 1))));
     }
+    float[] result = vector(out.length);
+    System.arraycopy(out, 0, result, 0, out.length);
     history.add(now);
-    history.add(out.clone());
-    history.subList(0, Math.max(0, history.size() - 2 * pairs - 2)).clear();
+    history.add(result);
+    while (history.size() > 2L * pairs + 2) {
+      recycle(history.remove(0));
+    }
+  }
+
+  private float[] vector(int d) {
+    return spare.isEmpty() ? new float[d] : spare.pop();
+  }
+
+  private void recycle(float[] vector) {
+    if (!handedOver.remove(vector)) {
+      spare.push(vector);
+    }
   }
 
   private int[] kept(double[] scores, long step) {
@@ -151,8 +171,8 @@ public final class Fldetector implements Aggregator, Stateful {
     return known ? Math.sqrt(squares) : 0;
   }
 
-  private static float[] difference(float[] a, float[] b) {
-    float[] out = new float[a.length];
+  private float[] difference(float[] a, float[] b) {
+    float[] out = vector(a.length);
     for (int c = 0; c < out.length; c++) {
       out[c] = Vectors.saturated(a[c] - b[c]);
     }
@@ -161,6 +181,7 @@ public final class Fldetector implements Aggregator, Stateful {
 
   @Override
   public Map<String, float[]> state() {
+    handedOver.addAll(history);
     Map<String, float[]> all = StateNames.prefix("sent", sent.state());
     all.putAll(StateNames.prefix("errors", errors.state()));
     for (int k = 0; k < history.size(); k++) {
@@ -177,5 +198,7 @@ public final class Fldetector implements Aggregator, Stateful {
     for (int k = 0; state.containsKey("history" + k); k++) {
       history.add(state.get("history" + k));
     }
+    handedOver.clear();
+    handedOver.addAll(history);
   }
 }

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import com.google.common.primitives.Doubles;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowGram;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.kernels.WeightedSums;
@@ -55,14 +56,12 @@ public final class Foolsgold implements Aggregator, Stateful {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    rows.selectFinite(proposals);
     float[][] histories = new float[rows.count()][];
     for (int i = 0; i < histories.length; i++) {
       float[] sum = sums.of(proposals.worker(rows.index(i)), out.length);
       float[] row = rows.row(i);
-      for (int c = 0; c < sum.length; c++) {
-        sum[c] = Vectors.saturated(sum[c] + row[c]);
-      }
+      ColumnBlocks.forEach(sum.length, (from, to, block) -> add(row, sum, from, to));
       histories[i] = sum;
     }
     gram.compute(histories);
@@ -76,6 +75,15 @@ public final class Foolsgold implements Aggregator, Stateful {
       }
     }
     WeightedSums.sum(weights, rows.all(), out);
+  }
+
+  private static void add(float[] row, float[] sum, int from, int to) {
+    Vectors.axpy(1, row, sum, from, to);
+    if (!Vectors.allFinite(sum, from, to)) {
+      for (int c = from; c < to; c++) {
+        sum[c] = Vectors.saturated(sum[c]);
+      }
+    }
   }
 
   private double[] weights(int n) {

@@ -4,7 +4,6 @@ import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.algorithms.Shuffles;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.RowMeans;
-import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
@@ -61,7 +60,7 @@ public final class Gas implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    rows.selectFinite(proposals);
     if (order.length != out.length) {
       order = new int[out.length];
     }

@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import com.google.common.math.Quantiles;
 import com.google.common.math.Stats;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.LargestValues;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.core.Arg;
@@ -51,7 +52,6 @@ public final class Lasa implements Aggregator {
   private final double ofSigns;
   private final Averaged averaged;
   private float[][] copies = {};
-  private float[] matrices = {};
 
   /** At one deviation, the two checks drop about half of normally distributed honest rows. */
   public Lasa(
@@ -94,58 +94,60 @@ public final class Lasa implements Aggregator {
     double[] factors =
         Arrays.stream(lengths).map(length -> length > limit ? limit / length : 1).toArray();
     List<ParameterRanges.Span> spans = ranges.of(out.length);
-    if (copies.length < n || matrices.length != out.length) {
+    if (copies.length < n || copies[0].length != out.length) {
       copies = new float[n][out.length];
-      matrices = new float[out.length];
     }
-    for (int i = 0; i < n; i++) {
-      sparsify(rows.row(i), spans, copies[i]);
-    }
+    ColumnBlocks.forEach(n, 1, (i, next, block) -> sparsify(rows.row(i), spans, copies[i]));
     float[][] terms = averaged == Averaged.SPARSE ? copies : rows.all();
     BitSet used = new BitSet();
     for (ParameterRanges.Span span : spans) {
       int[] kept = kept(span, factors);
       IntStream.of(kept).forEach(used::set);
-      for (int c = span.from(); c < span.to(); c++) {
-        double sum = 0;
-        for (int i : kept) {
-          sum += factors[i] * terms[i][c];
-        }
-        out[c] = (float) (sum / kept.length);
-      }
+      ColumnBlocks.forEach(
+          span.to() - span.from(),
+          (from, to, block) -> {
+            for (int c = span.from() + from; c < span.from() + to; c++) {
+              double sum = 0;
+              for (int i : kept) {
+                sum += factors[i] * terms[i][c];
+              }
+              out[c] = (float) (sum / kept.length);
+            }
+          });
     }
     rows.excludeAllBut(used.stream().toArray());
   }
 
   private void sparsify(float[] row, List<ParameterRanges.Span> spans, float[] copy) {
-    Arrays.fill(matrices, 0);
-    Arrays.fill(copy, 0);
-    int entries = 0;
-    for (ParameterRanges.Span span : spans) {
-      int length = span.to() - span.from();
-      System.arraycopy(row, span.from(), span.matrix() ? matrices : copy, span.from(), length);
-      entries += span.matrix() ? length : 0;
-    }
-    LargestValues.find(matrices, entries - (int) (sparsity * entries), c -> copy[c] = row[c]);
+    List<ParameterRanges.Span> others = spans.stream().filter(span -> !span.matrix()).toList();
+    int entries = row.length - others.stream().mapToInt(span -> span.to() - span.from()).sum();
+    System.arraycopy(row, 0, copy, 0, row.length);
+    others.forEach(span -> Arrays.fill(copy, span.from(), span.to(), 0));
+    LargestValues.keep(copy, entries - (int) (sparsity * entries));
+    others.forEach(
+        span -> System.arraycopy(row, span.from(), copy, span.from(), span.to() - span.from()));
   }
 
   private int[] kept(ParameterRanges.Span span, double[] factors) {
     int n = factors.length;
     double[] lengths = new double[n];
     double[] purities = new double[n];
-    for (int i = 0; i < n; i++) {
-      double squares = 0;
-      int positive = 0;
-      int signed = 0;
-      for (int c = span.from(); c < span.to(); c++) {
-        double value = copies[i][c];
-        squares += value * value;
-        positive += value > 0 ? 1 : 0;
-        signed += value != 0 ? 1 : 0;
-      }
-      lengths[i] = factors[i] * Math.sqrt(squares);
-      purities[i] = signed == 0 ? 0.5 : (double) positive / signed;
-    }
+    ColumnBlocks.forEach(
+        n,
+        1,
+        (i, next, block) -> {
+          double squares = 0;
+          int positive = 0;
+          int signed = 0;
+          for (int c = span.from(); c < span.to(); c++) {
+            double value = copies[i][c];
+            squares += value * value;
+            positive += value > 0 ? 1 : 0;
+            signed += value != 0 ? 1 : 0;
+          }
+          lengths[i] = factors[i] * Math.sqrt(squares);
+          purities[i] = signed == 0 ? 0.5 : (double) positive / signed;
+        });
     int[] kept =
         IntStream.range(0, n)
             .filter(usual(lengths, ofNorms).and(usual(purities, ofSigns)))

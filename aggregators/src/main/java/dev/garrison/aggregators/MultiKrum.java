@@ -57,11 +57,20 @@ public final class MultiKrum implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
+    RowMeans.mean(rows.select(best(proposals)), out);
+  }
+
+  @Override
+  public void select(Proposals proposals, float[] scratch) {
+    best(proposals);
+  }
+
+  private int[] best(Proposals proposals) {
     rows.measure(proposals);
     int neighbours = rows.count() - rows.f() - 2;
     double[] scores = KrumScores.of(rows.count(), rows::squaredDistance, neighbours);
     int[] best = KrumScores.least(scores, Math.min(m, neighbours));
     rows.excludeAllBut(best);
-    RowMeans.mean(rows.select(best), out);
+    return best;
   }
 }

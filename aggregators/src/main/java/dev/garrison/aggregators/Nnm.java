@@ -1,9 +1,8 @@
 package dev.garrison.aggregators;
 
 import com.google.common.primitives.Doubles;
-import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.MixingTiles;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.RowMixtures;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
@@ -37,12 +36,11 @@ import java.util.stream.IntStream;
     paper = "Allouah et al. 2023, Fixing by Mixing, AISTATS")
 @Requires(perF = 1, plus = 1)
 public final class Nnm extends MixingStep {
-  /** Columns mixed at a time: n rows of them stay in the first-level cache. */
-  private static final int PART = 512;
 
   private final Requirement requirement = Requirement.of(Nnm.class);
   private final int declaredF;
   private final PairwiseDistances distances = new PairwiseDistances();
+  private final MixingTiles tiles = new MixingTiles();
   private float[][] own = {};
 
   /**
@@ -58,17 +56,13 @@ public final class Nnm extends MixingStep {
     float[][][] groups = groups(proposals);
     int[] first = RowMixtures.firstOfEach(groups);
     reserve(groups.length, proposals.dimension());
-    ColumnBlocks.forEach(
-        proposals.dimension(),
-        (from, to, block) -> {
-          for (int start = from; start < to; start += PART) {
-            for (int i = 0; i < groups.length; i++) {
-              if (first[i] == i && distances.isFinite(i)) {
-                RowMeans.mean(groups[i], start, Math.min(start + PART, to), own[i]);
-              }
-            }
-          }
-        });
+    int[] mixed =
+        IntStream.range(0, groups.length)
+            .filter(i -> first[i] == i && distances.isFinite(i))
+            .toArray();
+    tiles.means(
+        IntStream.of(mixed).mapToObj(i -> groups[i]).toArray(float[][][]::new),
+        IntStream.of(mixed).mapToObj(i -> own[i]).toArray(float[][]::new));
     return proposals.withRows(
         IntStream.range(0, groups.length)
             .mapToObj(i -> distances.isFinite(i) ? own[first[i]] : proposals.row(i))

@@ -45,19 +45,35 @@ public final class Pipeline implements Aggregator {
 
   @Override
   public void aggregate(Proposals proposals, float[] out) {
+    run(proposals, out, true);
+  }
+
+  @Override
+  public void select(Proposals proposals, float[] scratch) {
+    run(proposals, scratch, false);
+  }
+
+  private void run(Proposals proposals, float[] out, boolean wanted) {
     proposals.checkOutput(out);
     Proposals seen = proposals;
     for (PreAggregator step : before.subList(0, Math.max(0, before.size() - 1))) {
       seen = step.apply(seen);
     }
     PreAggregator last = Iterables.getLast(before, rows -> rows);
-    if (last instanceof MixingStep mixing
-        && rule instanceof SortingRule sorting
-        && !sorting.step.isWeighted()) {
-      sorting.step.aggregate(mixing.groups(seen), out);
+    if (isFused()) {
+      SortingRule sorting = (SortingRule) rule;
+      float[][][] groups = ((MixingStep) last).groups(seen);
+      sorting.step.check(groups.length);
+      if (wanted) {
+        sorting.step.aggregate(groups, out);
+      }
     } else {
       seen = last.apply(seen);
-      rule.aggregate(seen, out);
+      if (wanted) {
+        rule.aggregate(seen, out);
+      } else {
+        rule.select(seen, out);
+      }
     }
     if (seen != proposals && keepsRowsApart(proposals.count())) {
       noteExcluded(proposals, seen);
@@ -67,6 +83,13 @@ public final class Pipeline implements Aggregator {
   public boolean keepsRowsApart(int n) {
     // The number of rows does not depend on f
     return after(new Cohort(n, 0), before).n() == n;
+  }
+
+  /** Whether the rule mixes for the last pre-aggregator, which then needs no rows of its own. */
+  public boolean isFused() {
+    return Iterables.getLast(before, null) instanceof MixingStep
+        && rule instanceof SortingRule sorting
+        && !sorting.step.isWeighted();
   }
 
   private static void noteExcluded(Proposals proposals, Proposals seen) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -27,6 +28,9 @@ public final class Proposals {
   private final int dimension;
   private final long step;
   private float[] changing;
+  private int changesFrom;
+  private int changesTo;
+
   private final BitSet excluded = new BitSet();
   private final List<Disagreement> outvoted = new ArrayList<>();
 
@@ -230,11 +234,14 @@ public final class Proposals {
   }
 
   /**
-   * Promises that only this array changes while these proposals are aggregated again and again.
-   * Rules then keep the other rows' distances.
+   * Promises that only columns [from, to) of this array change while these proposals are aggregated
+   * again and again. Rules then keep the other rows' distances.
    */
-  public void changesOnly(float[] row) {
+  public void changesOnly(float[] row, int from, int to) {
+    Objects.checkFromToIndex(from, to, dimension);
     changing = row;
+    changesFrom = from;
+    changesTo = to;
   }
 
   /** Has the rows' distances measured. */
@@ -242,7 +249,7 @@ public final class Proposals {
     if (changing == null) {
       distances.compute(rows());
     } else {
-      distances.compute(rows(), this, changing);
+      distances.compute(rows(), this, changing, changesFrom, changesTo);
     }
   }
 }

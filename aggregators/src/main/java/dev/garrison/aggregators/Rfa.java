@@ -3,7 +3,6 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
-import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -67,7 +66,7 @@ public final class Rfa implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    rows.selectFinite(proposals);
     float[][] finite = rows.all();
     double[] shares = Weights.shares(rows.weights());
     switch (start) {

@@ -5,7 +5,7 @@ import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.algorithms.Shuffles;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -42,6 +42,8 @@ public final class Scc implements Aggregator, Stateful {
   private final Seed seed;
   private final double tau;
   private final int size;
+  private final boolean average;
+  private float[] mean = {};
   private final WorkerRows memory = new WorkerRows();
   private final ReferenceProducts products = new ReferenceProducts();
   private final CentreDistances distances = new CentreDistances();
@@ -52,7 +54,13 @@ public final class Scc implements Aggregator, Stateful {
       Seed seed,
       @Arg(name = "tau", value = "1", min = 1e-30, help = "longest difference that is let through")
           double tau,
-      @Arg(name = "size", value = "3", min = 1, help = "rows in a bucket") int size) {
+      @Arg(name = "size", value = "3", min = 1, help = "rows in a bucket") int size,
+      @Arg(
+              name = "average",
+              value = "false",
+              help = "clip the mean of a bucket, not each of its rows")
+          boolean average) {
+    this.average = average;
     this.rows = new FiniteRows(Scc.class, cohort);
     this.seed = seed;
     this.tau = tau;
@@ -62,20 +70,20 @@ public final class Scc implements Aggregator, Stateful {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    rows.selectFinite(proposals);
     float[] centre = memory.of(0, out.length);
     products.compute(rows.all(), centre);
     int[] order =
         KrumScores.least(
             IntStream.range(0, rows.count()).mapToDouble(products::cosine).toArray(), rows.count());
     for (int[] bucket : deal(order, products.squaredReference() == 0, proposals.step())) {
-      float[][] members = rows.select(bucket);
+      float[][] members = members(bucket, out.length);
       distances.compute(members, centre);
-      double[] weights = new double[bucket.length + 1];
-      for (int k = 0; k < bucket.length; k++) {
+      double[] weights = new double[members.length + 1];
+      for (int k = 0; k < members.length; k++) {
         double share = Math.min(1, tau / Math.sqrt(distances.squared(k)));
-        weights[k + 1] = share / bucket.length;
-        weights[0] += (1 - share) / bucket.length;
+        weights[k + 1] = share / members.length;
+        weights[0] += (1 - share) / members.length;
       }
       WeightedSums.sum(weights, ObjectArrays.concat(centre, members), out);
       System.arraycopy(out, 0, centre, 0, out.length);
@@ -114,5 +122,16 @@ public final class Scc implements Aggregator, Stateful {
   @Override
   public void restore(Map<String, float[]> state) {
     memory.restore(state);
+  }
+
+  private float[][] members(int[] bucket, int d) {
+    if (!average) {
+      return rows.select(bucket);
+    }
+    if (mean.length != d) {
+      mean = new float[d];
+    }
+    RowMeans.mean(rows.select(bucket), mean);
+    return new float[][] {mean};
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators;
 
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -44,8 +45,13 @@ public final class ServerMomentum implements PreAggregator, Stateful {
     for (int i = 0; i < rows.length; i++) {
       if (Vectors.allFinite(rows[i])) {
         float[] momentum = momenta.of(proposals.worker(i), proposals.dimension());
-        Vectors.scale(beta, momentum, momentum, 0, momentum.length);
-        Vectors.axpy(1 - beta, rows[i], momentum);
+        float[] row = rows[i];
+        ColumnBlocks.forEach(
+            row.length,
+            (from, to, block) -> {
+              Vectors.scale(beta, momentum, momentum, from, to);
+              Vectors.axpy(1 - beta, row, momentum, from, to);
+            });
         rows[i] = momentum;
       }
     }

@@ -51,7 +51,7 @@ final class SortingStep {
   /** {@link Aggregator#aggregate}. */
   void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    requirement.checkStep(proposals.count(), f);
+    check(proposals.count());
     if (weights.isEqual()) {
       sorter.combine(proposals.rows(), f, out);
     } else {
@@ -60,13 +60,21 @@ final class SortingStep {
     }
   }
 
+  /** Throws if that many rows are too few. */
+  void check(int rows) {
+    requirement.checkStep(rows, f);
+  }
+
   boolean isWeighted() {
     return !weights.isEqual();
   }
 
-  /** The same for the means of groups, which are never whole. Without weights only. */
+  /**
+   * The same for the means of groups, which are never whole. Without weights only, and after {@link
+   * #check}.
+   */
   void aggregate(float[][][] groups, float[] out) {
-    requirement.checkStep(groups.length, f);
+
     mixtures.combine(groups, f, out);
   }
 }

@@ -423,4 +423,14 @@ public abstract class AggregatorContract {
       assertEquals(expected[c], actual[c], tolerance, message + ", column " + c);
     }
   }
+
+  @Test
+  final void selectsWhatItAggregates() {
+    float[][] rows = Rows.random(3, n(), 40);
+    Proposals aggregated = Proposals.of(rows);
+    Proposals selected = Proposals.of(rows);
+    build(new Cohort(n(), F)).aggregate(aggregated, new float[40]);
+    build(new Cohort(n(), F)).select(selected, new float[40]);
+    assertArrayEquals(aggregated.excludedWorkers(), selected.excludedWorkers());
+  }
 }

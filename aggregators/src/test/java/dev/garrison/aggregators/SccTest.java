@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Cases by hand have six decimals. */
 class SccTest extends AggregatorContract {
   SccTest() {
-    super("scc", "n >= 2f + 1", cohort -> new Scc(cohort, new Seed(1), 1, 3), 0xff3a1613);
+    super("scc", "n >= 2f + 1", cohort -> new Scc(cohort, new Seed(1), 1, 3, false), 0xff3a1613);
   }
 
   @Override
@@ -36,7 +36,7 @@ class SccTest extends AggregatorContract {
     int n = rows.length;
     double[] v = new double[rows[0].length];
     for (int[] bucket :
-        new Scc(new Cohort(n, f), new Seed(1), 1, 3)
+        new Scc(new Cohort(n, f), new Seed(1), 1, 3, false)
             .deal(IntStream.range(0, n).toArray(), true, 0)) {
       double[] move =
           Rows.mean(
@@ -57,7 +57,7 @@ class SccTest extends AggregatorContract {
   @Test
   void dealsOneOfEachRunToEachBucket() {
     int[][] buckets =
-        new Scc(new Cohort(7, 0), new Seed(1), 1, 3)
+        new Scc(new Cohort(7, 0), new Seed(1), 1, 3, false)
             .deal(new int[] {10, 11, 12, 20, 21, 30, 31}, false, 0);
     assertEquals(
         "[[1, 2, 3], [1, 2, 3], [1]]",
@@ -70,7 +70,7 @@ class SccTest extends AggregatorContract {
 
   @Test
   void movesTheCentreAfterEachBucket() {
-    Scc rule = new Scc(new Cohort(4, 1), new Seed(1), 1, 2);
+    Scc rule = new Scc(new Cohort(4, 1), new Seed(1), 1, 2, false);
     rule.restore(Map.of("worker0", new float[] {1, 0}));
     long unshuffled =
         LongStream.range(0, 99)
@@ -84,6 +84,14 @@ class SccTest extends AggregatorContract {
         new float[] {.591886f, .724342f},
         rule.aggregate(
             new Proposals(unshuffled, new int[] {0, 1, 2, 3}, Rows.parse("1 0; 0 2; -3 0; 1 1"))),
+        1e-6f);
+  }
+
+  @Test
+  void clipsTheMeanOfABucketIfAsked() {
+    assertArrayEquals(
+        new float[] {.6f, .8f},
+        Rules.of("scc,average:true", 3, 1).aggregate(Rows.parse("9 0; 0 12; 0 0")),
         1e-6f);
   }
 }

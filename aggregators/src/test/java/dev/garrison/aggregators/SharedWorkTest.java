@@ -35,7 +35,7 @@ class SharedWorkTest {
     for (float[] hostile : AggregatorContract.hostileRows(D).values()) {
       for (float[] tried : ObjectArrays.concat(Rows.random(3, 2, D), hostile)) {
         System.arraycopy(tried, 0, rows[2], 0, D);
-        kept.compute(rows, this, rows[2]);
+        kept.compute(rows, this, rows[2], 0, rows[2].length);
         anew.compute(rows);
         for (int pair = 0; pair < 49; pair++) {
           assertEquals(anew.squared(pair / 7, pair % 7), kept.squared(pair / 7, pair % 7));

@@ -18,7 +18,8 @@ import java.util.OptionalInt;
  * coordinate asked for or that of the greatest standard deviation, the lowest of equal ones. γ ≥ 0
  * is the largest that was found with the defence still using a forged row: from the honest diameter
  * it is doubled while that holds, then the interval is halved, within {@code evaluations} runs of
- * the whole defence, pre-aggregators included.
+ * the whole defence, pre-aggregators included. With {@code direction:all}, a vector of ones
+ * replaces e_c.
  *
  * <p>A defence that leaves out no row, such as the coordinate-wise rules, uses every row: γ then is
  * 2^{evaluations − 1} diameters. So does Bulyan in effect: in its last rounds, where one neighbour
@@ -42,6 +43,13 @@ import java.util.OptionalInt;
     summary = "the honest mean, one coordinate shifted as far as the rule still selects it",
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
 public final class BulyanAttack implements ColludingAttack {
+  /** Which coordinates are shifted: one, or all by the same γ. */
+  public enum Direction {
+    ONE,
+    ALL
+  }
+
+  private final Direction direction;
   private final OptionalInt coordinate;
   private final int evaluations;
   private final OptionalDouble gamma;
@@ -67,7 +75,17 @@ public final class BulyanAttack implements ColludingAttack {
               help = "how often the rule is run at each step, at most")
           int evaluations,
       @Arg(name = "gamma", help = "a fixed shift; unset: the greatest that the rule accepts")
-          OptionalDouble gamma) {
+          OptionalDouble gamma,
+      @Arg(
+              name = "direction",
+              value = "one",
+              help = "all: shift every coordinate, against rules that use the maximum norm")
+          Direction direction) {
+    if (direction == Direction.ALL && coordinate.isPresent()) {
+      throw new IllegalArgumentException(
+          "bulyan-attack: give coordinate or direction:all, not both");
+    }
+    this.direction = direction;
     this.gamma = gamma;
     this.coordinate = coordinate;
     this.evaluations = evaluations;
@@ -85,9 +103,16 @@ public final class BulyanAttack implements ColludingAttack {
     }
     float[] row = forged[0];
     spread.combine(1, 0, row);
-    double shift = gamma.orElseGet(() -> greatest(view, forged, c));
-    row[c] = (float) (spread.mean()[c] + shift);
+    int from = direction == Direction.ALL ? 0 : c;
+    int to = direction == Direction.ALL ? row.length : c + 1;
+    shift(row, from, to, gamma.orElseGet(() -> greatest(view, forged, from, to)));
     HonestSpread.copyFirst(forged);
+  }
+
+  private void shift(float[] row, int from, int to, double by) {
+    for (int c = from; c < to; c++) {
+      row[c] = (float) (spread.mean()[c] + by);
+    }
   }
 
   private int widest() {
@@ -99,38 +124,41 @@ public final class BulyanAttack implements ColludingAttack {
     return widest;
   }
 
-  private double searched(AdversaryView view, float[][] forged, int c, double diameter) {
+  private double searched(AdversaryView view, float[][] forged, int from, int to, double diameter) {
     float[] row = forged[0];
     if (out.length != row.length) {
       out = new float[row.length];
     }
-    Rehearsal rehearsal = new Rehearsal(view, row);
+    Rehearsal rehearsal = new Rehearsal(view, row, from, to);
     double start = diameter > 0 && Double.isFinite(diameter) ? diameter : 1;
     return LineSearch.largest(
         shift -> {
-          row[c] = (float) (spread.mean()[c] + shift);
-          return rehearsal.run(out) && rehearsal.keptForged();
+          shift(row, from, to, shift);
+          return rehearsal.keepsForged(out);
         },
         start,
         evaluations);
   }
 
-  private double withinDiameter(Proposals honest, int c, double squaredDiameter) {
+  private double withinDiameter(Proposals honest, int from, int to, double squaredDiameter) {
     projections.compute(honest, spread.mean(), spread.deviation());
     double most = Double.POSITIVE_INFINITY;
     for (int i = 0; i < honest.count(); i++) {
-      double along = (double) honest.row(i)[c] - spread.mean()[c];
+      double along = 0;
+      for (int c = from; c < to; c++) {
+        along += (double) honest.row(i)[c] - spread.mean()[c];
+      }
       double room = squaredDiameter - projections.squared(i);
-      most = Math.min(most, HonestProjections.largest(1, along, room));
+      most = Math.min(most, HonestProjections.largest(to - from, along, room));
     }
     return most;
   }
 
-  private double greatest(AdversaryView view, float[][] forged, int c) {
+  private double greatest(AdversaryView view, float[][] forged, int from, int to) {
     distances.compute(view.honest().rows());
     double squaredDiameter = MinMax.squaredDiameter(distances);
     return view.defence().mayBeRun()
-        ? searched(view, forged, c, Math.sqrt(squaredDiameter))
-        : withinDiameter(view.honest(), c, squaredDiameter);
+        ? searched(view, forged, from, to, Math.sqrt(squaredDiameter))
+        : withinDiameter(view.honest(), from, to, squaredDiameter);
   }
 }

@@ -55,7 +55,7 @@ final class DefenceSearch {
     if (out.length != mean.length) {
       out = new float[mean.length];
     }
-    Rehearsal rehearsal = new Rehearsal(view, forged[0]);
+    Rehearsal rehearsal = new Rehearsal(view, forged[0], 0, out.length);
     return LineSearch.maximize(
         x -> {
           writeFirst.accept(x);

@@ -1,8 +1,10 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.Vectors;
 import java.util.Arrays;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 
 /**
  * Rows made from the coordinate-wise mean μ and standard deviation σ of the honest rows: the form
@@ -23,14 +25,10 @@ import java.util.stream.IntStream;
  * not depend on d. Cost: O(hd), one read of the honest rows from memory.
  */
 final class HonestMoments {
-  /** Columns at a time: two doubles each stay in the first-level cache. */
+  /** Columns at a time: three doubles each stay in the first-level cache. */
   private static final int BLOCK = 1024;
 
-  /** Column ranges worked on independently; enough to balance a few threads. */
-  private static final int STRIPES = 16;
-
-  private final double[][] means = new double[STRIPES][BLOCK];
-  private final double[][] deviations = new double[STRIPES][BLOCK];
+  private static final ThreadLocal<Strip> STRIP = ThreadLocal.withInitial(Strip::new);
 
   /**
    * Fills every forged row with {@code ofMean·μ + ofDeviation·σ}, rounded to float once.
@@ -38,93 +36,106 @@ final class HonestMoments {
    * @param ofDeviation 0 for rows without σ, which is then not computed
    */
   void combine(Proposals honest, double ofMean, double ofDeviation, float[][] forged) {
-    int blocks = (honest.dimension() - 1) / BLOCK + 1;
-    IntStream.range(0, STRIPES)
-        .parallel()
-        .forEach(
-            stripe -> {
-              int end = (int) ((stripe + 1L) * blocks / STRIPES);
-              for (int block = (int) ((long) stripe * blocks / STRIPES); block < end; block++) {
-                double[] mean = means[stripe];
-                double[] deviation = deviations[stripe];
-                combine(honest, block * BLOCK, mean, ofMean, deviation, ofDeviation, forged);
-              }
-            });
+    forEach(
+        honest.dimension(),
+        strip -> {
+          strip.mean(honest);
+          if (ofDeviation != 0) {
+            strip.deviation(honest);
+          }
+          strip.combine(ofMean, ofDeviation, forged[0]);
+          for (int row = 1; row < forged.length; row++) {
+            System.arraycopy(forged[0], strip.from, forged[row], strip.from, strip.columns);
+          }
+        });
   }
 
-  private static void combine(
-      Proposals honest,
-      int from,
-      double[] mean,
-      double ofMean,
-      double[] deviation,
-      double ofDeviation,
-      float[][] forged) {
-    int columns = Math.min(BLOCK, honest.dimension() - from);
-    mean(honest, from, columns, mean);
-    if (ofDeviation == 0) {
-      scale(mean, ofMean, forged[0], from, columns);
-    } else {
-      deviation(honest, from, columns, mean, deviation);
-      combine(mean, ofMean, deviation, ofDeviation, forged[0], from, columns);
-    }
-    for (int row = 1; row < forged.length; row++) {
-      System.arraycopy(forged[0], from, forged[row], from, columns);
-    }
+  /** The same for one row, from moments that were rounded before. */
+  void combine(double ofMean, float[] mean, double ofDeviation, float[] deviation, float[] row) {
+    forEach(
+        row.length,
+        strip -> {
+          Vectors.widen(mean, strip.from, strip.mean, strip.columns);
+          if (ofDeviation != 0) {
+            Vectors.widen(deviation, strip.from, strip.deviation, strip.columns);
+          }
+          strip.combine(ofMean, ofDeviation, row);
+        });
   }
 
-  private static void mean(Proposals honest, int from, int columns, double[] mean) {
-    Arrays.fill(mean, 0, columns, 0.0);
-    for (int i = 0; i < honest.count(); i++) {
-      add(honest.row(i), from, columns, mean);
-    }
-    int h = honest.count();
-    for (int j = 0; j < columns; j++) {
-      mean[j] /= h;
-    }
+  /** Writes μ and σ. */
+  void compute(Proposals honest, float[] mean, float[] deviation) {
+    forEach(
+        mean.length,
+        strip -> {
+          strip.mean(honest);
+          strip.deviation(honest);
+          strip.combine(1, 0, mean);
+          strip.combine(0, 1, deviation);
+        });
   }
 
-  private static void deviation(
-      Proposals honest, int from, int columns, double[] mean, double[] deviation) {
-    Arrays.fill(deviation, 0, columns, 0.0);
-    for (int i = 0; i < honest.count(); i++) {
-      addSquares(honest.row(i), from, columns, mean, deviation);
-    }
-    int h = honest.count();
-    for (int j = 0; j < columns; j++) {
-      deviation[j] = Math.sqrt(deviation[j] / h);
-    }
+  private void forEach(int d, Consumer<Strip> work) {
+    ColumnBlocks.forEach(
+        d,
+        (from, to, block) -> {
+          Strip strip = STRIP.get();
+          for (int start = from; start < to; start += BLOCK) {
+            strip.from = start;
+            strip.columns = Math.min(BLOCK, to - start);
+            work.accept(strip);
+          }
+        });
   }
 
-  private static void add(float[] row, int from, int columns, double[] sum) {
-    for (int j = 0; j < columns; j++) {
-      sum[j] += row[from + j];
-    }
-  }
+  /** A few columns in double. The JIT makes vectors of loops that mix no floats in. */
+  private static final class Strip {
+    final double[] mean = new double[BLOCK];
+    final double[] deviation = new double[BLOCK];
+    final double[] row = new double[BLOCK];
+    int from;
+    int columns;
 
-  private static void addSquares(float[] row, int from, int columns, double[] mean, double[] sum) {
-    for (int j = 0; j < columns; j++) {
-      double off = row[from + j] - mean[j];
-      sum[j] += off * off;
+    void mean(Proposals honest) {
+      Arrays.fill(mean, 0);
+      int h = honest.count();
+      for (int i = 0; i < h; i++) {
+        Vectors.widen(honest.row(i), from, row, columns);
+        for (int j = 0; j < columns; j++) {
+          mean[j] += row[j];
+        }
+      }
+      for (int j = 0; j < columns; j++) {
+        mean[j] /= h;
+      }
     }
-  }
 
-  private static void scale(double[] mean, double ofMean, float[] out, int from, int columns) {
-    for (int j = 0; j < columns; j++) {
-      out[from + j] = (float) (ofMean * mean[j]);
+    void deviation(Proposals honest) {
+      Arrays.fill(deviation, 0);
+      int h = honest.count();
+      for (int i = 0; i < h; i++) {
+        Vectors.widen(honest.row(i), from, row, columns);
+        for (int j = 0; j < columns; j++) {
+          double off = row[j] - mean[j];
+          deviation[j] += off * off;
+        }
+      }
+      for (int j = 0; j < columns; j++) {
+        deviation[j] = Math.sqrt(deviation[j] / h);
+      }
     }
-  }
 
-  private static void combine(
-      double[] mean,
-      double ofMean,
-      double[] deviation,
-      double ofDeviation,
-      float[] out,
-      int from,
-      int columns) {
-    for (int j = 0; j < columns; j++) {
-      out[from + j] = (float) (ofMean * mean[j] + ofDeviation * deviation[j]);
+    void combine(double ofMean, double ofDeviation, float[] out) {
+      if (ofDeviation == 0) {
+        for (int j = 0; j < columns; j++) {
+          row[j] = ofMean * mean[j];
+        }
+      } else {
+        for (int j = 0; j < columns; j++) {
+          row[j] = ofMean * mean[j] + ofDeviation * deviation[j];
+        }
+      }
+      Vectors.narrow(row, out, from, columns);
     }
   }
 }

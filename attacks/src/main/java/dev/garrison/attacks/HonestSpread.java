@@ -1,8 +1,8 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowNorms;
+import java.util.BitSet;
 
 /**
  * Coordinate-wise mean and standard deviation of the honest rows as vectors, each rounded to float
@@ -25,11 +25,11 @@ final class HonestSpread {
 
   /** Reads the honest rows. */
   void compute(Proposals honest) {
-    computeMean(honest);
-    if (deviation.length != mean.length) {
+    if (deviation.length != honest.dimension() || mean.length != honest.dimension()) {
+      mean = new float[honest.dimension()];
       deviation = new float[mean.length];
     }
-    moments.combine(honest, 0, 1, new float[][] {deviation});
+    moments.compute(honest, mean, deviation);
   }
 
   /** How many times ‖μ‖ the spread ‖σ‖ is; 1 where that is not a number above 0. */
@@ -51,17 +51,7 @@ final class HonestSpread {
 
   /** row ← ofMean·μ + ofDeviation·σ, in double; without σ where its factor is 0. */
   void combine(double ofMean, double ofDeviation, float[] row) {
-    ColumnBlocks.forEach(
-        row.length,
-        (from, to, block) -> {
-          for (int k = from; k < to; k++) {
-            row[k] =
-                (float)
-                    (ofDeviation == 0
-                        ? ofMean * mean[k]
-                        : ofMean * mean[k] + ofDeviation * deviation[k]);
-          }
-        });
+    moments.combine(ofMean, mean, ofDeviation, deviation, row);
   }
 
   /** Makes every forged row the first. */
@@ -69,5 +59,15 @@ final class HonestSpread {
     for (int row = 1; row < forged.length; row++) {
       System.arraycopy(forged[0], 0, forged[row], 0, forged[0].length);
     }
+  }
+
+  /** row ← μ + t·direction, in double; the two arrays may be the same. */
+  void move(double t, float[] direction, float[] row) {
+    moments.combine(1, mean, t, direction, row);
+  }
+
+  /** Lowers σ to a limit at these coordinates. */
+  void limitDeviation(BitSet coordinates, float limit) {
+    coordinates.stream().forEach(c -> deviation[c] = Math.min(deviation[c], limit));
   }
 }

@@ -47,4 +47,11 @@ public final class KnownDefence implements Aggregator {
     runs++;
     defence.aggregate(proposals, out);
   }
+
+  @Override
+  public void select(Proposals proposals, float[] scratch) {
+    LongSearch.checkInterrupt();
+    runs++;
+    defence.select(proposals, scratch);
+  }
 }

@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 
 /**
@@ -11,8 +12,8 @@ import dev.garrison.core.Plugin;
  *
  * <p>Formula: {@code μ − γ·σ}, μ and σ the honest rows' coordinate-wise mean and population
  * standard deviation, each rounded to float; γ ≥ 0 the largest with {@code max_i ‖μ − γσ − x_i‖ ≤
- * max_ij ‖x_i − x_j‖}. The paper bisects; here γ is the least of the h roots of the quadratic
- * equations that the bounds are.
+ * max_ij ‖x_i − x_j‖}. A {@link Perturbation} may replace σ. The paper bisects; here γ is the least
+ * of the h roots of the quadratic equations that the bounds are.
  *
  * <p>Non-finite honest values propagate: NaN where an honest row has NaN. Where the diameter is not
  * finite, γ is 0. The view is not modified. One call at a time; the same bits for every number of
@@ -25,18 +26,22 @@ import dev.garrison.core.Plugin;
     summary = "below the mean, no farther from any honest row than these are from each other",
     paper = "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS")
 public final class MinMax implements ColludingAttack {
+  private final Perturbation perturbation;
   private final HonestSpread spread = new HonestSpread();
   private final HonestProjections projections = new HonestProjections();
   private final PairwiseDistances distances = new PairwiseDistances();
 
   /** The attack. */
-  public MinMax() {}
+  public MinMax(@ArgGroup Perturbation perturbation) {
+    this.perturbation = perturbation;
+  }
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
     spread.compute(honest);
-    projections.compute(honest, spread.mean(), spread.deviation());
+    float[] direction = perturbation.of(spread, forged[0]);
+    projections.compute(honest, spread.mean(), direction);
     distances.compute(honest.rows());
     double diameter = squaredDiameter(distances);
     double gamma = Double.POSITIVE_INFINITY;
@@ -46,7 +51,7 @@ public final class MinMax implements ColludingAttack {
           Math.min(
               gamma, HonestProjections.largest(projections.length(), -projections.dot(i), room));
     }
-    spread.combine(1, -gamma, forged[0]);
+    spread.move(-gamma, direction, forged[0]);
     HonestSpread.copyFirst(forged);
   }
 

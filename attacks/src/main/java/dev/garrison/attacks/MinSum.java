@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 
 /**
@@ -12,8 +13,8 @@ import dev.garrison.core.Plugin;
  *
  * <p>Formula: {@code μ − γ·σ}, μ and σ the honest rows' coordinate-wise mean and population
  * standard deviation, each rounded to float; γ ≥ 0 the largest with {@code Σ_i ‖μ − γσ − x_i‖² ≤
- * max_i Σ_j ‖x_i − x_j‖²}. The paper bisects; here γ is the root of the quadratic equation that the
- * bound is.
+ * max_i Σ_j ‖x_i − x_j‖²}. A {@link Perturbation} may replace σ. The paper bisects; here γ is the
+ * root of the quadratic equation that the bound is.
  *
  * <p>Non-finite honest values propagate: NaN where an honest row has NaN. Where the sums are not
  * finite, γ is 0. The view is not modified. One call at a time; the same bits for every number of
@@ -26,18 +27,22 @@ import dev.garrison.core.Plugin;
     summary = "below the mean, no farther from all honest rows together than one of these is",
     paper = "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS")
 public final class MinSum implements ColludingAttack {
+  private final Perturbation perturbation;
   private final HonestSpread spread = new HonestSpread();
   private final HonestProjections projections = new HonestProjections();
   private final PairwiseDistances distances = new PairwiseDistances();
 
   /** The attack. */
-  public MinSum() {}
+  public MinSum(@ArgGroup Perturbation perturbation) {
+    this.perturbation = perturbation;
+  }
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
     spread.compute(honest);
-    projections.compute(honest, spread.mean(), spread.deviation());
+    float[] direction = perturbation.of(spread, forged[0]);
+    projections.compute(honest, spread.mean(), direction);
     distances.compute(honest.rows());
     int h = honest.count();
     double squares = 0;
@@ -53,7 +58,7 @@ public final class MinSum implements ColludingAttack {
       most = Math.max(most, sum);
     }
     double gamma = HonestProjections.largest(h * projections.length(), -dots, most - squares);
-    spread.combine(1, -gamma, forged[0]);
+    spread.move(-gamma, direction, forged[0]);
     HonestSpread.copyFirst(forged);
   }
 }

@@ -13,8 +13,11 @@ final class Rehearsal {
   private final AdversaryView view;
   private final Proposals all;
 
-  /** Places the row at every Byzantine worker's id among the honest ones. */
-  Rehearsal(AdversaryView view, float[] forged) {
+  /**
+   * Places the row at every Byzantine worker's id among the honest ones. Only its columns [from,
+   * to) may change.
+   */
+  Rehearsal(AdversaryView view, float[] forged, int from, int to) {
     this.view = view;
     Proposals honest = view.honest();
     TreeMap<Integer, float[]> rows = new TreeMap<>();
@@ -27,7 +30,7 @@ final class Rehearsal {
             honest.step(),
             rows.keySet().stream().mapToInt(Integer::intValue).toArray(),
             rows.values().toArray(float[][]::new));
-    all.changesOnly(forged);
+    all.changesOnly(forged, from, to);
   }
 
   /**
@@ -36,20 +39,25 @@ final class Rehearsal {
    * @return whether it gave a result; not when too few rows were usable, a step the server skips
    */
   boolean run(float[] out) {
+    return attempt(() -> view.defence().aggregate(all, out));
+  }
+
+  private boolean attempt(Runnable defence) {
     all.clearExcluded();
     try {
-      view.defence().aggregate(all, out);
+      defence.run();
       return true;
     } catch (NotEnoughProposalsException skipped) {
       return false;
     }
   }
 
-  /** Whether a forged row had a part in the last run's result. */
-  boolean keptForged() {
-    return !Arrays.stream(all.excludedWorkers())
-        .boxed()
-        .toList()
-        .containsAll(view.byzantine().asList());
+  /** Whether a forged row would have a part in the result. */
+  boolean keepsForged(float[] scratch) {
+    return attempt(() -> view.defence().select(all, scratch))
+        && !Arrays.stream(all.excludedWorkers())
+            .boxed()
+            .toList()
+            .containsAll(view.byzantine().asList());
   }
 }

@@ -129,4 +129,17 @@ class BulyanAttackTest extends ColludingAttackContract {
             AttackPlugins.create("small-perturbation,gamma:4"), new float[][] {{1, 0}, {1, 10}}),
         2e-6f);
   }
+
+  @Test
+  void shiftsAllCoordinatesIfAsked() {
+    float[][] honest = {{1, 3}, {3, 1}};
+    assertArrayEquals(
+        new float[] {7, 7},
+        Views.forged(AttackPlugins.create("bulyan-attack,direction:all,gamma:5"), honest));
+    // 2 + 2γ² = 8, the squared diameter
+    assertArrayEquals(
+        new float[] {3.73205f, 3.73205f},
+        Defences.forge("bulyan-attack,direction:all", new Defences.WithMemory(), honest)[0],
+        1e-5f);
+  }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MinSumTest extends ColludingAttackContract {
@@ -49,5 +50,25 @@ class MinSumTest extends ColludingAttackContract {
     return Arrays.stream(honest)
         .mapToDouble(row -> Math.pow(Defences.distance(row, from), 2))
         .sum();
+  }
+
+  @Test
+  void bothAttacksTakeThePapersOtherDirections() {
+    // μ = (3, -4, 0), and both rows are 5 from it: the sum allows a move of 5, the diameter one of
+    // √75
+    float[][] honest = {{3, -4, 5}, {3, -4, -5}};
+    Map.of("min-sum", 5f, "min-max", (float) Math.sqrt(75))
+        .forEach(
+            (name, move) -> {
+              float each = move / (float) Math.sqrt(2);
+              assertArrayEquals(
+                  new float[] {3 - .6f * move, -4 + .8f * move, 0},
+                  Views.forged(AttackPlugins.create(name + ",direction:unit"), honest),
+                  1e-5f);
+              assertArrayEquals(
+                  new float[] {3 - each, -4 + each, 0},
+                  Views.forged(AttackPlugins.create(name + ",direction:sign"), honest),
+                  1e-5f);
+            });
   }
 }

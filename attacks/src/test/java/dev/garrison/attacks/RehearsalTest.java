@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RehearsalTest {
   /** Honest rows 0, 1, 2, … of the workers given; the others below n are Byzantine. */
   private static Rehearsal rehearsal(Aggregator defence, int n, int[] workers, float[] forged) {
-    return new Rehearsal(Views.of(honest(workers), new Cohort(n, 1), defence), forged);
+    return new Rehearsal(Views.of(honest(workers), new Cohort(n, 1), defence), forged, 0, 1);
   }
 
   private static Proposals honest(int... workers) {
@@ -47,7 +47,7 @@ class RehearsalTest {
             ImmutableSortedSet.of(0, 4),
             new Cohort(6, 2),
             new KnownDefence(recording));
-    assertTrue(new Rehearsal(view, forged).run(new float[1]));
+    assertTrue(new Rehearsal(view, forged, 0, 1).run(new float[1]));
     assertEquals(List.of("0:9.0", "1:0.0", "2:1.0", "4:9.0", "5:2.0"), seen);
   }
 
@@ -72,10 +72,10 @@ class RehearsalTest {
     float[] out = new float[1];
     // Rows 0, 1, 2, 3 and a 1 of the lowest worker: it is nearest to its neighbours
     assertTrue(rehearsal.run(out));
-    assertTrue(rehearsal.keptForged());
+    assertTrue(rehearsal.keepsForged(out));
     forged[0] = 100;
     assertTrue(rehearsal.run(out));
-    assertFalse(rehearsal.keptForged());
+    assertFalse(rehearsal.keepsForged(out));
   }
 
   @Test

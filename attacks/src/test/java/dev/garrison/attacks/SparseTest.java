@@ -25,4 +25,14 @@ class SparseTest extends ColludingAttackContract {
             new float[][] {{-8, 2, 0}, {-10, 2, 8}}),
         2e-6f);
   }
+
+  @Test
+  void theFenceLimitsTheDeviationInTheMask() {
+    // The quartiles of σ are 2.25 and 4.75, so the fence is 8.5
+    assertArrayEquals(
+        new float[] {-1, -2, -3, -17, -4, -5},
+        Views.forged(
+            AttackPlugins.create("sparse,z:1,scale:2,fence:iqr"),
+            new float[][] {{1, 2, 3, 99, 4, 5}, {-1, -2, -3, -99, -4, -5}}));
+  }
 }

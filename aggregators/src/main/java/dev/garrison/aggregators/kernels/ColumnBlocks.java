@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
+import dev.garrison.core.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
@@ -84,9 +85,13 @@ public final class ColumnBlocks {
   /** Blocks that threads take one by one. */
   private record Work(int d, int columns, int blocks, Body body, AtomicInteger next) {
     void run() {
+      long start = System.nanoTime();
       for (int block = next.getAndIncrement(); block < blocks; block = next.getAndIncrement()) {
         int from = block * columns;
         body.accept(from, from + Math.min(columns, d - from), block);
+      }
+      if (blocks > 1) {
+        Timeline.note("columns", start);
       }
     }
   }

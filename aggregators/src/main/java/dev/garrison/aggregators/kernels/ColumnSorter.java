@@ -12,13 +12,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * <p>Non-finite values are ignored at their coordinate and each spends one of the f values that may
  * be Byzantine; a coordinate without a finite value gives 0. −0 counts as less than +0.
  *
- * <p>Rows are not modified. Any thread; parallel over blocks of columns. Scratch of the size of the
- * first-level cache per thread is kept for the next call. Cost for n rows: about n·(log₂ n)²/4
+ * <p>Rows are not modified. Any thread; parallel over blocks of columns. Scratch of 1 to 2 KB per
+ * row and per thread is kept for the next call. Cost for n rows: about n·(log₂ n)²/4
  * compare-exchanges of whole vectors per vector of columns, one reading of n·d floats.
  */
 public final class ColumnSorter {
   /** A share of the first-level cache, in floats. */
-  private static final int CACHE = 8192;
+  private static final int CACHE = 6144;
 
   private final Combiner combiner;
   private final Map<Integer, SortingNetwork> networks = new ConcurrentHashMap<>();
@@ -82,7 +82,7 @@ public final class ColumnSorter {
     return finite;
   }
 
-  /** A few columns, sorted in the first-level cache. One thread at a time. */
+  /** A few columns, sorted in cache. One thread at a time. */
   private final class Segment {
     private final int width;
     private final int[][] keys;
@@ -94,15 +94,15 @@ public final class ColumnSorter {
     private int mostIgnored;
 
     Segment(int rows) {
-      this.width = Math.max(64, Math.min(512, CACHE / rows / 64 * 64));
-      this.keys = new int[rows][width];
+      this.width = Math.max(256, Math.min(512, CACHE / rows / 64 * 64));
+      this.keys = new int[SortingNetwork.padded(rows)][width];
       this.ignored = new int[width];
       this.part = new float[width];
       this.sorted = new SortedColumns(keys, ignored, width);
     }
 
     boolean fits(int rows) {
-      return keys.length == rows;
+      return keys.length == SortingNetwork.padded(rows);
     }
 
     void combine(float[][] rows, boolean finite, int f, int from, int length, float[] out, int at) {
@@ -113,7 +113,7 @@ public final class ColumnSorter {
       }
       int usableF = Math.max(0, f - dropped);
       int margin = mostIgnored == 0 ? combiner.margin(count, usableF) : 0;
-      network(count, margin).sort(keys, length);
+      network(count, margin).sortRuns(keys, count, length);
       if (mostIgnored == 0) {
         sorted.show(length, count, 0);
         combiner.combine(sorted, usableF, out, at);
@@ -179,6 +179,6 @@ public final class ColumnSorter {
   }
 
   private SortingNetwork network(int n, int margin) {
-    return networks.computeIfAbsent(n << 16 | margin, key -> new SortingNetwork(n, margin));
+    return networks.computeIfAbsent(n << 16 | margin, key -> SortingNetwork.ofRuns(n, margin));
   }
 }

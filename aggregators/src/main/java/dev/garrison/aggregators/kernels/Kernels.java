@@ -23,6 +23,9 @@ interface Kernels {
   /** For packed signs. */
   SignKernels signs();
 
+  /** For tiles of rows. */
+  TileKernels tiles();
+
   /**
    * ‖a − b‖² over {@code length} elements, a multiple of {@link #LANES}, in float: overflow gives
    * +∞, a non-finite element gives +∞ or NaN.
@@ -115,23 +118,23 @@ interface Kernels {
     return Float.intBitsToFloat(flip(key));
   }
 
-  /** Sums the 32 lanes from {@code at} as a fixed tree, upper half onto lower; overwrites them. */
+  /** Sums the 32 lanes from {@code at} as a fixed tree, upper half onto lower. */
   static float fold(float[] lanes, int at) {
-    for (int half = LANES / 2; half > 0; half /= 2) {
-      for (int i = at; i < at + half; i++) {
-        lanes[i] += lanes[i + half];
-      }
-    }
-    return lanes[at];
+    return (eight(lanes, at) + eight(lanes, at + 2))
+        + (eight(lanes, at + 1) + eight(lanes, at + 3));
   }
 
   /** As {@link #fold(float[], int)}, of {@link #WIDE_LANES} lanes. */
   static double fold(double[] lanes, int at) {
-    for (int half = WIDE_LANES / 2; half > 0; half /= 2) {
-      for (int i = at; i < at + half; i++) {
-        lanes[i] += lanes[i + half];
-      }
-    }
-    return lanes[at];
+    return (four(lanes, at) + four(lanes, at + 2)) + (four(lanes, at + 1) + four(lanes, at + 3));
+  }
+
+  private static float eight(float[] x, int at) {
+    return ((x[at] + x[at + 16]) + (x[at + 8] + x[at + 24]))
+        + ((x[at + 4] + x[at + 20]) + (x[at + 12] + x[at + 28]));
+  }
+
+  private static double four(double[] x, int at) {
+    return (x[at] + x[at + 8]) + (x[at + 4] + x[at + 12]);
   }
 }

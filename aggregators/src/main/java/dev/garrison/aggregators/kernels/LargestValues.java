@@ -4,11 +4,15 @@ import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
- * Finds the entries of greatest absolute value, by radix selection. Five readings of the vector.
+ * Finds the entries of greatest absolute value, by radix selection. Four readings of the vector.
  * Any thread.
  */
 public final class LargestValues {
-  private static final int DIGITS = 256;
+  private static final int BITS = 11;
+  private static final int DIGITS = 1 << BITS;
+
+  /** The k largest are all above this size, and the first {@code ties} of it. */
+  private record Cut(int size, int ties) {}
 
   private LargestValues() {}
 
@@ -19,19 +23,44 @@ public final class LargestValues {
    * @param k from 0 to the vector's length
    */
   public static void find(float[] values, int k, IntConsumer index) {
+    Cut cut = cut(values, k);
+    int left = cut.ties;
+    for (int c = 0; c < values.length; c++) {
+      int size = size(values[c]);
+      if (size > cut.size || (size == cut.size && left-- > 0)) {
+        index.accept(c);
+      }
+    }
+  }
+
+  /** Sets all entries to 0 that {@link #find} would not report. */
+  public static void keep(float[] values, int k) {
+    Cut cut = cut(values, k);
+    int left = cut.ties;
+    for (int c = 0; c < values.length; c++) {
+      int size = size(values[c]);
+      if (size != cut.size || left-- <= 0) {
+        // A mask, since no processor predicts which entries are large
+        values[c] =
+            Float.intBitsToFloat(Float.floatToRawIntBits(values[c]) & ((cut.size - size) >> 31));
+      }
+    }
+  }
+
+  private static Cut cut(float[] values, int k) {
     if (k == 0) {
-      return;
+      return new Cut(Integer.MAX_VALUE, 0);
     }
     int threshold = 0;
     int known = 0;
     int left = k;
     int[] counts = new int[DIGITS];
-    for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+    for (int shift : new int[] {31 - BITS, 31 - 2 * BITS, 0}) {
       Arrays.fill(counts, 0);
       for (float value : values) {
         int size = size(value);
         if ((size & known) == threshold) {
-          counts[(size >>> shift) % DIGITS]++;
+          counts[(size >>> shift) & (DIGITS - 1)]++;
         }
       }
       int digit = DIGITS - 1;
@@ -41,12 +70,7 @@ public final class LargestValues {
       threshold |= digit << shift;
       known |= (DIGITS - 1) << shift;
     }
-    for (int c = 0; c < values.length; c++) {
-      int size = size(values[c]);
-      if (size > threshold || (size == threshold && left-- > 0)) {
-        index.accept(c);
-      }
-    }
+    return new Cut(threshold, left);
   }
 
   private static int size(float value) {

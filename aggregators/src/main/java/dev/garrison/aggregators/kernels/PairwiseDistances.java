@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.kernels;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
+import java.util.List;
 
 /**
  * All pairwise squared distances of n rows of length d, and which rows are finite, in one pass.
@@ -19,6 +19,13 @@ public final class PairwiseDistances {
   /** Rows whose segments stay in the second-level cache while all others pass by; even. */
   private static final int TILE = 24;
 
+  /** The different arrays among the rows: n of them. Only they are measured. */
+  private float[][] distinct = {};
+
+  /** For each row, its number among those. */
+  private int[] index = {};
+
+  private int columns;
   private int n;
   private int pairs;
   private double[] partial = {};
@@ -33,7 +40,7 @@ public final class PairwiseDistances {
    */
   public void compute(float[][] rows) {
     computeInFloat(rows);
-    measureOverflowed(rows);
+    measureOverflowed();
   }
 
   /**
@@ -43,7 +50,10 @@ public final class PairwiseDistances {
    * @param rows at least one, of equal length
    */
   public void computeInFloat(float[][] rows) {
-    n = rows.length;
+    List<float[]> arrays = Arrays.stream(rows).distinct().toList();
+    distinct = arrays.toArray(float[][]::new);
+    index = Arrays.stream(rows).mapToInt(arrays::indexOf).toArray();
+    n = distinct.length;
     occasion = null;
     pairs = n * (n - 1) / 2;
     int d = rows[0].length;
@@ -53,7 +63,7 @@ public final class PairwiseDistances {
             "rows: expected equal lengths, got " + d + " and " + row.length);
       }
     }
-    int columns = ColumnBlocks.columnsFor(d, pairs);
+    columns = ColumnBlocks.columnsFor(d, rows.length * (rows.length - 1) / 2);
     int blocks = ColumnBlocks.count(d, columns);
     if (partial.length < blocks * pairs) {
       partial = new double[blocks * pairs];
@@ -64,7 +74,7 @@ public final class PairwiseDistances {
     }
     Arrays.fill(finite, true);
     Arrays.fill(partial, 0, blocks * pairs, 0);
-    ColumnBlocks.forEach(d, columns, (from, to, block) -> block(rows, from, to, block * pairs));
+    ColumnBlocks.forEach(d, columns, (from, to, block) -> block(distinct, from, to, block * pairs));
     addUp(blocks);
   }
 
@@ -75,41 +85,43 @@ public final class PairwiseDistances {
    * @param same stands for these rows
    * @param changing the only array among them that changes between such calls; it may be several
    *     rows
+   * @param from first column that changes
+   * @param to after the last one
    */
-  public void compute(float[][] rows, Object same, float[] changing) {
+  public void compute(float[][] rows, Object same, float[] changing, int from, int to) {
     if (occasion == same) {
-      remeasure(rows, changing);
+      remeasure(changing, from / columns, ColumnBlocks.count(to, columns));
       if (areUsual()) {
         return;
       }
     }
     computeInFloat(rows);
     occasion = areUsual() ? same : null;
-    measureOverflowed(rows);
+    measureOverflowed();
   }
 
   private boolean areUsual() {
     return n > 1 && Arrays.stream(squared).allMatch(Double::isFinite);
   }
 
-  private void remeasure(float[][] rows, float[] changing) {
-    int columns = ColumnBlocks.columnsFor(changing.length, pairs);
-    int[] copies = IntStream.range(0, n).filter(i -> rows[i] == changing).toArray();
+  private void remeasure(float[] changing, int firstBlock, int endBlock) {
+    int i = Arrays.asList(distinct).indexOf(changing);
     ColumnBlocks.forEach(
-        changing.length,
-        columns,
-        (from, to, block) -> {
+        i < 0 ? 0 : endBlock - firstBlock,
+        1,
+        (k, next, unused) -> {
+          int block = firstBlock + k;
+          int from = block * columns;
+          int to = from + Math.min(columns, changing.length - from);
           float[] scratch = Segments.scratch();
           for (int j = 0; j < n; j++) {
-            double sum = 0;
-            for (int start = from, length; start < to; start += length) {
-              length = Segments.length(start, to);
-              sum += Segments.squaredDistance(changing, rows[j], start, length, scratch);
-            }
-            for (int i : copies) {
-              if (i != j) {
-                partial[block * pairs + pair(Math.min(i, j), Math.max(i, j))] = sum;
+            if (j != i) {
+              double sum = 0;
+              for (int start = from, length; start < to; start += length) {
+                length = Segments.length(start, to);
+                sum += Segments.squaredDistance(changing, distinct[j], start, length, scratch);
               }
+              partial[block * pairs + pair(Math.min(i, j), Math.max(i, j))] = sum;
             }
           }
         });
@@ -118,26 +130,26 @@ public final class PairwiseDistances {
 
   /** Number of rows last read. */
   public int count() {
-    return n;
+    return index.length;
   }
 
   /** Whether a row has no NaN or infinite entry. */
   public boolean isFinite(int i) {
-    return finite[i];
+    return finite[index[i]];
   }
 
   /** D_ij², of finite rows. */
   public double squared(int i, int j) {
-    return squared[i * n + j];
+    return squared[index[i] * n + index[j]];
   }
 
-  private void measureOverflowed(float[][] rows) {
+  private void measureOverflowed() {
     int[] first = new int[pairs];
     int[] second = new int[pairs];
     int count = 0;
     for (int i = 0; i < n; i++) {
       for (int j = i + 1; j < n; j++) {
-        if (finite[i] && finite[j] && squared(i, j) == Double.POSITIVE_INFINITY) {
+        if (finite[i] && finite[j] && squared[i * n + j] == Double.POSITIVE_INFINITY) {
           first[count] = i;
           second[count++] = j;
         }
@@ -146,12 +158,23 @@ public final class PairwiseDistances {
     if (count > 0) {
       first = Arrays.copyOf(first, count);
       second = Arrays.copyOf(second, count);
-      double[] measured = new WideDistances(rows, first, second).compute();
+      double[] measured = new WideDistances(distinct, first, second).compute(overflowedPairs());
       for (int k = 0; k < count; k++) {
         squared[first[k] * n + second[k]] = measured[k];
         squared[second[k] * n + first[k]] = measured[k];
       }
     }
+  }
+
+  /** Copies count, so that blocks and bits do not depend on which rows share an array. */
+  private int overflowedPairs() {
+    int count = 0;
+    for (int i = 0; i < index.length; i++) {
+      for (int j = 0; j < i; j++) {
+        count += isFinite(i) && isFinite(j) && squared(i, j) == Double.POSITIVE_INFINITY ? 1 : 0;
+      }
+    }
+    return count;
   }
 
   private void block(float[][] rows, int from, int to, int at) {

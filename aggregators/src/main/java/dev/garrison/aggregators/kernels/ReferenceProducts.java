@@ -78,9 +78,10 @@ public final class ReferenceProducts {
     double[] scratch = strip.scratch();
     for (int start = from; start < to; start += STRIP) {
       int length = Math.min(STRIP, to - start);
-      int padded = widen(reference, start, length, strip.reference());
+      int padded = RowGram.padded(length);
+      RowGram.widen(reference, start, length, strip.reference());
       for (int i = 0; i < rows.length; i++) {
-        widen(rows[i], start, length, strip.row());
+        RowGram.widen(rows[i], start, length, strip.row());
         Vectors.kernels()
             .products(
                 strip.row(), strip.reference(), strip.row(), strip.reference(), padded, scratch);
@@ -91,16 +92,6 @@ public final class ReferenceProducts {
       partial[at + 2 * rows.length] += scratch[3];
     }
     idle.offer(strip);
-  }
-
-  /** Copies columns to the front of a strip; returns how many with zeros up to whole lanes. */
-  private static int widen(float[] row, int start, int length, double[] wide) {
-    for (int k = 0; k < length; k++) {
-      wide[k] = row[start + k];
-    }
-    int padded = (length + Kernels.WIDE_LANES - 1) / Kernels.WIDE_LANES * Kernels.WIDE_LANES;
-    Arrays.fill(wide, length, padded, 0);
-    return padded;
   }
 
   /** The cosine of a row's angle to the reference; 0 if either is zero. */

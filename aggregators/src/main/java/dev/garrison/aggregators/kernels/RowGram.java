@@ -91,9 +91,7 @@ public final class RowGram {
 
   /** Columns from {@code start} on as doubles, then zeros up to a multiple of the lanes. */
   static void widen(float[] row, int start, int length, double[] wide) {
-    for (int k = 0; k < length; k++) {
-      wide[k] = row[start + k];
-    }
+    Vectors.widen(row, start, wide, length);
     Arrays.fill(wide, length, padded(length), 0);
   }
 

@@ -15,10 +15,11 @@ import java.util.stream.IntStream;
  */
 public final class RowMixtures {
   /** Columns at a time, so that rows and means stay in the second-level cache. */
-  private static final int PART = 512;
+  private static final int PART = MixingTiles.PART;
 
   private final ColumnSorter sorter;
   private final boolean ofFinite;
+  private final MixingTiles tiles = new MixingTiles();
   private final ConcurrentLinkedQueue<float[][]> idle = new ConcurrentLinkedQueue<>();
 
   /**
@@ -46,7 +47,32 @@ public final class RowMixtures {
    */
   public void combine(float[][][] groups, int f, float[] out) {
     int[] first = firstOfEach(groups);
-    ColumnBlocks.forEach(out.length, (from, to, block) -> combine(groups, first, f, from, to, out));
+    int[] distinct = IntStream.range(0, first.length).filter(g -> first[g] == g).toArray();
+    MixingTiles.Mixing mixing =
+        tiles.new Mixing(IntStream.of(distinct).mapToObj(g -> groups[g]).toArray(float[][][]::new));
+    ColumnBlocks.forEach(
+        out.length,
+        (from, to, block) -> {
+          float[][] taken = idle.poll();
+          float[][] scratch =
+              taken != null && taken.length == groups.length
+                  ? taken
+                  : new float[groups.length][PART];
+          float[][] means = new float[groups.length][];
+          Arrays.setAll(means, g -> scratch[Arrays.binarySearch(distinct, first[g])]);
+          for (int start = from; start < to; start += PART) {
+            int length = Math.min(PART, to - start);
+            if (ofFinite) {
+              for (int g : distinct) {
+                RowMeans.meanOfFinite(groups[g], start, length, Float.NaN, means[g], 0);
+              }
+            } else {
+              mixing.means(start, length, scratch, 0);
+            }
+            sorter.combine(means, f, 0, length, out, start);
+          }
+          idle.offer(scratch);
+        });
   }
 
   /** For each group, the number of the first one that has the very same arrays. */
@@ -55,31 +81,5 @@ public final class RowMixtures {
     return IntStream.range(0, groups.length)
         .map(g -> seen.computeIfAbsent(Arrays.asList(groups[g]), group -> g))
         .toArray();
-  }
-
-  private void combine(float[][][] groups, int[] first, int f, int from, int to, float[] out) {
-    float[][] taken = idle.poll();
-    float[][] scratch =
-        taken != null && taken.length == groups.length ? taken : new float[groups.length][PART];
-    float[][] means = new float[groups.length][];
-    Arrays.setAll(means, g -> scratch[first[g]]);
-    for (int start = from; start < to; start += PART) {
-      int length = Math.min(PART, to - start);
-      for (int g = 0; g < groups.length; g++) {
-        if (first[g] == g) {
-          mean(groups[g], start, length, means[g]);
-        }
-      }
-      sorter.combine(means, f, 0, length, out, start);
-    }
-    idle.offer(scratch);
-  }
-
-  private void mean(float[][] group, int from, int length, float[] out) {
-    if (ofFinite) {
-      RowMeans.meanOfFinite(group, from, length, Float.NaN, out, 0);
-    } else {
-      RowMeans.mean(group, from, length, out, 0);
-    }
   }
 }

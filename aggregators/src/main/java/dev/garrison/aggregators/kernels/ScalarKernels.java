@@ -6,6 +6,7 @@ final class ScalarKernels implements Kernels {
   private static final int EXPONENT = 0x7f80_0000;
 
   private final SignKernels signs = new ScalarSignKernels();
+  private final TileKernels tiles = new ScalarTileKernels(this);
 
   @Override
   public String name() {
@@ -15,6 +16,11 @@ final class ScalarKernels implements Kernels {
   @Override
   public SignKernels signs() {
     return signs;
+  }
+
+  @Override
+  public TileKernels tiles() {
+    return tiles;
   }
 
   @Override

@@ -10,6 +10,9 @@ import java.util.Arrays;
  * Art of Computer Programming 3, algorithm 5.2.2M.
  */
 final class SortingNetwork {
+  /** Wires that are sorted in registers. */
+  private static final int RUN = 4;
+
   /** Pairs of wires, the lesser value goes to the first, in the order they are applied. */
   private final int[] comparators;
 
@@ -26,15 +29,41 @@ final class SortingNetwork {
     return comparators.length / 2;
   }
 
-  /** Sorts the first {@code length} columns of wires 0 … n − 1. */
-  void sort(int[][] wires, int length) {
-    Kernels kernels = Vectors.kernels();
+  /** A network for {@link #sortRuns} of n values, without {@code margin} outputs at either end. */
+  static SortingNetwork ofRuns(int n, int margin) {
+    return new SortingNetwork(padded(n) / RUN, margin / RUN);
+  }
+
+  /** Wires that {@link #sortRuns} needs for n values. */
+  static int padded(int n) {
+    return ColumnBlocks.count(n, RUN) * RUN;
+  }
+
+  /**
+   * Sorts the first {@code length} columns of wires 0 … n − 1. Each comparator merges two sorted
+   * runs of wires in registers, which halves the stores (Knuth, exercise 5.3.4-38).
+   *
+   * @param wires {@link #padded} many, of whole {@link Kernels#LANES}; what lies beyond n or the
+   *     length is overwritten
+   */
+  void sortRuns(int[][] wires, int n, int length) {
+    TileKernels kernels = Vectors.kernels().tiles();
+    int whole = ColumnBlocks.count(length, Kernels.LANES) * Kernels.LANES;
+    for (int i = n; i < padded(n); i++) {
+      Arrays.fill(wires[i], 0, whole, Integer.MAX_VALUE);
+    }
+    for (int i = 0; i < n; i += RUN) {
+      kernels.sortFour(wires, i, whole);
+    }
     for (int c = 0; c < comparators.length; c += 2) {
-      kernels.compareExchange(wires[comparators[c]], wires[comparators[c + 1]], length);
+      kernels.mergeFours(wires, RUN * comparators[c], RUN * comparators[c + 1], whole);
     }
   }
 
-  /** As above; what {@code tags} hold of each value goes where it goes. */
+  /**
+   * Sorts the first {@code length} columns, wire by wire; what {@code tags} hold of each value goes
+   * where it goes.
+   */
   void sort(int[][] wires, int[][] tags, int length) {
     Kernels kernels = Vectors.kernels();
     for (int c = 0; c < comparators.length; c += 2) {

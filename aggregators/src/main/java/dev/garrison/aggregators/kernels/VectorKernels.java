@@ -23,6 +23,7 @@ final class VectorKernels implements Kernels {
   private static final int WIDE_WIDTH = DOUBLES.length();
 
   private final SignKernels signs = new VectorSignKernels();
+  private final TileKernels tiles = new VectorTileKernels();
 
   /** Whether this machine's vectors are of a width that is provided for. */
   VectorKernels() {
@@ -42,16 +43,45 @@ final class VectorKernels implements Kernels {
   }
 
   @Override
+  public TileKernels tiles() {
+    return tiles;
+  }
+
+  @Override
   public float squaredDistance(
       float[] a, int aFrom, float[] b, int bFrom, int length, float[] scratch) {
-    for (int lane = 0; lane < LANES; lane += WIDTH) {
-      FloatVector sum = FloatVector.zero(FLOATS);
+    // Up to four strips at a time, so that no addition waits for the one before
+    for (int lane = 0; lane < LANES; lane += 4 * WIDTH) {
+      FloatVector sum0 = FloatVector.zero(FLOATS);
+      FloatVector sum1 = sum0;
+      FloatVector sum2 = sum0;
+      FloatVector sum3 = sum0;
       for (int k = lane; k < length; k += LANES) {
-        FloatVector x = load(a, aFrom + k);
-        FloatVector y = load(b, bFrom + k);
-        sum = square(x.sub(y)).add(sum);
+        FloatVector off0 =
+            FloatVector.fromArray(FLOATS, a, aFrom + k)
+                .sub(FloatVector.fromArray(FLOATS, b, bFrom + k));
+        sum0 = off0.mul(off0).add(sum0);
+        FloatVector off1 =
+            FloatVector.fromArray(FLOATS, a, aFrom + k + WIDTH)
+                .sub(FloatVector.fromArray(FLOATS, b, bFrom + k + WIDTH));
+        sum1 = off1.mul(off1).add(sum1);
+        if (2 * WIDTH < LANES) {
+          FloatVector off2 =
+              FloatVector.fromArray(FLOATS, a, aFrom + k + 2 * WIDTH)
+                  .sub(FloatVector.fromArray(FLOATS, b, bFrom + k + 2 * WIDTH));
+          sum2 = off2.mul(off2).add(sum2);
+          FloatVector off3 =
+              FloatVector.fromArray(FLOATS, a, aFrom + k + 3 * WIDTH)
+                  .sub(FloatVector.fromArray(FLOATS, b, bFrom + k + 3 * WIDTH));
+          sum3 = off3.mul(off3).add(sum3);
+        }
       }
-      FloatVector.zero(FLOATS).add(sum).intoArray(scratch, lane);
+      FloatVector.zero(FLOATS).add(sum0).intoArray(scratch, lane);
+      FloatVector.zero(FLOATS).add(sum1).intoArray(scratch, lane + WIDTH);
+      if (2 * WIDTH < LANES) {
+        FloatVector.zero(FLOATS).add(sum2).intoArray(scratch, lane + 2 * WIDTH);
+        FloatVector.zero(FLOATS).add(sum3).intoArray(scratch, lane + 3 * WIDTH);
+      }
     }
     return Kernels.fold(scratch, 0);
   }
@@ -129,10 +159,11 @@ final class VectorKernels implements Kernels {
   public boolean allFinite(float[] a, int from, int to) {
     FloatVector zeros = FloatVector.zero(FLOATS);
     int i = from;
-    for (; i <= to - WIDTH; i += WIDTH) {
+    for (; i <= to - 2 * WIDTH; i += 2 * WIDTH) {
       FloatVector x = load(a, i);
-      // 0 for a finite x, NaN otherwise
-      zeros = x.sub(x).add(zeros);
+      FloatVector y = load(a, i + WIDTH);
+      // 0 if both are finite, NaN otherwise
+      zeros = x.sub(x).mul(y).add(zeros);
     }
     boolean finite = FloatVector.zero(FLOATS).add(zeros).reduceLanes(VectorOperators.ADD) == 0;
     for (; i < to; i++) {

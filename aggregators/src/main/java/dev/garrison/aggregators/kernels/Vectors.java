@@ -87,4 +87,14 @@ public final class Vectors {
     float near = (float) value;
     return Float.isInfinite(near) ? Math.copySign(Float.MAX_VALUE, near) : near;
   }
+
+  /** Copies {@code length} floats to the front of {@code wide}. */
+  public static void widen(float[] row, int from, double[] wide, int length) {
+    kernels().tiles().widen(row, from, wide, length);
+  }
+
+  /** Rounds the first {@code length} doubles to floats, from {@code at} on. */
+  public static void narrow(double[] wide, float[] out, int at, int length) {
+    kernels().tiles().narrow(wide, out, at, length);
+  }
 }

@@ -28,10 +28,10 @@ final class WideDistances {
   }
 
   /** The squared distance of each pair. */
-  double[] compute() {
+  double[] compute(int pairsWithCopies) {
     int pairs = first.length;
     int d = rows[0].length;
-    int columns = ColumnBlocks.columnsFor(d, pairs);
+    int columns = ColumnBlocks.columnsFor(d, pairsWithCopies);
     int blocks = ColumnBlocks.count(d, columns);
     double[] partial = new double[blocks * pairs];
     ColumnBlocks.forEach(d, columns, (from, to, block) -> block(from, to, partial, block * pairs));

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.primitives.Floats;
@@ -27,5 +28,9 @@ class LargestValuesTest {
             .sorted()
             .toList(),
         found);
+    float[] kept = new float[twice.length];
+    found.forEach(c -> kept[c] = twice[c]);
+    LargestValues.keep(twice, k);
+    assertArrayEquals(kept, twice);
   }
 }

@@ -130,4 +130,22 @@ class PairwiseDistancesTest {
       }
     }
   }
+
+  @Test
+  void sharedArraysAndChangedColumnsGiveTheBitsOfAFreshCall() {
+    float[][] rows = rows(4, 7, 9000);
+    rows[5] = rows[1];
+    for (int column : new int[] {0, 4095, 4096, 8999}) {
+      Object occasion = new Object();
+      for (float value : new float[] {1, 2, 1e30f, 3, 4}) {
+        rows[1][column] = value;
+        distances.compute(rows, occasion, rows[1], column, column + 1);
+        PairwiseDistances fresh = new PairwiseDistances();
+        fresh.compute(Arrays.stream(rows).map(float[]::clone).toArray(float[][]::new));
+        for (int k = 0; k < 49; k++) {
+          assertEquals(fresh.squared(k / 7, k % 7), distances.squared(k / 7, k % 7));
+        }
+      }
+    }
+  }
 }

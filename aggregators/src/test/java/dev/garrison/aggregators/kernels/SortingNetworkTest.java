@@ -13,20 +13,21 @@ class SortingNetworkTest {
   @Test
   void sortsEveryInputOfZerosAndOnes() {
     // Knuth's zero-one principle: then it sorts everything
-    for (int n = 1; n <= 12; n++) {
+    for (int n = 1; n <= 17; n++) {
       for (int margin = 0; 2 * margin < n; margin++) {
         int columns = 1 << n;
-        int[][] wires = new int[n][columns];
+        int[][] wires = new int[SortingNetwork.padded(n)][Math.max(32, columns)];
         for (int input = 0; input < columns; input++) {
           for (int i = 0; i < n; i++) {
             wires[i][input] = input >> i & 1;
           }
         }
-        new SortingNetwork(n, margin).sort(wires, columns);
+        SortingNetwork.ofRuns(n, margin).sortRuns(wires, n, columns);
+        String where = "n=" + n + ", margin=" + margin;
         for (int input = 0; input < columns; input++) {
           int zeros = n - Integer.bitCount(input);
           for (int i = margin; i < n - margin; i++) {
-            assertEquals(i < zeros ? 0 : 1, wires[i][input], "n=" + n + ", margin=" + margin);
+            assertEquals(i < zeros ? 0 : 1, wires[i][input], where);
           }
         }
       }
@@ -37,20 +38,20 @@ class SortingNetworkTest {
   void sortsLargeNumbersOfWires() {
     SplittableRandom random = new SplittableRandom(1);
     for (int n : new int[] {13, 20, 33, 64, 100, 257}) {
-      int[][] wires = new int[n][50];
+      int[][] wires = new int[SortingNetwork.padded(n)][64];
       for (int[] wire : wires) {
         Arrays.setAll(wire, k -> random.nextInt(1000));
       }
-      int[][] expected = new int[n][50];
-      for (int k = 0; k < 50; k++) {
+      int[][] expected = new int[n][64];
+      for (int k = 0; k < 64; k++) {
         int column = k;
-        int[] sorted = Arrays.stream(wires).mapToInt(wire -> wire[column]).sorted().toArray();
+        int[] sorted = Arrays.stream(wires, 0, n).mapToInt(wire -> wire[column]).sorted().toArray();
         for (int i = 0; i < n; i++) {
           expected[i][k] = sorted[i];
         }
       }
-      new SortingNetwork(n, 0).sort(wires, 50);
-      assertArrayEquals(expected, wires, "seed 1, n=" + n);
+      SortingNetwork.ofRuns(n, 0).sortRuns(wires, n, 64);
+      assertArrayEquals(expected, Arrays.copyOf(wires, n), "seed 1, n=" + n);
     }
   }
 

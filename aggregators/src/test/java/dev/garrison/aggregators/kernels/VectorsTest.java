@@ -230,4 +230,23 @@ class VectorsTest {
     }
     return values;
   }
+
+  @Test
+  void conversionsAreCastsAndTouchTheirRangeOnly() {
+    for (int length : LENGTHS) {
+      float[] row = values(1, 520, true);
+      double[] wide = new double[520];
+      Vectors.widen(row, 5, wide, length);
+      float[] expected = row.clone();
+      for (int k = 0; k < wide.length; k++) {
+        assertEquals(k < length ? row[5 + k] : 0, wide[k]);
+        wide[k] *= 1.1;
+        if (k < length) {
+          expected[3 + k] = (float) wide[k];
+        }
+      }
+      Vectors.narrow(wide, row, 3, length);
+      assertArrayEquals(expected, row);
+    }
+  }
 }

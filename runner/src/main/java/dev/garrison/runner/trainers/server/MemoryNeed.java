@@ -1,5 +1,7 @@
 package dev.garrison.runner.trainers.server;
 
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Pipeline;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.core.ArrayLength;
@@ -46,7 +48,8 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
       WorkerSettings settings,
       Codec codec,
       int lanes,
-      int slots) {
+      int slots,
+      Aggregator defence) {
     DataShape shape = experiment.train().shape();
     int evaluated = Math.min(experiment.evalBatchSize(), experiment.test().size());
     long example = shape.features() + 1L;
@@ -60,6 +63,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     long batch = lanes * experiment.batchSize() * example;
     // A worker's own copy of the parameters, in the heap and as a tensor
     long local = config.rounds().localSteps() > 0 ? lanes * vector : 0;
+    int fused = defence instanceof Pipeline pipeline && pipeline.isFused() ? 1 : 0;
     long evaluation = evaluated * example;
     return new MemoryNeed(
         settings.count() * row + momenta,
@@ -67,7 +71,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
         Float.BYTES * evaluation
             // A checkpoint keeps the momenta while the workers compute the next ones
             + momenta
-            + config.preAggregators().size() * settings.count() * vector
+            + (config.preAggregators().size() - fused) * settings.count() * vector
             + local
             + SERVER_VECTORS * vector,
         // The parameters before and after a step, and for each lane the gradient in pieces and

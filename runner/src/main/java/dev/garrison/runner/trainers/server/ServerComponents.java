@@ -184,7 +184,8 @@ final class ServerComponents implements AutoCloseable {
                 settings,
                 codec.codec(),
                 transport.lanes(),
-                optimizer.slots().size())
+                optimizer.slots().size(),
+                defence.pipeline())
             .check();
     serverGradient =
         UnusedOptions.asks(registry, config, TrustedGradient.class)

@@ -1,0 +1,91 @@
+package dev.garrison.aggregators.kernels;
+
+/** The twin of the vector loops in plain Java. */
+final class ScalarTileKernels implements TileKernels {
+  private static final int COLUMNS = 64;
+  private final Kernels plain;
+
+  ScalarTileKernels(Kernels plain) {
+    this.plain = plain;
+  }
+
+  @Override
+  public int columns() {
+    return COLUMNS;
+  }
+
+  @Override
+  public void sum(float[] tile, int[] terms, int at) {
+    for (int k = 0; k < COLUMNS; k += 8) {
+      float s0 = -0f;
+      float s1 = -0f;
+      float s2 = -0f;
+      float s3 = -0f;
+      float s4 = -0f;
+      float s5 = -0f;
+      float s6 = -0f;
+      float s7 = -0f;
+      for (int term : terms) {
+        s0 += tile[term + k];
+        s1 += tile[term + k + 1];
+        s2 += tile[term + k + 2];
+        s3 += tile[term + k + 3];
+        s4 += tile[term + k + 4];
+        s5 += tile[term + k + 5];
+        s6 += tile[term + k + 6];
+        s7 += tile[term + k + 7];
+      }
+      tile[at + k] = s0;
+      tile[at + k + 1] = s1;
+      tile[at + k + 2] = s2;
+      tile[at + k + 3] = s3;
+      tile[at + k + 4] = s4;
+      tile[at + k + 5] = s5;
+      tile[at + k + 6] = s6;
+      tile[at + k + 7] = s7;
+    }
+  }
+
+  @Override
+  public void divide(float[] tile, int from, float n, float[] out, int at) {
+    for (int k = 0; k < COLUMNS; k++) {
+      out[at + k] = tile[from + k] / n;
+    }
+  }
+
+  @Override
+  public void sortFour(int[][] wires, int first, int length) {
+    plain.compareExchange(wires[first], wires[first + 1], length);
+    plain.compareExchange(wires[first + 2], wires[first + 3], length);
+    plain.compareExchange(wires[first], wires[first + 2], length);
+    plain.compareExchange(wires[first + 1], wires[first + 3], length);
+    plain.compareExchange(wires[first + 1], wires[first + 2], length);
+  }
+
+  @Override
+  public void mergeFours(int[][] wires, int low, int high, int length) {
+    plain.compareExchange(wires[low], wires[high], length);
+    plain.compareExchange(wires[low + 1], wires[high + 1], length);
+    plain.compareExchange(wires[low + 2], wires[high + 2], length);
+    plain.compareExchange(wires[low + 3], wires[high + 3], length);
+    plain.compareExchange(wires[low + 2], wires[high], length);
+    plain.compareExchange(wires[low + 3], wires[high + 1], length);
+    plain.compareExchange(wires[low + 1], wires[low + 2], length);
+    plain.compareExchange(wires[low + 3], wires[high], length);
+    plain.compareExchange(wires[high + 1], wires[high + 2], length);
+  }
+
+  @Override
+  public void widen(float[] row, int from, double[] wide, int length) {
+    for (int k = 0; k < length; k++) {
+      wide[k] = row[from + k];
+    }
+  }
+
+  @Override
+  public void narrow(double[] wide, float[] out, int at, int length) {
+    for (int k = 0; k < length; k++) {
+      out[at + k] = (float) wide[k];
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package dev.garrison.aggregators.kernels;
+
+/**
+ * Loops that keep many values in registers, and conversions. The rules of {@link Kernels} hold for
+ * them.
+ */
+interface TileKernels {
+  /** Columns of a tile. No result depends on it. */
+  int columns();
+
+  /**
+   * Adds stretches of {@link #columns} elements, which begin at {@code terms}, in that order. The
+   * sum goes to {@code at}.
+   */
+  void sum(float[] tile, int[] terms, int at);
+
+  /** Writes {@link #columns} elements, each divided by n. */
+  void divide(float[] tile, int from, float n, float[] out, int at);
+
+  /**
+   * Sorts each column of the four wires from {@code first} on. The length is a multiple of {@link
+   * Kernels#LANES}.
+   */
+  void sortFour(int[][] wires, int first, int length);
+
+  /**
+   * Merges two runs of four sorted wires: the lesser values go to the run at {@code low}. Length as
+   * above.
+   */
+  void mergeFours(int[][] wires, int low, int high, int length);
+
+  /** Copies floats to the front of {@code wide}. */
+  void widen(float[] row, int from, double[] wide, int length);
+
+  /** Rounds the front of {@code wide} to floats. */
+  void narrow(double[] wide, float[] out, int at, int length);
+}

@@ -1,0 +1,156 @@
+package dev.garrison.aggregators.kernels;
+
+import jdk.incubator.vector.DoubleVector;
+import jdk.incubator.vector.FloatVector;
+import jdk.incubator.vector.IntVector;
+import jdk.incubator.vector.VectorOperators;
+import jdk.incubator.vector.VectorSpecies;
+
+/**
+ * With {@code jdk.incubator.vector}. The loops call no helpers: the JIT stops inlining those in a
+ * method of this size, and vectors then become objects.
+ */
+final class VectorTileKernels implements TileKernels {
+  private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
+  private static final VectorSpecies<Integer> INTS = IntVector.SPECIES_PREFERRED;
+  private static final VectorSpecies<Double> DOUBLES = DoubleVector.SPECIES_PREFERRED;
+  private static final int WIDTH = FLOATS.length();
+  private static final int WIDE_WIDTH = DOUBLES.length();
+
+  @Override
+  public int columns() {
+    return 8 * WIDTH;
+  }
+
+  @Override
+  public void sum(float[] tile, int[] terms, int at) {
+    // Adding −0 changes no value, and no sign
+    FloatVector none = FloatVector.broadcast(FLOATS, -0f);
+    FloatVector s0 = none;
+    FloatVector s1 = none;
+    FloatVector s2 = none;
+    FloatVector s3 = none;
+    FloatVector s4 = none;
+    FloatVector s5 = none;
+    FloatVector s6 = none;
+    FloatVector s7 = none;
+    for (int term : terms) {
+      s7 = FloatVector.fromArray(FLOATS, tile, term + 7 * WIDTH).add(s7);
+      s6 = FloatVector.fromArray(FLOATS, tile, term + 6 * WIDTH).add(s6);
+      s5 = FloatVector.fromArray(FLOATS, tile, term + 5 * WIDTH).add(s5);
+      s4 = FloatVector.fromArray(FLOATS, tile, term + 4 * WIDTH).add(s4);
+      s3 = FloatVector.fromArray(FLOATS, tile, term + 3 * WIDTH).add(s3);
+      s2 = FloatVector.fromArray(FLOATS, tile, term + 2 * WIDTH).add(s2);
+      s1 = FloatVector.fromArray(FLOATS, tile, term + WIDTH).add(s1);
+      s0 = FloatVector.fromArray(FLOATS, tile, term).add(s0);
+    }
+    none.add(s0).intoArray(tile, at);
+    none.add(s1).intoArray(tile, at + WIDTH);
+    none.add(s2).intoArray(tile, at + 2 * WIDTH);
+    none.add(s3).intoArray(tile, at + 3 * WIDTH);
+    none.add(s4).intoArray(tile, at + 4 * WIDTH);
+    none.add(s5).intoArray(tile, at + 5 * WIDTH);
+    none.add(s6).intoArray(tile, at + 6 * WIDTH);
+    none.add(s7).intoArray(tile, at + 7 * WIDTH);
+  }
+
+  @Override
+  public void divide(float[] tile, int from, float n, float[] out, int at) {
+    for (int k = 0; k < 8 * WIDTH; k += WIDTH) {
+      FloatVector.fromArray(FLOATS, tile, from + k).div(n).intoArray(out, at + k);
+    }
+  }
+
+  @Override
+  public void sortFour(int[][] wires, int first, int length) {
+    int[] w0 = wires[first];
+    int[] w1 = wires[first + 1];
+    int[] w2 = wires[first + 2];
+    int[] w3 = wires[first + 3];
+    for (int k = 0; k < length; k += WIDTH) {
+      IntVector a0 = IntVector.fromArray(INTS, w0, k);
+      IntVector a1 = IntVector.fromArray(INTS, w1, k);
+      IntVector a2 = IntVector.fromArray(INTS, w2, k);
+      IntVector a3 = IntVector.fromArray(INTS, w3, k);
+      IntVector b0 = a0.min(a1);
+      IntVector b1 = a0.max(a1);
+      IntVector b2 = a2.min(a3);
+      IntVector b3 = a2.max(a3);
+      b0.min(b2).intoArray(w0, k);
+      IntVector c2 = b0.max(b2);
+      IntVector c1 = b1.min(b3);
+      b1.max(b3).intoArray(w3, k);
+      c1.min(c2).intoArray(w1, k);
+      c1.max(c2).intoArray(w2, k);
+    }
+  }
+
+  @Override
+  public void mergeFours(int[][] wires, int low, int high, int length) {
+    int[] w0 = wires[low];
+    int[] w1 = wires[low + 1];
+    int[] w2 = wires[low + 2];
+    int[] w3 = wires[low + 3];
+    int[] w4 = wires[high];
+    int[] w5 = wires[high + 1];
+    int[] w6 = wires[high + 2];
+    int[] w7 = wires[high + 3];
+    for (int k = 0; k < length; k += WIDTH) {
+      IntVector a0 = IntVector.fromArray(INTS, w0, k);
+      IntVector a1 = IntVector.fromArray(INTS, w1, k);
+      IntVector a2 = IntVector.fromArray(INTS, w2, k);
+      IntVector a3 = IntVector.fromArray(INTS, w3, k);
+      IntVector a4 = IntVector.fromArray(INTS, w4, k);
+      IntVector a5 = IntVector.fromArray(INTS, w5, k);
+      IntVector a6 = IntVector.fromArray(INTS, w6, k);
+      IntVector a7 = IntVector.fromArray(INTS, w7, k);
+      a0.min(a4).intoArray(w0, k);
+      IntVector b4 = a0.max(a4);
+      IntVector b1 = a1.min(a5);
+      IntVector b5 = a1.max(a5);
+      IntVector b2 = a2.min(a6);
+      IntVector b6 = a2.max(a6);
+      IntVector b3 = a3.min(a7);
+      a3.max(a7).intoArray(w7, k);
+      IntVector c2 = b2.min(b4);
+      IntVector c4 = b2.max(b4);
+      IntVector c3 = b3.min(b5);
+      IntVector c5 = b3.max(b5);
+      b1.min(c2).intoArray(w1, k);
+      b1.max(c2).intoArray(w2, k);
+      c3.min(c4).intoArray(w3, k);
+      c3.max(c4).intoArray(w4, k);
+      c5.min(b6).intoArray(w5, k);
+      c5.max(b6).intoArray(w6, k);
+    }
+  }
+
+  @Override
+  public void widen(float[] row, int from, double[] wide, int length) {
+    int k = 0;
+    // Half of each vector is used: a second species of floats would spoil the JIT's type profiles
+    for (; k <= length - WIDTH; k += WIDE_WIDTH) {
+      ((DoubleVector)
+              FloatVector.fromArray(FLOATS, row, from + k)
+                  .convertShape(VectorOperators.F2D, DOUBLES, 0))
+          .intoArray(wide, k);
+    }
+    for (; k < length; k++) {
+      wide[k] = row[from + k];
+    }
+  }
+
+  @Override
+  public void narrow(double[] wide, float[] out, int at, int length) {
+    int k = 0;
+    // The upper half of each vector is zeros, which the next one overwrites
+    for (; k <= length - WIDTH; k += WIDE_WIDTH) {
+      ((FloatVector)
+              DoubleVector.fromArray(DOUBLES, wide, k).convertShape(VectorOperators.D2F, FLOATS, 0))
+          .intoArray(out, at + k);
+    }
+    for (; k < length; k++) {
+      out[at + k] = (float) wide[k];
+    }
+  }
+}
