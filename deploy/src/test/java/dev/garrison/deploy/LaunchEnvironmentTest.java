@@ -109,4 +109,12 @@ class LaunchEnvironmentTest {
     assertTrue(line != null && line.startsWith("java "), said.toString());
     return line;
   }
+
+  @Test
+  void largePagesUnlessTheUserTunesGlibc() throws Exception {
+    tree.script("tools/bin/java", "echo \"java $GLIBC_TUNABLES\"; cat");
+    assertEquals("java glibc.malloc.hugetlb=1", called(Map.of()));
+    assertEquals(
+        "java glibc.malloc.hugetlb=0", called(Map.of("GLIBC_TUNABLES", "glibc.malloc.hugetlb=0")));
+  }
 }
