@@ -1,5 +1,12 @@
 package dev.garrison.benchmarks;
 
+import com.google.common.io.MoreFiles;
+import dev.garrison.runner.internal.DurableFiles;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /** Rows to aggregate: bell-shaped values around zero, always the same ones. */
@@ -21,6 +28,25 @@ final class Rows {
   static void checkKernel(String implementation, String kind) {
     if (!implementation.startsWith(kind)) {
       throw new IllegalStateException("expected " + kind + " kernels, got " + implementation);
+    }
+  }
+
+  /** Writes row after row, as big-endian floats. */
+  static void write(float[][] rows, Path file) throws IOException {
+    MoreFiles.createParentDirectories(file);
+    Path temporary = DurableFiles.temporary(file);
+    try {
+      try (DataOutputStream out =
+          new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)))) {
+        for (float[] row : rows) {
+          for (float value : row) {
+            out.writeFloat(value);
+          }
+        }
+      }
+      DurableFiles.publish(temporary, file);
+    } finally {
+      Files.deleteIfExists(temporary);
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.benchmarks;
 import static dev.garrison.benchmarks.BenchmarkProgram.flag;
 import static dev.garrison.benchmarks.BenchmarkProgram.one;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
@@ -20,6 +21,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.commons.cli.Options;
 
 /**
@@ -28,7 +31,11 @@ import org.apache.commons.cli.Options;
  */
 public final class RuleBenchmark {
   private static final List<PluginKind<?>> KINDS = List.of(Aggregator.KIND, PreAggregator.KIND);
-  private static final int[] WORKERS = {10, 20, 50, 100, 200};
+  private static final int[] WORKERS = {10, 20, 50, 100, 200, 500, 1000};
+
+  /** Beyond this, only named rules are timed: some take hours. */
+  private static final int USUAL_WORKERS = 200;
+
   private static final int[] DIMENSIONS = {10_000, 100_000, 1_000_000, 10_000_000};
 
   /** Options that, as the first word, have {@code bin/benchmark} start another program. */
@@ -41,6 +48,8 @@ public final class RuleBenchmark {
 
   private final PrintStream out = System.out;
   private final List<Timing> timings = new ArrayList<>();
+
+  private final Supplier<Double> peak = Suppliers.memoize(ArithmeticPeak::termsPerMillisecond);
 
   private RuleBenchmark() {}
 
@@ -59,7 +68,16 @@ public final class RuleBenchmark {
             .addOption(one("n", "N", "workers; default 20"))
             .addOption(one("f", "F", "declared Byzantine ones; default 4"))
             .addOption(one("d", "D", "parameters; default 1000000"))
-            .addOption(one("only", "NAMES", "rules to time, between commas; default all"))
+            .addOption(
+                one(
+                    "only",
+                    "NAMES",
+                    "rules to time, between commas, or pipelines like nnm+median; default all"))
+            .addOption(
+                one(
+                    "save-rows",
+                    "FILE",
+                    "write the n rows as big-endian floats, for other programs"))
             .addOption(one("csv", "FILE", "also write the table to this file"))
             .addOption(
                 one(
@@ -87,6 +105,11 @@ public final class RuleBenchmark {
     // Now, not when minutes of work want to be written
     Optional<Path> csv = output(arguments, "csv");
     Optional<Path> scaling = output(arguments, "scaling");
+    Optional<Path> saved = output(arguments, "save-rows");
+    if (saved.isPresent() && scaling.isPresent()) {
+      throw UserException.option(
+          "save-rows", "--scaling has rows of many sizes; give one of the two");
+    }
     Optional<List<String>> only =
         arguments.text("only").map(names -> List.of(names.split(",", -1)));
     try (PluginRegistry registry = PluginRegistry.load(KINDS, List.of())) {
@@ -103,6 +126,9 @@ public final class RuleBenchmark {
       } else {
         time(timer, n, f, d);
       }
+    }
+    if (saved.isPresent()) {
+      Rows.write(Rows.random(n, d), saved.get());
     }
     if (csv.isPresent()) {
       writeCsv(csv.get());
@@ -124,7 +150,12 @@ public final class RuleBenchmark {
   }
 
   private void sweep(RuleTimer timer, Arguments arguments) {
-    int[] workers = arguments.has("n") ? new int[] {arguments.integer("n", 1, 1)} : WORKERS;
+    int[] workers =
+        arguments.has("n")
+            ? new int[] {arguments.integer("n", 1, 1)}
+            : IntStream.of(WORKERS)
+                .filter(n -> n <= USUAL_WORKERS || arguments.has("only"))
+                .toArray();
     int[] dimensions = arguments.has("d") ? new int[] {arguments.integer("d", 1, 1)} : DIMENSIONS;
     out.printf(
         "%d sizes: this takes about %s, and longer where a step takes seconds%n",
@@ -152,10 +183,13 @@ public final class RuleBenchmark {
     out.printf(
         "%nn=%d f=%d d=%d: reading the rows takes %.3f ms (%.1f GB/s)%n",
         n, f, d, floor, gigabytes(n, d) / floor * 1e3);
+    double atPeak = n * (n - 1.0) / 2 * d / peak.get();
+    out.printf("all distances at the arithmetic peak take %.3f ms%n", atPeak);
     out.printf("%-28s %12s %12s %9s %9s%n", "rule", "median ms", "spread ms", "x floor", "GB/s");
     timer.time(
         rows,
         f,
+        floor,
         timing -> {
           out.printf(
               "%-28s %12.3f %12s %9.1f %9.1f%n",
@@ -167,6 +201,9 @@ public final class RuleBenchmark {
           timings.add(timing);
         },
         refusal -> out.println(refusal));
+    if (atPeak > 0 && !timings.isEmpty()) {
+      timings.add(new Timing("distances at the peak", n, f, d, atPeak, atPeak, atPeak, floor));
+    }
   }
 
   private static double gigabytes(int n, int d) {

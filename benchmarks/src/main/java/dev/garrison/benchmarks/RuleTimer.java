@@ -1,10 +1,14 @@
 package dev.garrison.benchmarks;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RowsNeeded;
+import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.TrustedWorkers;
@@ -25,6 +29,7 @@ import dev.garrison.core.UserException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -38,6 +43,10 @@ final class RuleTimer {
   private static final int MOST = 200;
   private static final int LEAST = 5;
 
+  /** The pipelines that are timed unless others are named. */
+  private static final ImmutableList<String> PIPELINES =
+      ImmutableList.of("nnm+median", "nnm+trimmed-mean");
+
   private final PluginRegistry registry;
   private final Optional<List<String>> only;
 
@@ -48,7 +57,13 @@ final class RuleTimer {
     this.registry = registry;
     this.only = only;
     for (String name : only.orElse(List.of())) {
-      if (!registry.knows(PreAggregator.KIND, name)) {
+      if (name.contains("+")) {
+        List<String> parts = Splitter.on('+').splitToList(name);
+        parts
+            .subList(0, parts.size() - 1)
+            .forEach(part -> registry.describe(PreAggregator.KIND, part));
+        registry.describe(Aggregator.KIND, Iterables.getLast(parts));
+      } else if (!registry.knows(PreAggregator.KIND, name)) {
         registry.describe(Aggregator.KIND, name);
       }
     }
@@ -75,8 +90,18 @@ final class RuleTimer {
    * @param each called with each result
    * @param refused called with why a rule does not take this n and f
    */
-  void time(float[][] rows, int f, Consumer<Timing> each, Consumer<String> refused) {
-    double floor = floor(rows);
+  void time(float[][] rows, int f, double floor, Consumer<Timing> each, Consumer<String> refused) {
+    forEach(
+        rows,
+        f,
+        (name, call) ->
+            each.accept(
+                timing(name, new Cohort(rows.length, f), rows[0].length, floor, times(call))),
+        refused);
+  }
+
+  /** Builds everything that is wanted, and hands over its name and one call of it. */
+  void forEach(float[][] rows, int f, BiConsumer<String, Runnable> each, Consumer<String> refused) {
     Cohort cohort = new Cohort(rows.length, f);
     float[] out = new float[rows[0].length];
     float[] mean = new float[out.length];
@@ -100,13 +125,7 @@ final class RuleTimer {
         try {
           Aggregator aggregator =
               registry.create(Aggregator.KIND, PluginSpec.of(rule.name()), bindings);
-          each.accept(
-              timing(
-                  rule.name(),
-                  cohort,
-                  rows[0].length,
-                  floor,
-                  times(() -> aggregator.aggregate(Proposals.of(rows), out))));
+          each.accept(rule.name(), () -> aggregator.aggregate(Proposals.of(rows), out));
         } catch (UserException e) {
           refused.accept(e.getMessage());
         }
@@ -124,10 +143,21 @@ final class RuleTimer {
                 votes
                     ? bindings.with(Copies.class, new Groups(GROUP).copies(rows.length))
                     : bindings);
-        double[] times = times(() -> step.apply(Proposals.of(given)));
-        each.accept(timing(rule.name() + " (pre)", cohort, rows[0].length, floor, times));
+        each.accept(rule.name() + " (pre)", () -> step.apply(Proposals.of(given)));
       }
     }
+    for (String name : pipelines()) {
+      try {
+        Aggregator pipeline = Rules.of(name.replace('+', ' '), rows.length, f);
+        each.accept(name, () -> pipeline.aggregate(Proposals.of(rows), out));
+      } catch (UserException e) {
+        refused.accept(e.getMessage());
+      }
+    }
+  }
+
+  private List<String> pipelines() {
+    return only.orElse(PIPELINES).stream().filter(name -> name.contains("+")).toList();
   }
 
   /** Equal rows in each group, as honest workers send them. */
@@ -167,7 +197,8 @@ final class RuleTimer {
   /** The usual time for one size. */
   double seconds() {
     return (WARM_UP_SECONDS + SECONDS)
-        * (2
+        * (1
+            + pipelines().size()
             + registry.kinds().stream()
                 .flatMap(kind -> registry.list(kind).stream())
                 .filter(this::isWanted)

@@ -1,0 +1,72 @@
+"""How each library is called. A function yields one table of calls for each form of input.
+
+Rows are converted before the clock starts.
+"""
+
+from functools import partial
+
+RULES = ["average", "median", "trimmed-mean", "multi-krum", "nnm"]
+
+
+def of_byzfl(rows, f):
+    import byzfl
+    import torch
+
+    rules = [byzfl.Average(), byzfl.Median(), byzfl.TrMean(f), byzfl.MultiKrum(f), byzfl.NNM(f)]
+    for given in (rows, torch.from_numpy(rows)):
+        yield {name: partial(rule, given) for name, rule in zip(RULES, rules)}
+
+
+def of_byzpy(rows, f):
+    """Direct calls; its pools of actors are not timed."""
+    import torch
+    from byzpy import pre_aggregators
+    from byzpy.aggregators import geometric_wise
+    from byzpy.aggregators.coordinate_wise import median, trimmed_mean
+
+    given = list(torch.from_numpy(rows))
+    rules = {
+        "median": median.CoordinateWiseMedian().aggregate,
+        "trimmed-mean": trimmed_mean.CoordinateWiseTrimmedMean(f=f).aggregate,
+        "multi-krum": geometric_wise.MultiKrum(f=f, q=len(rows) - f - 2).aggregate,
+        "nnm": pre_aggregators.NearestNeighborMixing(f=f).pre_aggregate,
+    }
+    yield {name: partial(rule, given) for name, rule in rules.items()}
+
+
+def of_flower(rows, f):
+    from flwr.server.strategy import aggregate as rules
+
+    given = [([row], 1) for row in rows]
+    yield {
+        "average": partial(rules.aggregate, given),
+        "median": partial(rules.aggregate_median, given),
+        # Flower rounds its share of the rows down
+        "trimmed-mean": partial(rules.aggregate_trimmed_avg, given, (f + 0.25) / len(rows)),
+        "multi-krum": partial(rules.aggregate_krum, given, f, len(rows) - f - 2),
+    }
+
+
+def of_torch(rows, f):
+    """Plain PyTorch at its fastest: matrix products, and no check for NaN or cancellation."""
+    import torch
+
+    x, n = torch.from_numpy(rows), len(rows)
+
+    def nearest(count):
+        gram = x @ x.T
+        return (gram.diag() + gram.diag()[:, None] - 2 * gram).topk(count, largest=False)
+
+    def means(chosen):
+        return torch.zeros(len(chosen), n).scatter(1, chosen, 1 / chosen.shape[1]) @ x
+
+    yield {
+        "average": lambda: x.mean(0),
+        "median": lambda: x.median(0),
+        "trimmed-mean": lambda: x.sort(0).values[f : n - f].mean(0),
+        "multi-krum": lambda: means(nearest(n - f - 1).values.sum(1).argsort()[None, : n - f - 2]),
+        "nnm": lambda: means(nearest(n - f).indices),
+    }
+
+
+LIBRARIES = {"byzfl": of_byzfl, "byzpy": of_byzpy, "flwr": of_flower, "torch": of_torch}

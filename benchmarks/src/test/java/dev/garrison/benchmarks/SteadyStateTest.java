@@ -1,0 +1,60 @@
+package dev.garrison.benchmarks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Maps;
+import com.sun.management.ThreadMXBean;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.core.PluginRegistry;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.Test;
+
+class SteadyStateTest {
+  private static final int D = 100_000;
+
+  /** Bytes of small objects for the 1000 calls of its inner rule, whatever d is. */
+  private static final int GAS_PIECES = 1_800_000;
+
+  @Test
+  void noRuleAllocatesARowPerStep() {
+    Map<String, Long> bytes = new TreeMap<>();
+    ForkJoinPool oneThread = new ForkJoinPool(1);
+    try (PluginRegistry registry =
+        PluginRegistry.load(List.of(Aggregator.KIND, PreAggregator.KIND), List.of())) {
+      new RuleTimer(registry, Optional.empty())
+          .forEach(
+              Rows.random(12, D),
+              1,
+              (name, call) ->
+                  bytes.put(
+                      name,
+                      oneThread
+                          .submit(() -> minimumBytes(call, name.equals("gas") ? GAS_PIECES : 0))
+                          .join()),
+              refusal -> assertTrue(refusal.contains("decode"), refusal));
+    } finally {
+      oneThread.shutdown();
+    }
+    assertTrue(bytes.containsKey("nnm+median") && bytes.size() > 35, bytes.toString());
+    assertEquals(Map.of(), Maps.filterValues(bytes, count -> count >= Float.BYTES * D));
+  }
+
+  /** Histories fill up first, and vectors are objects until the JIT has compiled a kernel. */
+  private static long minimumBytes(Runnable call, int allowed) {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long minimum = Long.MAX_VALUE;
+    for (int step = 0; step < 1000 && minimum >= Float.BYTES * D; step++) {
+      long before = threads.getCurrentThreadAllocatedBytes();
+      call.run();
+      minimum = Math.min(minimum, threads.getCurrentThreadAllocatedBytes() - before - allowed);
+    }
+    return minimum;
+  }
+}
