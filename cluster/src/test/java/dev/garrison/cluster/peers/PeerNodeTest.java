@@ -163,9 +163,10 @@ class PeerNodeTest {
       TestPeers.until(zero, () -> zero.malformed(1) == 1);
       two.say(1, false, vector(10, 1), 0);
       TestPeers.hear(zero, 2).close();
-      // It may come back
-      TestPeers.until(zero, () -> zero.isThere(1));
-      one.awaitAll(TestPeers.LONG, false, () -> false);
+      // It may come back. The old connection lingers for a moment, so a vector proves the new one.
+      TestPeers.until(zero, () -> zero.connections(1) > 1);
+      zero.say(1, false, vector(10, 1), 1);
+      TestPeers.hear(one, 0).close();
       one.say(1, false, vector(10, 1), 0);
       TestPeers.hear(zero, 1).close();
     }
