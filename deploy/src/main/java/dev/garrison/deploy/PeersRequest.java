@@ -134,8 +134,9 @@ record PeersRequest(
       args.add("graph:" + arguments.text("graph").orElseThrow());
       OptionValues run =
           given.with(TRAINER, given.text(TRAINER).orElse("peer-to-peer")).with(TRAINER_ARGS, args);
-      // A node that is started again has to end where the others do
-      return run.has(STEPS)
+      // A node that is started again has to end where the others do. Without a folder it counts
+      // from 0 anyway.
+      return run.has(STEPS) && !run.all(FOLDER).contains("-")
           ? run.with(UNTIL, run.text(STEPS).orElse("")).without(ImmutableSet.of(STEPS))
           : run;
     } catch (UserException e) {

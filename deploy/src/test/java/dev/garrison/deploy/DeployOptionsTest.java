@@ -1,10 +1,15 @@
 package dev.garrison.deploy;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.google.common.io.Closer;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.EveryOption;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DeployOptionsTest {
   private static final String LEAST =
@@ -54,5 +59,19 @@ class DeployOptionsTest {
     return arguments.has("help")
         ? DeployHelp.text(80)
         : Command.read(arguments, Map.of(), Closer.create());
+  }
+
+  @Test
+  void peersNeedNoFolderAndEachHasItsOwnTimeline(@TempDir Path folder) {
+    PeersRequest peers =
+        (PeersRequest)
+            asked(
+                "--graph=ring",
+                "--deploy",
+                "--ssh=local",
+                "--cluster={\"p\":[\"127.0.0.1:1\",\"127.0.0.1:2\"]}",
+                "--runner=--max-step 5 --checkpoint-dir - --trace " + folder.resolve("t.json"));
+    String words = peers.words(1, List.of()).toString();
+    assertTrue(words.contains("max-step") && words.contains("/node1-t.json"), words);
   }
 }
