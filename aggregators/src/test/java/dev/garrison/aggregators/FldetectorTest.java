@@ -2,7 +2,9 @@ package dev.garrison.aggregators;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Maps;
 import dev.garrison.aggregators.algorithms.GapStatistic;
 import dev.garrison.aggregators.algorithms.HessianEstimate;
 import dev.garrison.aggregators.kernels.Vectors;
@@ -10,6 +12,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -89,5 +92,20 @@ class FldetectorTest extends AggregatorContract {
       assertArrayEquals(
           step < 5 ? new int[0] : new int[] {4, 5}, proposals.excludedWorkers(), "step " + step);
     }
+  }
+
+  @Test
+  void neverReusesTheVectorsOfACheckpoint() {
+    Fldetector rule = (Fldetector) build(new Cohort(7, 1));
+    for (int step = 0; step < 3; step++) {
+      rule.aggregate(Rows.random(step, 7, 40));
+    }
+    Map<String, float[]> saved = rule.state();
+    Map<String, float[]> copies = Map.copyOf(Maps.transformValues(saved, float[]::clone));
+    for (int step = 3; step < 30; step++) {
+      rule.aggregate(Rows.random(step, 7, 40));
+    }
+    assertTrue(copies.containsKey("history5"));
+    copies.forEach((name, copy) -> assertArrayEquals(copy, saved.get(name), name));
   }
 }

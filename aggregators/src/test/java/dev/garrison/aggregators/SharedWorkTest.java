@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
@@ -44,5 +45,21 @@ class SharedWorkTest {
       }
       kept.compute(Rows.random(4, 7, D));
     }
+  }
+
+  @Test
+  void aPipelineSelectsWhatItAggregatesAndSkipsTheSameSteps() {
+    float[][] rows = Rows.random(3, 9, 40);
+    Proposals aggregated = Proposals.of(rows);
+    Proposals selected = Proposals.of(rows);
+    float[] out = new float[40];
+    Rules.of("clipping multi-krum", 9, 2).aggregate(aggregated, out);
+    Rules.of("clipping multi-krum", 9, 2).select(selected, out);
+    assertEquals(4, selected.excludedWorkers().length);
+    assertArrayEquals(aggregated.excludedWorkers(), selected.excludedWorkers());
+    // Four rows are enough for the mixing, but not for the rule behind it
+    Aggregator fused = Rules.of("nnm median", 9, 2);
+    Proposals few = Proposals.of(Arrays.copyOf(rows, 4));
+    assertThrows(NotEnoughProposalsException.class, () -> fused.select(few, out));
   }
 }

@@ -37,10 +37,14 @@ class MixingTilesTest {
                   .toArray(float[][]::new));
       float[][] mixed = new float[groups.length][d];
       tiles.means(groups, mixed);
+      // The scalar kernels use tiles only where the offsets differ
+      float[][] shifted = new float[groups.length][MixingTiles.PART];
+      tiles.new Mixing(groups).means(1, MixingTiles.PART, shifted, 0);
       for (int g = 0; g < groups.length; g++) {
         float[] expected = new float[d];
         RowMeans.mean(groups[g], expected);
         assertArrayEquals(expected, mixed[g]);
+        assertArrayEquals(Arrays.copyOfRange(expected, 1, 1 + MixingTiles.PART), shifted[g]);
       }
     }
   }
