@@ -20,7 +20,7 @@ import dev.garrison.core.Plugin;
  * half of the greatest float, rows are scaled to that, so that no coordinate overflows.
  *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time; one vector is
- * kept. Cost: 8·n·d operations in double and 2·n·d in float, two readings of n·d floats.
+ * kept. Cost: 5·n·d operations in double and 2·n·d in float, two readings of n·d floats.
  *
  * <p>Errors: {@link NotEnoughProposalsException} if no finite row came; {@link
  * IllegalArgumentException} if {@code out} does not fit or is a row; {@link IllegalStateException}

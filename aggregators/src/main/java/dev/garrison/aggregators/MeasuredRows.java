@@ -42,7 +42,7 @@ final class MeasuredRows {
    * apart.
    */
   void measureInFloat(Proposals step) {
-    distances.computeInFloat(step.rows());
+    step.measureInFloat(distances);
     rows.select(step, distances::isFinite);
   }
 

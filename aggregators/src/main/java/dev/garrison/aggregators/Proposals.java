@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -27,6 +28,7 @@ public final class Proposals {
   private final int[] workers;
   private final int dimension;
   private final long step;
+  private Supplier<Optional<PairwiseDistances>> known = Optional::empty;
   private float[] changing;
   private int changesFrom;
   private int changesTo;
@@ -247,9 +249,24 @@ public final class Proposals {
   /** Has the rows' distances measured. */
   void measure(PairwiseDistances distances) {
     if (changing == null) {
+      distances.reuse(known.get());
       distances.compute(rows());
     } else {
       distances.compute(rows(), this, changing, changesFrom, changesTo);
     }
+  }
+
+  /** As {@link #measure}, but distances that overflow a float stay infinite. */
+  void measureInFloat(PairwiseDistances distances) {
+    distances.reuse(known.get());
+    distances.computeInFloat(rows());
+  }
+
+  /**
+   * Offers distances between some of the rows, as for {@link PairwiseDistances#reuse}. Only a rule
+   * that needs them asks.
+   */
+  public void offer(Supplier<Optional<PairwiseDistances>> measured) {
+    known = measured;
   }
 }

@@ -35,6 +35,14 @@ public record DataShape(ImmutableList<Integer> input, int classes, int targets) 
    * @throws UserException if they are more than an array holds
    */
   public int features() {
+    // Every example that is read asks for this, so only a failure pays for its message
+    double product = 1;
+    for (int k = 0; k < input.size(); k++) {
+      product *= input.get(k);
+    }
+    if (product <= ArrayLength.MOST) {
+      return (int) product;
+    }
     return ArrayLength.of(
         "examples of shape %s are too large; take smaller ones".formatted(input),
         input.stream().mapToLong(Integer::longValue).toArray());

@@ -1,6 +1,9 @@
 package dev.garrison.aggregators.gossip;
 
+import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.Vectors;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What a node hears in a round. Messages with a non-finite value are left out already, and each has
@@ -16,6 +19,7 @@ public final class Neighbourhood {
   private final double[] weights;
   private final int byzantine;
   private double[] distances;
+  private Supplier<Optional<PairwiseDistances>> shared = Optional::empty;
 
   /**
    * @param node id i of the node
@@ -101,5 +105,29 @@ public final class Neighbourhood {
       }
     }
     return distances[k];
+  }
+
+  /**
+   * Offers distances between the messages of all nodes, which neighbourhoods share; returns this.
+   */
+  public Neighbourhood sharing(Supplier<Optional<PairwiseDistances>> measured) {
+    shared = measured;
+    return this;
+  }
+
+  /**
+   * Distances between some of the messages, for {@link PairwiseDistances#reuse}. The first call may
+   * compute them.
+   */
+  public Optional<PairwiseDistances> sharedDistances() {
+    return shared.get();
+  }
+
+  /** The node's own model and then the messages, themselves: not to be written to. */
+  public float[][] rows() {
+    float[][] rows = new float[messages.length + 1][];
+    rows[0] = own;
+    System.arraycopy(messages, 0, rows, 1, messages.length);
+    return rows;
   }
 }

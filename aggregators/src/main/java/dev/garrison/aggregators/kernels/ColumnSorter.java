@@ -92,6 +92,8 @@ public final class ColumnSorter {
     private int count;
     private int dropped;
     private int mostIgnored;
+    private SortingNetwork network;
+    private int networkKey;
 
     Segment(int rows) {
       this.width = Math.max(256, Math.min(512, CACHE / rows / 64 * 64));
@@ -113,7 +115,7 @@ public final class ColumnSorter {
       }
       int usableF = Math.max(0, f - dropped);
       int margin = mostIgnored == 0 ? combiner.margin(count, usableF) : 0;
-      network(count, margin).sortRuns(keys, count, length);
+      network(margin).sortRuns(keys, count, length);
       if (mostIgnored == 0) {
         sorted.show(length, count, 0);
         combiner.combine(sorted, usableF, out, at);
@@ -122,6 +124,15 @@ public final class ColumnSorter {
           combineLevel(level, usableF, length, out, at);
         }
       }
+    }
+
+    private SortingNetwork network(int margin) {
+      int key = count << 16 | margin;
+      if (key != networkKey) {
+        network = networks.computeIfAbsent(key, first -> SortingNetwork.ofRuns(count, margin));
+        networkKey = key;
+      }
+      return network;
     }
 
     /** The coordinates at which {@code level} values are ignored; those come last in the order. */
@@ -176,9 +187,5 @@ public final class ColumnSorter {
         }
       }
     }
-  }
-
-  private SortingNetwork network(int n, int margin) {
-    return networks.computeIfAbsent(n << 16 | margin, key -> SortingNetwork.ofRuns(n, margin));
   }
 }

@@ -26,6 +26,9 @@ interface Kernels {
   /** For tiles of rows. */
   TileKernels tiles();
 
+  /** The loops over several rows at once. */
+  MatrixKernels matrices();
+
   /**
    * ‖a − b‖² over {@code length} elements, a multiple of {@link #LANES}, in float: overflow gives
    * +∞, a non-finite element gives +∞ or NaN.

@@ -2,6 +2,7 @@ package dev.garrison.aggregators.kernels;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * All pairwise squared distances of n rows of length d, and which rows are finite, in one pass.
@@ -32,6 +33,8 @@ public final class PairwiseDistances {
   private double[] squared = {};
   private boolean[] finite = {};
   private Object occasion;
+
+  private Optional<PairwiseDistances> known = Optional.empty();
 
   /**
    * Reads the rows.
@@ -73,6 +76,9 @@ public final class PairwiseDistances {
       squared = new double[n * n];
     }
     Arrays.fill(finite, true);
+    if (known.isPresent() && known.get().columns == columns && complete(known.get(), d)) {
+      return;
+    }
     Arrays.fill(partial, 0, blocks * pairs, 0);
     ColumnBlocks.forEach(d, columns, (from, to, block) -> block(distinct, from, to, block * pairs));
     addUp(blocks);
@@ -95,6 +101,7 @@ public final class PairwiseDistances {
         return;
       }
     }
+    known = Optional.empty();
     computeInFloat(rows);
     occasion = areUsual() ? same : null;
     measureOverflowed();
@@ -112,16 +119,11 @@ public final class PairwiseDistances {
         (k, next, unused) -> {
           int block = firstBlock + k;
           int from = block * columns;
-          int to = from + Math.min(columns, changing.length - from);
           float[] scratch = Segments.scratch();
           for (int j = 0; j < n; j++) {
             if (j != i) {
-              double sum = 0;
-              for (int start = from, length; start < to; start += length) {
-                length = Segments.length(start, to);
-                sum += Segments.squaredDistance(changing, distinct[j], start, length, scratch);
-              }
-              partial[block * pairs + pair(Math.min(i, j), Math.max(i, j))] = sum;
+              partial[block * pairs + pair(Math.min(i, j), Math.max(i, j))] =
+                  inBlock(changing, distinct[j], from, scratch);
             }
           }
         });
@@ -273,5 +275,55 @@ public final class PairwiseDistances {
   /** Place of the pair i &lt; j among all pairs, row by row. */
   private int pair(int i, int j) {
     return i * (2 * n - i - 1) / 2 + j - i - 1;
+  }
+
+  /**
+   * Lets later computations copy the distances between arrays that another one has measured. The
+   * bits stay the same.
+   *
+   * @param measured by {@link #computeInFloat}, of arrays that have not changed since; it is only
+   *     read
+   */
+  public void reuse(Optional<PairwiseDistances> measured) {
+    known = measured;
+  }
+
+  /**
+   * Measures only the pairs that the other lacks. Returns false if that gains nothing, or a
+   * distance is not finite.
+   */
+  private boolean complete(PairwiseDistances other, int d) {
+    int[] there =
+        Arrays.stream(distinct).mapToInt(Arrays.asList(other.distinct)::indexOf).toArray();
+    if (2 * Arrays.stream(there).filter(k -> k >= 0).count() <= n) {
+      return false;
+    }
+    float[] scratch = Segments.scratch();
+    for (int i = 0; i < n; i++) {
+      for (int j = 0; j < i; j++) {
+        double sum = 0;
+        if (there[i] >= 0 && there[j] >= 0) {
+          sum = other.squared[there[i] * other.n + there[j]];
+        } else {
+          for (int block = 0; block < ColumnBlocks.count(d, columns); block++) {
+            sum += inBlock(distinct[i], distinct[j], block * columns, scratch);
+          }
+        }
+        squared[i * n + j] = sum;
+        squared[j * n + i] = sum;
+      }
+    }
+    return areUsual();
+  }
+
+  /** The part of a squared distance that lies in the block of columns at {@code from}. */
+  private double inBlock(float[] a, float[] b, int from, float[] scratch) {
+    int to = from + Math.min(columns, a.length - from);
+    double sum = 0;
+    for (int start = from, length; start < to; start += length) {
+      length = Segments.length(start, to);
+      sum += Segments.squaredDistance(a, b, start, length, scratch);
+    }
+    return sum;
   }
 }

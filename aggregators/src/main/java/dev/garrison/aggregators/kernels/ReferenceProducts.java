@@ -13,21 +13,37 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * without meaning; likewise the reference, with which no product means anything.
  *
  * <p>Rows are not modified. One call of {@link #compute} at a time, itself parallel over blocks of
- * columns; tables are reused from call to call. Cost: 8·n·d operations in double, one reading of
+ * columns; tables are reused from call to call. Cost: 5·n·d operations in double, one reading of
  * n·d floats.
  */
 public final class ReferenceProducts {
-  /** Columns that two vectors of doubles share the first-level cache with. */
+  /** Columns whose lanes are summed together. */
   private static final int STRIP = 512;
 
-  private final ConcurrentLinkedQueue<Strip> idle = new ConcurrentLinkedQueue<>();
+  private static final double[] ZEROS = new double[STRIP];
+
+  private final ConcurrentLinkedQueue<Scratch> idle = new ConcurrentLinkedQueue<>();
   private double[] partial = {};
   private double[] sums = {};
 
   /** What one thread works in. */
-  private record Strip(double[] row, double[] reference, double[] scratch) {
-    Strip() {
-      this(new double[STRIP], new double[STRIP], new double[4 * Kernels.WIDE_LANES]);
+  private static final class Scratch {
+    final double[][] centre = new double[ColumnBlocks.COLUMNS / STRIP][STRIP];
+    final double[][] reference = new double[ColumnBlocks.COLUMNS / STRIP][STRIP];
+    final double[] sums = new double[2 * Kernels.WIDE_LANES];
+    private final float[] end = new float[STRIP + Kernels.WIDE_LANES];
+
+    /** As {@link TileKernels#project}, also at the end of a row. */
+    void project(float[] row, int from, int length, double[] base, double[] direction) {
+      int padded = RowGram.padded(length);
+      boolean atEnd = row.length - from < padded + Kernels.WIDE_LANES;
+      if (atEnd) {
+        System.arraycopy(row, from, end, 0, length);
+        Arrays.fill(end, length, padded, 0);
+      }
+      Vectors.kernels()
+          .tiles()
+          .project(atEnd ? end : row, atEnd ? 0 : from, base, direction, padded, sums);
     }
   }
 
@@ -38,6 +54,15 @@ public final class ReferenceProducts {
    * @param reference of their length
    */
   public void compute(float[][] rows, float[] reference) {
+    compute(rows, reference, null);
+  }
+
+  /**
+   * The same with x_i − centre in the place of x_i, the difference taken in double.
+   *
+   * @param centre of the rows' length; null for zero
+   */
+  public void compute(float[][] rows, float[] reference, float[] centre) {
     int values = 2 * rows.length + 1;
     int blocks = ColumnBlocks.count(reference.length, ColumnBlocks.COLUMNS);
     if (sums.length != values) {
@@ -48,7 +73,8 @@ public final class ReferenceProducts {
     }
     Arrays.fill(partial, 0, blocks * values, 0);
     ColumnBlocks.forEach(
-        reference.length, (from, to, block) -> block(rows, reference, from, to, block * values));
+        reference.length,
+        (from, to, block) -> block(rows, reference, centre, from, to, block * values));
     Arrays.fill(sums, 0);
     for (int block = 0; block < blocks; block++) {
       for (int k = 0; k < values; k++) {
@@ -72,26 +98,33 @@ public final class ReferenceProducts {
     return sums[sums.length - 1];
   }
 
-  private void block(float[][] rows, float[] reference, int from, int to, int at) {
-    Strip taken = idle.poll();
-    Strip strip = taken != null ? taken : new Strip();
-    double[] scratch = strip.scratch();
-    for (int start = from; start < to; start += STRIP) {
+  private void block(float[][] rows, float[] reference, float[] centre, int from, int to, int at) {
+    Scratch taken = idle.poll();
+    Scratch own = taken != null ? taken : new Scratch();
+    for (int start = from, k = 0; start < to; start += STRIP, k++) {
       int length = Math.min(STRIP, to - start);
-      int padded = RowGram.padded(length);
-      RowGram.widen(reference, start, length, strip.reference());
-      for (int i = 0; i < rows.length; i++) {
-        RowGram.widen(rows[i], start, length, strip.row());
-        Vectors.kernels()
-            .products(
-                strip.row(), strip.reference(), strip.row(), strip.reference(), padded, scratch);
-        partial[at + 2 * i] += scratch[0];
-        partial[at + 2 * i + 1] += scratch[1];
+      RowGram.widen(reference, start, length, own.reference[k]);
+      if (centre != null) {
+        RowGram.widen(centre, start, length, own.centre[k]);
       }
-      // The same for every row, the last one's
-      partial[at + 2 * rows.length] += scratch[3];
+      partial[at + 2 * rows.length] +=
+          Vectors.kernels()
+              .squaredDistance(own.reference[k], ZEROS, RowGram.padded(length), own.sums);
     }
-    idle.offer(strip);
+    // Row after row, since the memory delivers long stretches faster than short ones
+    for (int i = 0; i < rows.length; i++) {
+      for (int start = from, k = 0; start < to; start += STRIP, k++) {
+        own.project(
+            rows[i],
+            start,
+            Math.min(STRIP, to - start),
+            centre == null ? ZEROS : own.centre[k],
+            own.reference[k]);
+        partial[at + 2 * i] += own.sums[0];
+        partial[at + 2 * i + 1] += own.sums[1];
+      }
+    }
+    idle.offer(own);
   }
 
   /** The cosine of a row's angle to the reference; 0 if either is zero. */

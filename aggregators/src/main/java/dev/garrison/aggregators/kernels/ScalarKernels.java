@@ -6,6 +6,7 @@ final class ScalarKernels implements Kernels {
   private static final int EXPONENT = 0x7f80_0000;
 
   private final SignKernels signs = new ScalarSignKernels();
+  private final MatrixKernels matrices = new ScalarMatrixKernels();
   private final TileKernels tiles = new ScalarTileKernels(this);
 
   @Override
@@ -21,6 +22,11 @@ final class ScalarKernels implements Kernels {
   @Override
   public TileKernels tiles() {
     return tiles;
+  }
+
+  @Override
+  public MatrixKernels matrices() {
+    return matrices;
   }
 
   @Override

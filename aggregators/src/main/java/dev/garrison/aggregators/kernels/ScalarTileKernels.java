@@ -76,6 +76,24 @@ final class ScalarTileKernels implements TileKernels {
   }
 
   @Override
+  public void project(
+      float[] row, int from, double[] centre, double[] reference, int length, double[] scratch) {
+    for (int lane = 0; lane < Kernels.WIDE_LANES; lane++) {
+      double square = 0;
+      double product = 0;
+      for (int k = lane; k < length; k += Kernels.WIDE_LANES) {
+        double off = row[from + k] - centre[k];
+        square += off * off;
+        product += off * reference[k];
+      }
+      scratch[lane] = square;
+      scratch[Kernels.WIDE_LANES + lane] = product;
+    }
+    scratch[0] = Kernels.fold(scratch, 0);
+    scratch[1] = Kernels.fold(scratch, Kernels.WIDE_LANES);
+  }
+
+  @Override
   public void widen(float[] row, int from, double[] wide, int length) {
     for (int k = 0; k < length; k++) {
       wide[k] = row[from + k];

@@ -29,6 +29,17 @@ interface TileKernels {
    */
   void mergeFours(int[][] wires, int low, int high, int length);
 
+  /**
+   * With u = row − centre in double, writes u·u and u·reference to the first two elements of {@code
+   * scratch}. The sums have the order of {@link Kernels#products}.
+   *
+   * @param length a multiple of {@link Kernels#WIDE_LANES}; the row has as many lanes more behind
+   *     it
+   * @param centre begins at 0, as the reference does
+   */
+  void project(
+      float[] row, int from, double[] centre, double[] reference, int length, double[] scratch);
+
   /** Copies floats to the front of {@code wide}. */
   void widen(float[] row, int from, double[] wide, int length);
 

@@ -23,6 +23,7 @@ final class VectorKernels implements Kernels {
   private static final int WIDE_WIDTH = DOUBLES.length();
 
   private final SignKernels signs = new VectorSignKernels();
+  private final MatrixKernels matrices = new VectorMatrixKernels();
   private final TileKernels tiles = new VectorTileKernels();
 
   /** Whether this machine's vectors are of a width that is provided for. */
@@ -45,6 +46,11 @@ final class VectorKernels implements Kernels {
   @Override
   public TileKernels tiles() {
     return tiles;
+  }
+
+  @Override
+  public MatrixKernels matrices() {
+    return matrices;
   }
 
   @Override
@@ -89,25 +95,52 @@ final class VectorKernels implements Kernels {
   @Override
   public void squaredDistances(
       float[] a0, float[] a1, float[] b0, float[] b1, int from, int length, float[] scratch) {
-    for (int lane = 0; lane < LANES; lane += WIDTH) {
-      FloatVector sum00 = FloatVector.zero(FLOATS);
-      FloatVector sum01 = sum00;
-      FloatVector sum10 = sum00;
-      FloatVector sum11 = sum00;
+    // Two strips at a time: a vector straddles two cache lines, so one strip alone would fetch them
+    // all
+    FloatVector zero = FloatVector.zero(FLOATS);
+    for (int lane = 0; lane < LANES; lane += 2 * WIDTH) {
+      FloatVector sum00a = zero;
+      FloatVector sum01a = zero;
+      FloatVector sum10a = zero;
+      FloatVector sum11a = zero;
+      FloatVector sum00b = zero;
+      FloatVector sum01b = zero;
+      FloatVector sum10b = zero;
+      FloatVector sum11b = zero;
       for (int i = from + lane; i < from + length; i += LANES) {
-        FloatVector x0 = load(a0, i);
-        FloatVector x1 = load(a1, i);
-        FloatVector y0 = load(b0, i);
-        FloatVector y1 = load(b1, i);
-        sum00 = square(x0.sub(y0)).add(sum00);
-        sum01 = square(x0.sub(y1)).add(sum01);
-        sum10 = square(x1.sub(y0)).add(sum10);
-        sum11 = square(x1.sub(y1)).add(sum11);
+        FloatVector x0a = FloatVector.fromArray(FLOATS, a0, i);
+        FloatVector x1a = FloatVector.fromArray(FLOATS, a1, i);
+        FloatVector y0a = FloatVector.fromArray(FLOATS, b0, i);
+        FloatVector y1a = FloatVector.fromArray(FLOATS, b1, i);
+        FloatVector off00a = x0a.sub(y0a);
+        sum00a = off00a.mul(off00a).add(sum00a);
+        FloatVector off01a = x0a.sub(y1a);
+        sum01a = off01a.mul(off01a).add(sum01a);
+        FloatVector off10a = x1a.sub(y0a);
+        sum10a = off10a.mul(off10a).add(sum10a);
+        FloatVector off11a = x1a.sub(y1a);
+        sum11a = off11a.mul(off11a).add(sum11a);
+        FloatVector x0b = FloatVector.fromArray(FLOATS, a0, i + WIDTH);
+        FloatVector x1b = FloatVector.fromArray(FLOATS, a1, i + WIDTH);
+        FloatVector y0b = FloatVector.fromArray(FLOATS, b0, i + WIDTH);
+        FloatVector y1b = FloatVector.fromArray(FLOATS, b1, i + WIDTH);
+        FloatVector off00b = x0b.sub(y0b);
+        sum00b = off00b.mul(off00b).add(sum00b);
+        FloatVector off01b = x0b.sub(y1b);
+        sum01b = off01b.mul(off01b).add(sum01b);
+        FloatVector off10b = x1b.sub(y0b);
+        sum10b = off10b.mul(off10b).add(sum10b);
+        FloatVector off11b = x1b.sub(y1b);
+        sum11b = off11b.mul(off11b).add(sum11b);
       }
-      FloatVector.zero(FLOATS).add(sum00).intoArray(scratch, lane);
-      FloatVector.zero(FLOATS).add(sum01).intoArray(scratch, LANES + lane);
-      FloatVector.zero(FLOATS).add(sum10).intoArray(scratch, 2 * LANES + lane);
-      FloatVector.zero(FLOATS).add(sum11).intoArray(scratch, 3 * LANES + lane);
+      zero.add(sum00a).intoArray(scratch, lane);
+      zero.add(sum00b).intoArray(scratch, lane + WIDTH);
+      zero.add(sum01a).intoArray(scratch, LANES + lane);
+      zero.add(sum01b).intoArray(scratch, LANES + lane + WIDTH);
+      zero.add(sum10a).intoArray(scratch, 2 * LANES + lane);
+      zero.add(sum10b).intoArray(scratch, 2 * LANES + lane + WIDTH);
+      zero.add(sum11a).intoArray(scratch, 3 * LANES + lane);
+      zero.add(sum11b).intoArray(scratch, 3 * LANES + lane + WIDTH);
     }
     for (int pair = 0; pair < 4; pair++) {
       scratch[pair] = Kernels.fold(scratch, pair * LANES);
@@ -336,9 +369,5 @@ final class VectorKernels implements Kernels {
     return bits.lanewise(VectorOperators.ASHR, 31)
         .lanewise(VectorOperators.LSHR, 1)
         .lanewise(VectorOperators.XOR, bits);
-  }
-
-  private static FloatVector square(FloatVector x) {
-    return x.mul(x);
   }
 }

@@ -126,6 +126,41 @@ final class VectorTileKernels implements TileKernels {
   }
 
   @Override
+  public void project(
+      float[] row, int from, double[] centre, double[] reference, int length, double[] scratch) {
+    DoubleVector zero = DoubleVector.zero(DOUBLES);
+    for (int lane = 0; lane < Kernels.WIDE_LANES; lane += 2 * WIDE_WIDTH) {
+      DoubleVector square0 = zero;
+      DoubleVector square1 = zero;
+      DoubleVector product0 = zero;
+      DoubleVector product1 = zero;
+      for (int k = lane; k < length; k += Kernels.WIDE_LANES) {
+        DoubleVector off0 =
+            ((DoubleVector)
+                    FloatVector.fromArray(FLOATS, row, from + k)
+                        .convertShape(VectorOperators.F2D, DOUBLES, 0))
+                .sub(DoubleVector.fromArray(DOUBLES, centre, k));
+        square0 = off0.mul(off0).add(square0);
+        product0 = off0.mul(DoubleVector.fromArray(DOUBLES, reference, k)).add(product0);
+        DoubleVector off1 =
+            ((DoubleVector)
+                    FloatVector.fromArray(FLOATS, row, from + k + WIDE_WIDTH)
+                        .convertShape(VectorOperators.F2D, DOUBLES, 0))
+                .sub(DoubleVector.fromArray(DOUBLES, centre, k + WIDE_WIDTH));
+        square1 = off1.mul(off1).add(square1);
+        product1 =
+            off1.mul(DoubleVector.fromArray(DOUBLES, reference, k + WIDE_WIDTH)).add(product1);
+      }
+      zero.add(square0).intoArray(scratch, lane);
+      zero.add(square1).intoArray(scratch, lane + WIDE_WIDTH);
+      zero.add(product0).intoArray(scratch, Kernels.WIDE_LANES + lane);
+      zero.add(product1).intoArray(scratch, Kernels.WIDE_LANES + lane + WIDE_WIDTH);
+    }
+    scratch[0] = Kernels.fold(scratch, 0);
+    scratch[1] = Kernels.fold(scratch, Kernels.WIDE_LANES);
+  }
+
+  @Override
   public void widen(float[] row, int from, double[] wide, int length) {
     int k = 0;
     // Half of each vector is used: a second species of floats would spoil the JIT's type profiles

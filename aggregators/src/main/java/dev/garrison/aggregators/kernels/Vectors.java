@@ -97,4 +97,26 @@ public final class Vectors {
   public static void narrow(double[] wide, float[] out, int at, int length) {
     kernels().tiles().narrow(wide, out, at, length);
   }
+
+  /** Sums {@code length} columns of the rows in double, in the rows' order. */
+  public static void sumWide(float[][] rows, int from, int length, double[] sums) {
+    kernels().matrices().sumWide(rows, from, length, sums);
+  }
+
+  /** The same of (value − centre)²; the centre's first element is for column {@code from}. */
+  public static void sumSquaresWide(
+      float[][] rows, int from, int length, double[] centre, double[] sums) {
+    kernels().matrices().sumSquaresWide(rows, from, length, centre, sums);
+  }
+
+  /** Writes (b − less) / divisor for {@code length} unsigned bytes b. */
+  public static void fromBytes(
+      byte[] bytes, int from, float less, float divisor, float[] out, int at, int length) {
+    kernels().matrices().fromBytes(bytes, from, less, divisor, out, at, length);
+  }
+
+  /** Adds {@code length} elements of one array to those of another. */
+  public static void add(float[] a, int from, float[] out, int at, int length) {
+    kernels().add(a, from, out, at, length);
+  }
 }

@@ -57,6 +57,7 @@ class GraphsTest {
     "ring, 8, 0.585786, 4, 0.195262",
     "double-ring, 8, 2.585786, 6, 0.517157",
     "complete, 7, 7, 7, 1",
+    "'edges,list:0-2/2-4/4-1/1-3/3-0', 5, 1.381966, 3.618034, 0.460655",
     "star, 10, 1, 10, 0.1",
     "'torus,rows:4', 16, 2, 8, 0.4",
     "dumbbell, 20, 0.169048, 11.830952, 0.015368",
@@ -196,5 +197,18 @@ class GraphsTest {
         1 / 11.0,
         new EdgeWeights(new Dumbbell().connect(20, new Seed(1)), EdgeWeights.Kind.CONSTANT, false)
             .of(3, 4));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0-1/2, expected edges like",
+    "0-1/1-5, is for 6 nodes",
+    "0-2, not connected",
+    "0-1/1-2/2-2, other nodes"
+  })
+  void aWrongListOfEdgesIsNamed(String list, String reason) {
+    String message =
+        assertThrows(RuntimeException.class, () -> graph("edges,list:" + list, 3, 1)).getMessage();
+    assertTrue(message.contains(reason), message);
   }
 }

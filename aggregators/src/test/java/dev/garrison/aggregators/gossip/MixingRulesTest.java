@@ -61,6 +61,7 @@ class MixingRulesTest {
     "nna, 3.4, 1.75, 1",
     "ios, 3.4, 1.75, 1",
     "trim, 3.4, 2, 0",
+    "lower-median, 2, 2, 2",
     "'trim,pooled:true', 3.4, 2.333333, 2",
     "'robust,rule:median', 2, 2, 2"
   })
@@ -174,5 +175,12 @@ class MixingRulesTest {
     for (String spec : rules().toList()) {
       assertEquals(5, mix(spec, 0, new double[0], new float[] {5})[0], spec);
     }
+  }
+
+  @Test
+  void theLowerMedianIsAlwaysOneOfTheValues() {
+    assertArrayEquals(
+        new float[] {1, -2},
+        mix("lower-median", 1, equal(3), new float[2], new float[][] {{1, -1}, {2, -2}, {4, -4}}));
   }
 }

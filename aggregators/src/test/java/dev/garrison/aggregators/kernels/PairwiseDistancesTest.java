@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,5 +148,36 @@ class PairwiseDistancesTest {
         }
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(floats = {1, 1e30f, Float.NaN})
+  void reusedDistancesHaveTheSameBits(float odd) {
+    SplittableRandom random = new SplittableRandom(3);
+    float[][] all = new float[6][9001];
+    for (float[] row : all) {
+      for (int k = 0; k < row.length; k++) {
+        row[k] = (float) random.nextGaussian();
+      }
+    }
+    all[1][5000] = odd;
+    PairwiseDistances known = new PairwiseDistances();
+    known.computeInFloat(Arrays.copyOf(all, 5));
+    float[][] some = {all[4], all[5], all[1], all[5], all[0]};
+    PairwiseDistances fresh = new PairwiseDistances();
+    fresh.compute(some);
+    PairwiseDistances reusing = new PairwiseDistances();
+    reusing.reuse(Optional.of(known));
+    reusing.compute(some);
+    for (int i = 0; i < some.length; i++) {
+      assertEquals(fresh.isFinite(i), reusing.isFinite(i));
+      for (int j = 0; j < some.length; j++) {
+        assertEquals(fresh.squared(i, j), reusing.squared(i, j), "seed 3");
+      }
+    }
+    // A change that breaks the promise shows whether the rows are read
+    all[0][0] += 100;
+    reusing.compute(some);
+    assertEquals(odd == 1, fresh.squared(0, 4) == reusing.squared(0, 4));
   }
 }

@@ -102,4 +102,16 @@ class ReferenceProductsTest {
     assertEquals(first, products.product(0), "seed 5");
     assertEquals(products.squared(1), products.product(1));
   }
+
+  @Test
+  void aCentreIsTakenOffInDoubleAndOnlyWhenItIsGiven() {
+    // In float the difference would overflow; sums of these powers of two are exact
+    float[][] rows = {filled(5001, 0x1p127f)};
+    products.compute(rows, filled(5001, 2), filled(5001, -0x1p127f));
+    assertEquals(5001 * 0x1p256, products.squared(0));
+    assertEquals(5001 * 0x1p129, products.product(0));
+    assertEquals(5001 * 4, products.squaredReference());
+    products.compute(rows, filled(5001, 2));
+    assertEquals(5001 * 0x1p128, products.product(0));
+  }
 }

@@ -2,6 +2,8 @@ package dev.garrison.aggregators.gossip.rules;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
@@ -18,11 +20,11 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -36,6 +38,7 @@ public final class Robust implements MixingRule, Stateful {
   private final PluginSpec rule;
   private final PluginRegistry registry;
   private final Seed seed;
+  private final Supplier<Requirement> requirement;
   private final Map<List<Integer>, Aggregator> rules = new ConcurrentHashMap<>();
 
   /**
@@ -50,6 +53,9 @@ public final class Robust implements MixingRule, Stateful {
     this.rule = rule;
     this.registry = registry;
     this.seed = seed;
+    this.requirement =
+        Suppliers.memoize(
+            () -> Requirement.of(registry.describe(Aggregator.KIND, rule.name()).type()));
   }
 
   @Override
@@ -57,10 +63,11 @@ public final class Robust implements MixingRule, Stateful {
     int count = seen.count() + 1;
     Aggregator own = rule(List.of(seen.node(), count, seen.byzantine()));
     // The node's own row is the first, whatever the ids are
-    float[][] rows = new float[count][];
-    Arrays.setAll(rows, k -> k == 0 ? seen.own() : seen.message(k - 1));
+    float[][] rows = seen.rows();
     int[] ids = IntStream.range(0, count).toArray();
-    own.aggregate(new Proposals(seen.round(), ids, rows), out);
+    Proposals proposals = new Proposals(seen.round(), ids, rows);
+    proposals.offer(seen::sharedDistances);
+    own.aggregate(proposals, out);
   }
 
   /**
@@ -87,8 +94,9 @@ public final class Robust implements MixingRule, Stateful {
   @Override
   public void restore(Map<String, float[]> state) {
     rules.values().removeIf(Stateful.class::isInstance);
-    for (String name : state.keySet()) {
-      String part = name.substring(0, Math.max(0, name.indexOf('/')));
+    // Names without a part are those of a sparse codec that the run had before
+    for (String name : Sets.filter(state.keySet(), one -> one.contains("/"))) {
+      String part = name.substring(0, name.indexOf('/'));
       List<Integer> key = Splitter.on('-').splitToStream(part).map(Integer::valueOf).toList();
       if (rule(key) instanceof Stateful memory) {
         memory.restore(StateNames.unprefix(part, state));
@@ -110,7 +118,6 @@ public final class Robust implements MixingRule, Stateful {
 
   @Override
   public boolean stands(int degree, int byzantine) {
-    Class<?> type = registry.describe(Aggregator.KIND, rule.name()).type();
-    return Requirement.of(type).holds(degree + 1, byzantine);
+    return requirement.get().holds(degree + 1, byzantine);
   }
 }

@@ -16,10 +16,11 @@ final class Scissor {
    * @return share of each message in the weighted mean of what is left
    */
   static double[] cut(Neighbourhood seen, double[] weights, int cuts) {
-    float[][] rows = new float[weights.length][];
-    Arrays.setAll(rows, k -> k == 0 ? seen.own() : seen.message(k - 1));
     PairwiseDistances distances = new PairwiseDistances();
-    distances.compute(rows);
+    if (cuts > 0) {
+      distances.reuse(seen.sharedDistances());
+      distances.compute(seen.rows());
+    }
     double[] left = weights.clone();
     boolean[] gone = new boolean[left.length];
     for (int cut = 0; cut < cuts; cut++) {

@@ -1,11 +1,9 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.Cohort;
-import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.TrimmedMean;
-import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.kernels.ColumnSorter;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
@@ -21,7 +19,15 @@ import java.util.Arrays;
     paper =
         "Fang, Yang, Bajwa 2022, BRIDGE, IEEE Transactions on Signal and Information Processing")
 public final class Trim implements MixingRule {
+  private static final int BLOCK = 256;
+
   private final boolean pooled;
+  private final ColumnSorter sorter =
+      new ColumnSorter(
+          (sorted, f, out, at) -> {
+            int cut = Math.min(f, (sorted.count() - 1) / 2);
+            sorted.mean(cut, sorted.count() - cut, out, at);
+          });
 
   /**
    * @param pooled whether the node's own value may be left out too
@@ -45,10 +51,27 @@ public final class Trim implements MixingRule {
     }
     float[][] all = new float[rows][];
     Arrays.setAll(all, k -> k < seen.count() ? seen.message(k) : seen.own());
-    new TrimmedMean(new Cohort(rows, byzantine), Weights.equal()).aggregate(Proposals.of(all), out);
-    int kept = rows - 2 * byzantine;
-    for (int k = 0; !pooled && k < out.length; k++) {
-      out[k] = (float) (((double) kept * out[k] + seen.own()[k]) / (kept + 1));
+    sorter.combine(all, byzantine, out);
+    if (!pooled) {
+      join(seen.own(), rows - 2 * byzantine, out);
+    }
+  }
+
+  /**
+   * Lets the node's own values join a mean of {@code kept} others, in double so that nothing
+   * overflows.
+   */
+  private static void join(float[] own, double kept, float[] mean) {
+    double[] others = new double[BLOCK];
+    double[] mine = new double[BLOCK];
+    for (int from = 0; from < mean.length; from += BLOCK) {
+      int length = Math.min(BLOCK, mean.length - from);
+      Vectors.widen(mean, from, others, length);
+      Vectors.widen(own, from, mine, length);
+      for (int k = 0; k < length; k++) {
+        others[k] = (kept * others[k] + mine[k]) / (kept + 1);
+      }
+      Vectors.narrow(others, mean, from, length);
     }
   }
 
