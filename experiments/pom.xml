@@ -17,6 +17,11 @@
       <artifactId>garrison-core</artifactId>
     </dependency>
     <dependency>
+      <!-- For its vector kernels: pixels to floats, and the gradients of jvm-logistic -->
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-aggregators</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>

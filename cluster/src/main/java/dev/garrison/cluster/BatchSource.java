@@ -2,7 +2,7 @@ package dev.garrison.cluster;
 
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchSampler;
-import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
 
 /**
  * Batches that a worker computes, one at every step. One thread at a time.
@@ -12,10 +12,13 @@ import dev.garrison.experiments.Dataset;
  * @param weight of their gradients in the worker's proposal
  */
 record BatchSource(BatchSampler sampler, Seed draws, double weight) implements AutoCloseable {
-  static BatchSource of(Dataset data, Assignments.Part part) {
+  static BatchSource of(Experiment experiment, Assignments.Part part) {
     Assignment batch = part.batch();
     return new BatchSource(
-        new BatchSampler(data, batch.shard(), batch.batches()), batch.draws(), part.weight());
+        new BatchSampler(
+            experiment.train(), batch.shard(), batch.batches(), experiment.partition().order()),
+        batch.draws(),
+        part.weight());
   }
 
   @Override

@@ -55,7 +55,7 @@ public final class LogicalWorkers {
     IntFunction<ImmutableList<BatchSource>> sources =
         worker ->
             assignments.parts(worker).stream()
-                .map(part -> BatchSource.of(experiment.train(), part))
+                .map(part -> BatchSource.of(experiment, part))
                 .collect(ImmutableList.toImmutableList());
     for (int id = 0; id < settings.count(); id++) {
       if (here.test(id) && !settings.silent().contains(id)) {

@@ -21,6 +21,15 @@ public final class BatchSampler implements AutoCloseable {
    * @param seed this worker's own
    */
   public BatchSampler(Dataset data, int[] shard, Seed seed) {
+    this(data, shard, seed, BatchOrder.SHUFFLED);
+  }
+
+  /**
+   * As the other constructor.
+   *
+   * @param order of the examples
+   */
+  public BatchSampler(Dataset data, int[] shard, Seed seed, BatchOrder order) {
     if (shard.length == 0) {
       throw new IllegalArgumentException("shard: expected at least 1 example, got none");
     }
@@ -30,7 +39,11 @@ public final class BatchSampler implements AutoCloseable {
             "shard: expected indices 0 to " + (data.size() - 1) + ", got " + index);
       }
     }
-    this.stream = data.stream(new Epochs(shard, seed));
+    this.stream =
+        data.stream(
+            order == BatchOrder.CONSECUTIVE
+                ? new Stretches(shard, seed)
+                : new Epochs(shard, seed, order == BatchOrder.SHUFFLED));
   }
 
   /**

@@ -27,11 +27,7 @@ final class BatchTensors implements AutoCloseable {
 
   /** Copies a batch in. */
   void set(Batch batch) {
-    if (batch.size() != size || !batch.shape().equals(data)) {
-      throw new IllegalArgumentException(
-          "batch: expected %d examples of %s, got %d of %s"
-              .formatted(size, data, batch.size(), batch.shape()));
-    }
+    check(batch, data, size);
     inputs.asRawTensor().data().asFloats().write(batch.inputs());
     targets.asRawTensor().data().asFloats().write(batch.targets());
   }
@@ -46,5 +42,14 @@ final class BatchTensors implements AutoCloseable {
   public void close() {
     inputs.close();
     targets.close();
+  }
+
+  /** Refuses a batch of another shape or size. */
+  static void check(Batch batch, DataShape data, int size) {
+    if (batch.size() != size || !batch.shape().equals(data)) {
+      throw new IllegalArgumentException(
+          "batch: expected %d examples of %s, got %d of %s"
+              .formatted(size, data, batch.size(), batch.shape()));
+    }
   }
 }

@@ -11,13 +11,15 @@ import dev.garrison.experiments.internal.Draws;
 final class Epochs implements BatchPlan {
   private final int[] shard;
   private final Seed seed;
+  private final boolean reshuffles;
   private final int[] order;
   private long epoch = -1;
 
   /**
    * @param shard indices of examples, at least one; copied
    */
-  Epochs(int[] shard, Seed seed) {
+  Epochs(int[] shard, Seed seed, boolean reshuffles) {
+    this.reshuffles = reshuffles;
     this.shard = shard.clone();
     this.seed = seed;
     this.order = new int[shard.length];
@@ -33,7 +35,7 @@ final class Epochs implements BatchPlan {
     long first = Math.multiplyExact(number, indices.length);
     for (int slot = 0; slot < indices.length; slot++) {
       long position = first + slot;
-      enter(position / shard.length);
+      enter(reshuffles ? position / shard.length : 0);
       indices[slot] = order[(int) (position % shard.length)];
     }
   }

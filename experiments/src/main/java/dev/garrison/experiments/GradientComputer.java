@@ -3,10 +3,6 @@ package dev.garrison.experiments;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Timeline;
-import org.tensorflow.Result;
-import org.tensorflow.Session;
-import org.tensorflow.types.TFloat32;
-import org.tensorflow.types.TInt64;
 
 /**
  * Computes gradients one after the other, in the thread that calls; one thread at a time. Several
@@ -16,14 +12,11 @@ public final class GradientComputer implements AutoCloseable {
   private static final float[] NONE = {};
 
   private final ModelGraph graph;
-  private final Session session;
-  private final BatchTensors tensors;
-  private final TInt64 seedTensor = TInt64.scalarOf(0);
+  private final Gradients gradients;
 
-  GradientComputer(ModelGraph graph, Session session, BatchTensors tensors) {
+  GradientComputer(ModelGraph graph, Gradients gradients) {
     this.graph = graph;
-    this.session = session;
-    this.tensors = tensors;
+    this.gradients = gradients;
   }
 
   /**
@@ -34,7 +27,7 @@ public final class GradientComputer implements AutoCloseable {
    * @param parameters where; not closed in the meantime
    * @param batch of this lane's size; not changed
    * @param seed of what the model draws, if it draws: another one for each worker and step
-   * @param out gets the gradient, length d
+   * @param out gets the gradient, length d; of length 0 if only the loss is wanted
    * @return the loss
    */
   public float gradient(Parameters parameters, Batch batch, Seed seed, float[] out) {
@@ -49,30 +42,17 @@ public final class GradientComputer implements AutoCloseable {
    */
   public float gradient(
       Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
-    checkLength("out", out.length);
+    if (out.length > 0) {
+      checkLength("out", out.length);
+    }
     if (statistics.length > 0 && statistics.length != graph.stateSize()) {
       throw new IllegalArgumentException(
           "statistics: expected length " + graph.stateSize() + ", got " + statistics.length);
     }
     checkLength("parameters", parameters.dimension());
     long start = System.nanoTime();
-    tensors.set(batch);
-    Session.Runner runner = session.runner().feed(graph.parameters(), parameters.tensor());
-    tensors.feed(runner, graph.inputs(), graph.targets());
-    if (graph.seed() != null) {
-      seedTensor.setLong(seed.value());
-      runner.feed(graph.seed(), seedTensor);
-    }
-    runner.fetch(graph.gradient()).fetch(graph.loss());
-    if (statistics.length > 0) {
-      runner.fetch(graph.statistics());
-    }
-    try (Result result = runner.run()) {
-      result.get(0).asRawTensor().data().asFloats().read(out);
-      if (statistics.length > 0) {
-        result.get(2).asRawTensor().data().asFloats().read(statistics);
-      }
-      return ((TFloat32) result.get(1)).getFloat();
+    try {
+      return gradients.gradient(parameters, batch, seed, out, statistics);
     } finally {
       Timeline.note("gradient", start);
     }
@@ -92,7 +72,6 @@ public final class GradientComputer implements AutoCloseable {
 
   @Override
   public void close() {
-    tensors.close();
-    seedTensor.close();
+    gradients.close();
   }
 }

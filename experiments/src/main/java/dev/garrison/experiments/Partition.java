@@ -23,6 +23,11 @@ public interface Partition {
    */
   int[][] assign(Dataset data, int workers, Seed seed);
 
+  /** In which order a worker takes its examples. */
+  default BatchOrder order() {
+    return BatchOrder.SHUFFLED;
+  }
+
   /**
    * Builds a partition, which may be made of others.
    *

@@ -56,7 +56,8 @@ public final class RemoteSession implements AutoCloseable {
 
   /** As {@link Replica#lane}. Its gradients throw if the server fails. */
   public GradientComputer lane(int batchSize) {
-    return new GradientComputer(graph, session, new BatchTensors(data, batchSize));
+    return new GradientComputer(
+        graph, new GraphGradients(graph, session, new BatchTensors(data, batchSize)));
   }
 
   @Override

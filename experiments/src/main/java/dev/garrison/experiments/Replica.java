@@ -114,7 +114,11 @@ public final class Replica implements AutoCloseable {
    * @param batchSize examples per gradient
    */
   public GradientComputer lane(int batchSize) {
-    return new GradientComputer(graph, session, new BatchTensors(data, batchSize));
+    return new GradientComputer(
+        graph,
+        model instanceof JvmModel
+            ? new SoftmaxGradients(data, batchSize, options)
+            : new GraphGradients(graph, session, new BatchTensors(data, batchSize)));
   }
 
   /**

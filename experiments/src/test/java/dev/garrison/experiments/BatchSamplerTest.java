@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.primitives.Floats;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -133,5 +138,17 @@ class BatchSamplerTest {
     Batch batch = new Batch(data.shape(), size);
     sampler.fill(step, batch);
     return batch.inputs();
+  }
+
+  @Test
+  void consecutiveBatchesBeginAnywhereAndFollowTheDataset() {
+    BatchSampler sampler =
+        new BatchSampler(data, new int[] {9, 5, 2}, new Seed(1), BatchOrder.CONSECUTIVE);
+    assertEquals(
+        Set.of(List.of(2f, 5f), List.of(5f, 9f), List.of(9f, 2f)),
+        IntStream.range(0, 40)
+            .mapToObj(step -> Floats.asList(inputs(sampler, step, 2)))
+            .collect(Collectors.toSet()),
+        "seed 1");
   }
 }

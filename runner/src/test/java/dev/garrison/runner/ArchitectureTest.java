@@ -36,7 +36,7 @@ class ArchitectureTest {
         .whereLayer("attacks")
         .mayOnlyAccessLayers("core", "aggregators")
         .whereLayer("experiments")
-        .mayOnlyAccessLayers("core")
+        .mayOnlyAccessLayers("core", "aggregators")
         .whereLayer("cluster")
         .mayOnlyAccessLayers("core", "aggregators", "attacks", "experiments")
         .check(CLASSES);

@@ -8,6 +8,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.JvmModel;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Partition;
@@ -110,7 +111,7 @@ abstract class DatasetExperiment implements Experiment {
 
   private Model trainedFor(String name, Model net, Objective objective) {
     String spec = options.objective().orElseThrow().toString();
-    if (net instanceof ModelWithGradient) {
+    if (net instanceof ModelWithGradient || net instanceof JvmModel) {
       throw new UserException(
           "%s: objective %s: the model brings its own loss; leave objective out"
               .formatted(name, spec));

@@ -1,8 +1,11 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.hash.Hashing;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.BatchPlan;
+import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
 import java.util.List;
@@ -18,6 +21,12 @@ public final class ImageDataset implements Dataset {
   private final byte[] pixels;
   private final byte[] labels;
   private final float[] values = new float[LEVELS];
+
+  /** Where (level − less) / divisor gives the same values, which vectors compute faster. */
+  private boolean linear = true;
+
+  private float less;
+  private float divisor = 255;
 
   /**
    * Takes the arrays over; the caller no longer writes to them.
@@ -60,8 +69,12 @@ public final class ImageDataset implements Dataset {
    */
   public ImageDataset scaled(double mean, double std) {
     ImageDataset scaled = new ImageDataset(shape, pixels, labels);
+    scaled.less = (float) (255 * mean);
+    scaled.divisor = (float) (255 * std);
     for (int level = 0; level < LEVELS; level++) {
       scaled.values[level] = (float) ((level / 255.0 - mean) / std);
+      scaled.linear &=
+          Float.compare(scaled.values[level], (level - scaled.less) / scaled.divisor) == 0;
     }
     return scaled;
   }
@@ -79,13 +92,44 @@ public final class ImageDataset implements Dataset {
   @Override
   public void read(int index, Batch batch, int slot) {
     int features = shape.features();
-    int from = index * features;
-    int to = slot * features;
-    float[] inputs = batch.inputs();
-    for (int k = 0; k < features; k++) {
-      inputs[to + k] = values[pixels[from + k] & 0xff];
-    }
+    convert(pixels, index * features, batch.inputs(), slot * features, features);
     batch.targets()[slot] = target(index);
+  }
+
+  /** Gathers a batch's bytes before it converts them, so that the waits for memory overlap. */
+  @Override
+  public BatchStream stream(BatchPlan plan) {
+    return new BatchStream() {
+      private int[] indices = {};
+      private byte[] gathered = {};
+
+      @Override
+      public void read(long number, Batch batch) {
+        int features = shape.features();
+        if (indices.length != batch.size()) {
+          indices = new int[batch.size()];
+          gathered = new byte[batch.size() * features];
+        }
+        plan.examples(number, indices);
+        for (int slot = 0; slot < indices.length; slot++) {
+          batch.targets()[slot] = target(indices[slot]);
+        }
+        for (int slot = 0; slot < indices.length; slot++) {
+          System.arraycopy(pixels, indices[slot] * features, gathered, slot * features, features);
+        }
+        convert(gathered, 0, batch.inputs(), 0, gathered.length);
+      }
+    };
+  }
+
+  private void convert(byte[] levels, int from, float[] out, int at, int length) {
+    if (linear) {
+      Vectors.fromBytes(levels, from, less, divisor, out, at, length);
+    } else {
+      for (int k = 0; k < length; k++) {
+        out[at + k] = values[levels[from + k] & 0xff];
+      }
+    }
   }
 
   @Override

@@ -7,10 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
+import org.tensorflow.op.linalg.MatMul;
 import org.tensorflow.types.TFloat32;
 
-/** A full connection with bias. The input is flattened. */
-record Dense(String name, int units, boolean rectified, WeightInit start) implements Layer {
+/**
+ * A full connection with bias. The input is flattened.
+ *
+ * @param transposed whether the kernel is [units, features] and not [features, units]
+ */
+record Dense(String name, int units, boolean rectified, WeightInit start, boolean transposed)
+    implements Layer {
+  Dense(String name, int units, boolean rectified, WeightInit start) {
+    this(name, units, rectified, start, false);
+  }
+
   @Override
   public Optional<List<Integer>> outputShape(List<Integer> input) {
     return Optional.of(List.of(units));
@@ -22,7 +32,7 @@ record Dense(String name, int units, boolean rectified, WeightInit start) implem
     return List.of(
         new Weight(
             name + "/kernel",
-            ImmutableList.of(features, units),
+            transposed ? ImmutableList.of(units, features) : ImmutableList.of(features, units),
             start.kernel(features, units, rectified)),
         new Weight(name + "/bias", ImmutableList.of(units), start.bias(features)));
   }
@@ -33,7 +43,9 @@ record Dense(String name, int units, boolean rectified, WeightInit start) implem
     Ops tf = pass.tf();
     Operand<TFloat32> flat =
         shape.size() == 1 ? input : tf.reshape(input, tf.array(-1, size(shape)));
-    return tf.nn.biasAdd(tf.linalg.matMul(flat, start.kernel(pass)), start.bias(pass));
+    return tf.nn.biasAdd(
+        tf.linalg.matMul(flat, start.kernel(pass), MatMul.transposeB(transposed)),
+        start.bias(pass));
   }
 
   private static int size(List<Integer> shape) {

@@ -3,6 +3,7 @@ package dev.garrison.experiments.models;
 import dev.garrison.experiments.Pass;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.random.StatelessRandomUniform;
@@ -16,8 +17,13 @@ import org.tensorflow.types.TInt32;
  *
  * @param rate probability with which a value is dropped, in (0, 1)
  * @param wholeChannels whether a channel of an image is dropped as one
+ * @param frozen seed of a mask that never changes; empty for a new mask in each gradient
  */
-record Dropout(float rate, boolean wholeChannels) implements Layer {
+record Dropout(float rate, boolean wholeChannels, OptionalInt frozen) implements Layer {
+  Dropout(float rate, boolean wholeChannels) {
+    this(rate, wholeChannels, OptionalInt.empty());
+  }
+
   @Override
   public Optional<List<Integer>> outputShape(List<Integer> input) {
     return Optional.of(input);
@@ -32,7 +38,10 @@ record Dropout(float rate, boolean wholeChannels) implements Layer {
     Ops tf = pass.tf();
     Operand<TFloat32> drawn =
         StatelessRandomUniform.create(
-            tf.scope(), drawn(tf, input, shape), pass.seed(number), TFloat32.class);
+            tf.scope(),
+            drawn(tf, input, shape),
+            frozen.isPresent() ? tf.array((long) frozen.getAsInt(), number) : pass.seed(number),
+            TFloat32.class);
     Operand<TFloat32> kept =
         tf.dtypes.cast(tf.math.greaterEqual(drawn, tf.constant(rate)), TFloat32.class);
     return tf.math.mul(input, tf.math.mul(kept, tf.constant(1 / (1 - rate))));

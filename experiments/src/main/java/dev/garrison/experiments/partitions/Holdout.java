@@ -5,6 +5,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.internal.Draws;
@@ -51,5 +52,10 @@ public final class Holdout implements Partition {
           Arrays.copyOf(shard, Math.max(1, shard.length - (int) (share * shard.length)));
     }
     return shards;
+  }
+
+  @Override
+  public BatchOrder order() {
+    return whole.order();
   }
 }

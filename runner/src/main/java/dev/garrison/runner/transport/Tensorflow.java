@@ -6,6 +6,7 @@ import dev.garrison.cluster.tensorflow.TensorFlowPool;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.JvmModel;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
 import java.time.Duration;
@@ -51,6 +52,10 @@ public final class Tensorflow implements Transport {
 
   @Override
   public WorkerPool open(TransportRun run) {
+    if (run.experiment().model() instanceof JvmModel) {
+      throw UserException.option(
+          "transport", "tensorflow", "its servers cannot compute jvm-logistic; take logistic");
+    }
     return new TensorFlowPool(
         cluster.workers(),
         run.registry(),

@@ -1,0 +1,14 @@
+package dev.garrison.experiments;
+
+/** How a worker makes batches of its shard. */
+public enum BatchOrder {
+  /** Each epoch has a new random order. */
+  SHUFFLED,
+  /** Each epoch has the same random order. */
+  REPLAYED,
+  /**
+   * A batch begins at a random example and goes on in the dataset's order. Neighbours in a file are
+   * often alike, so the gradients are noisier.
+   */
+  CONSECUTIVE
+}

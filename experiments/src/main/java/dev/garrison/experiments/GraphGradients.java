@@ -1,0 +1,56 @@
+package dev.garrison.experiments;
+
+import dev.garrison.core.Batch;
+import dev.garrison.core.Seed;
+import org.tensorflow.Result;
+import org.tensorflow.Session;
+import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt64;
+
+/** Gradients by a TensorFlow session. */
+final class GraphGradients implements Gradients {
+  private final ModelGraph graph;
+  private final Session session;
+  private final BatchTensors tensors;
+  private final TInt64 seedTensor = TInt64.scalarOf(0);
+
+  GraphGradients(ModelGraph graph, Session session, BatchTensors tensors) {
+    this.graph = graph;
+    this.session = session;
+    this.tensors = tensors;
+  }
+
+  @Override
+  public float gradient(
+      Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
+    tensors.set(batch);
+    Session.Runner runner = session.runner().feed(graph.parameters(), parameters.tensor());
+    tensors.feed(runner, graph.inputs(), graph.targets());
+    if (graph.seed() != null) {
+      seedTensor.setLong(seed.value());
+      runner.feed(graph.seed(), seedTensor);
+    }
+    runner.fetch(graph.loss());
+    if (out.length > 0) {
+      runner.fetch(graph.gradient());
+    }
+    if (statistics.length > 0) {
+      runner.fetch(graph.statistics());
+    }
+    try (Result result = runner.run()) {
+      if (out.length > 0) {
+        result.get(1).asRawTensor().data().asFloats().read(out);
+      }
+      if (statistics.length > 0) {
+        result.get(result.size() - 1).asRawTensor().data().asFloats().read(statistics);
+      }
+      return ((TFloat32) result.get(0)).getFloat();
+    }
+  }
+
+  @Override
+  public void close() {
+    tensors.close();
+    seedTensor.close();
+  }
+}
