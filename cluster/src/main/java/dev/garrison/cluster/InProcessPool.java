@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableIntArray;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -152,6 +153,8 @@ public final class InProcessPool implements WorkerPool {
       running.put(task.worker(), task);
       task.twins().forEach(twin -> running.put(twin.worker(), twin));
     }
+    // From the last one: to wake up for each answer would interrupt the workers' cores each time
+    Lists.reverse(computing).forEach(task -> task.awaitComputed(deadline));
     ImmutableList.Builder<WorkerResult> came = ImmutableList.builder();
     for (WorkerStep task : asked) {
       await(task, deadline).ifPresent(came::add);

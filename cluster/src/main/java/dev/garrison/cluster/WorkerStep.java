@@ -101,6 +101,12 @@ final class WorkerStep implements Runnable {
     Uninterruptibles.awaitUninterruptibly(computed);
   }
 
+  /** The same, but not beyond a time of {@link System#nanoTime}. */
+  void awaitComputed(long deadline) {
+    Uninterruptibles.awaitUninterruptibly(
+        computed, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+  }
+
   @Override
   public void run() {
     attempt(this::compute);
