@@ -3,7 +3,6 @@ package dev.garrison.attacks;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
-import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -36,12 +35,13 @@ final class HonestMoments {
    * @param ofDeviation 0 for rows without σ, which is then not computed
    */
   void combine(Proposals honest, double ofMean, double ofDeviation, float[][] forged) {
+    float[][] rows = honest.rows();
     forEach(
         honest.dimension(),
         strip -> {
-          strip.mean(honest);
+          strip.mean(rows);
           if (ofDeviation != 0) {
-            strip.deviation(honest);
+            strip.deviation(rows);
           }
           strip.combine(ofMean, ofDeviation, forged[0]);
           for (int row = 1; row < forged.length; row++) {
@@ -65,11 +65,12 @@ final class HonestMoments {
 
   /** Writes μ and σ. */
   void compute(Proposals honest, float[] mean, float[] deviation) {
+    float[][] rows = honest.rows();
     forEach(
         mean.length,
         strip -> {
-          strip.mean(honest);
-          strip.deviation(honest);
+          strip.mean(rows);
+          strip.deviation(rows);
           strip.combine(1, 0, mean);
           strip.combine(0, 1, deviation);
         });
@@ -96,30 +97,17 @@ final class HonestMoments {
     int from;
     int columns;
 
-    void mean(Proposals honest) {
-      Arrays.fill(mean, 0);
-      int h = honest.count();
-      for (int i = 0; i < h; i++) {
-        Vectors.widen(honest.row(i), from, row, columns);
-        for (int j = 0; j < columns; j++) {
-          mean[j] += row[j];
-        }
-      }
+    void mean(float[][] honest) {
+      int h = honest.length;
+      Vectors.sumWide(honest, from, columns, mean);
       for (int j = 0; j < columns; j++) {
         mean[j] /= h;
       }
     }
 
-    void deviation(Proposals honest) {
-      Arrays.fill(deviation, 0);
-      int h = honest.count();
-      for (int i = 0; i < h; i++) {
-        Vectors.widen(honest.row(i), from, row, columns);
-        for (int j = 0; j < columns; j++) {
-          double off = row[j] - mean[j];
-          deviation[j] += off * off;
-        }
-      }
+    void deviation(float[][] honest) {
+      int h = honest.length;
+      Vectors.sumSquaresWide(honest, from, columns, mean, deviation);
       for (int j = 0; j < columns; j++) {
         deviation[j] = Math.sqrt(deviation[j] / h);
       }

@@ -1,60 +1,44 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
-import java.util.stream.IntStream;
+import dev.garrison.aggregators.kernels.ReferenceProducts;
 
 /**
  * Where the honest rows lie along a line {@code base + t·direction}: enough to know every distance
  * from a point on it without reading the rows again.
  *
  * <p>Formula: with u_i = x_i − base, ‖base + t·direction − x_i‖² = ‖u_i‖² − 2t·(u_i·direction) +
- * t²·‖direction‖². All in double, in the order of the columns.
+ * t²·‖direction‖². All in double.
  *
- * <p>Parallel over rows, the same bits for every number of threads; one call at a time. Cost:
- * O(hd), one reading of the honest rows.
+ * <p>Parallel over blocks of columns, the same bits for every number of threads; one call at a
+ * time. Cost: O(hd), one reading of the honest rows.
  */
 final class HonestProjections {
-  private double[] squared = {};
-  private double[] dots = {};
-  private double length;
+  private final ReferenceProducts products = new ReferenceProducts();
 
   /** Reads the rows. */
   void compute(Proposals honest, float[] base, float[] direction) {
-    int h = honest.count();
-    if (squared.length != h) {
-      squared = new double[h];
-      dots = new double[h];
-    }
-    IntStream.range(0, h + 1)
-        .parallel()
-        .forEach(
-            i -> {
-              if (i == h) {
-                length = squaredNorm(direction);
-              } else {
-                project(i, honest.row(i), base, direction);
-              }
-            });
+    products.compute(honest.rows(), direction, base);
   }
 
   /** ‖x_i − base‖². */
   double squared(int i) {
-    return squared[i];
+    return products.squared(i);
   }
 
   /** (x_i − base)·direction. */
   double dot(int i) {
-    return dots[i];
+    return products.product(i);
   }
 
   /** ‖direction‖². */
   double length() {
-    return length;
+    return products.squaredReference();
   }
 
   /** ‖base + t·direction − x_i‖². */
   double squaredDistance(int i, double t) {
-    return Math.max(0, squared[i] - 2 * t * dots[i] + t * t * length);
+    return Math.max(0, squared(i) - 2 * t * dot(i) + t * t * length());
   }
 
   /**
@@ -67,25 +51,5 @@ final class HonestProjections {
     // Of the two forms of the same root the one that does not cancel
     double t = dot < 0 ? inside / (root - dot) : (root + dot) / length;
     return length > 0 && Double.isFinite(t) ? t : 0;
-  }
-
-  private void project(int i, float[] row, float[] base, float[] direction) {
-    double square = 0;
-    double dot = 0;
-    for (int k = 0; k < row.length; k++) {
-      double u = (double) row[k] - base[k];
-      square += u * u;
-      dot += u * direction[k];
-    }
-    squared[i] = square;
-    dots[i] = dot;
-  }
-
-  private static double squaredNorm(float[] direction) {
-    double sum = 0;
-    for (float x : direction) {
-      sum += (double) x * x;
-    }
-    return sum;
   }
 }

@@ -14,4 +14,17 @@ public non-sealed interface NeighbourhoodAttack extends Attack {
    * @param message length d; every element is written
    */
   void forge(PeerView view, float[] message);
+
+  /**
+   * Whether each Byzantine neighbour of a node has a message of its own, from {@link
+   * #forge(PeerView, int, float[])}.
+   */
+  default boolean variesBySpeaker() {
+    return false;
+  }
+
+  /** Writes what the Byzantine neighbour with the id {@code speaker} sends. */
+  default void forge(PeerView view, int speaker, float[] message) {
+    forge(view, message);
+  }
 }

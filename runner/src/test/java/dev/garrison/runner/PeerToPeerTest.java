@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs without a server. */
@@ -209,5 +211,43 @@ class PeerToPeerTest {
     Outcome outcome = run("refused", trainer, more + " --max-step 1");
     assertEquals(2, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains(expected), outcome.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "(holdout;share:0;of:(replayed;of:(class-groups;examples:64))), 2",
+    "(class-groups;examples:64), 6"
+  })
+  void replayedShardsGiveTheSameBatchesInEveryEpoch(String partition, int losses)
+      throws IOException {
+    Outcome outcome =
+        run(
+            "run",
+            "graph:ring",
+            "--nb-workers 3 --learning-rate 1e-30 --max-step 6 --experiment-args partition:"
+                + partition.replace(';', ','));
+    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(losses, Set.copyOf(column("run", "metrics.csv", 2)).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"learn, bfloat16", "learn, rand-k", "mozi, top-k"})
+  void aCodecThatWouldNotActIsRefused(String algorithm, String codec) {
+    Outcome outcome =
+        run(
+            "run",
+            "graph:complete,algorithm:" + algorithm,
+            EIGHT + " --max-step 1 --codec " + codec);
+    assertEquals(2, outcome.status());
+    assertTrue(outcome.err().contains("take float32"), outcome.err());
+  }
+
+  @Test
+  void aRobustRuleStandsLiarsWithATenthOfTheBytes() {
+    String liars =
+        EIGHT
+            + " --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --attack neighbours-noise --max-step 150 --codec rand-k";
+    assertTrue(run("nna", "graph:complete,algorithm:nna", liars).result("top1-X-acc") > 0.65);
+    assertTrue(run("gossip", "graph:complete", liars).result("top1-X-acc") < 0.3);
   }
 }

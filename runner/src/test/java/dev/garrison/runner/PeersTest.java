@@ -88,6 +88,8 @@ class PeersTest {
     "algorithm:gossip, float32",
     "algorithm:gossip, bfloat16",
     "algorithm:admm-isvr, float32",
+    "algorithm:admm-isvr, rand-k",
+    "algorithm:gossip, top-k",
     "'algorithm:nna,b:1', float32"
   })
   void theBitsAreThoseOfOneProcess(String algorithm, String codec) throws IOException {

@@ -1,6 +1,5 @@
 package dev.garrison.attacks.gossip;
 
-import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Arg;
@@ -35,8 +34,6 @@ public final class Dissensus implements NeighbourhoodAttack {
 
   @Override
   public void forge(PeerView view, float[] message) {
-    WayFinder.pulls(view, message);
-    Vectors.scale((float) (-epsilon / view.byzantineWeight()), message, message, 0, message.length);
-    Vectors.axpy(1, view.own(), message);
+    WayFinder.pulled(view, (float) (-epsilon / view.byzantineWeight()), message);
   }
 }

@@ -34,7 +34,17 @@ public final class NeighboursNoise implements NeighbourhoodAttack {
 
   @Override
   public void forge(PeerView view, float[] message) {
+    forge(view, view.byzantine().first(), message);
+  }
+
+  @Override
+  public boolean variesBySpeaker() {
+    return true;
+  }
+
+  @Override
+  public void forge(PeerView view, int speaker, float[] message) {
     RowMeans.mean(view.honestNeighboursModels(), message);
-    new Noise(std, seed.derive("victim", view.victim())).tamper(view.round(), message);
+    new Noise(std, seed.derive("victim", view.victim(), speaker)).tamper(view.round(), message);
   }
 }

@@ -1,9 +1,10 @@
 package dev.garrison.attacks.gossip;
 
+import dev.garrison.aggregators.Indices;
+import dev.garrison.aggregators.kernels.Offsets;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.LineSearch;
 import dev.garrison.attacks.PeerView;
-import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
 /**
@@ -22,8 +23,7 @@ final class WayFinder {
    */
   static void send(PeerView view, IntToDoubleFunction direction, float[] message) {
     float[] undisturbed = new float[view.dimension()];
-    pulls(view, undisturbed);
-    Vectors.axpy(1, view.own(), undisturbed);
+    pulled(view, 1, undisturbed);
     float[] next = new float[view.dimension()];
     LineSearch.Best best =
         LineSearch.maximize(
@@ -37,19 +37,16 @@ final class WayFinder {
     write(view, direction, best.x(), message);
   }
 
-  /** Σ W_ij(x_j − x) over the victim's honest neighbours: how they move it. */
-  static void pulls(PeerView view, float[] out) {
-    Arrays.fill(out, 0);
-    float[] own = view.own();
-    for (int j : view.honestNeighbours().asList()) {
-      pull((float) view.weights().of(view.victim(), j), view.models()[j], own, out);
+  /** Writes x_i + factor · Σ W_ij (x_j − x_i) over the victim's honest neighbours. */
+  static void pulled(PeerView view, float factor, float[] out) {
+    Indices ids = view.honestNeighbours();
+    float[][] models = new float[ids.length()][];
+    float[] weights = new float[ids.length()];
+    for (int k = 0; k < models.length; k++) {
+      models[k] = view.models()[ids.get(k)];
+      weights[k] = (float) view.weights().of(view.victim(), ids.get(k));
     }
-  }
-
-  private static void pull(float weight, float[] other, float[] own, float[] out) {
-    for (int k = 0; k < out.length; k++) {
-      out[k] += weight * (other[k] - own[k]);
-    }
+    Offsets.add(view.own(), models, weights, factor, 0, out.length, out);
   }
 
   private static void write(

@@ -4,7 +4,6 @@ import dev.garrison.aggregators.algorithms.ColumnSample;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import java.util.Arrays;
 
 /**
  * Sends k random coordinates, the same for all workers of a step: 4k bytes. Times d/k, they
@@ -43,7 +42,7 @@ public final class RandK extends SparseCodec {
   }
 
   @Override
-  public void select(Seed step, float[] vector, float[] sent) {
+  public void select(Seed step, float[] importance, float[] vector, float[] sent) {
     int[] mask = new ColumnSample().draw(step.random(), vector.length, sent.length);
     for (int k = 0; k < mask.length; k++) {
       sent[k] = vector[mask[k]];
@@ -51,9 +50,8 @@ public final class RandK extends SparseCodec {
   }
 
   @Override
-  public void scatter(Seed step, float[] sent, float[] vector) {
+  public void overlay(Seed step, float[] sent, float[] vector) {
     int[] mask = new ColumnSample().draw(step.random(), vector.length, sent.length);
-    Arrays.fill(vector, 0);
     for (int k = 0; k < mask.length; k++) {
       vector[mask[k]] = sent[k];
     }

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.codec;
 
 import dev.garrison.core.Seed;
+import java.util.Arrays;
 
 /**
  * A codec that sends only some coordinates, as a shorter vector of plain floats. Stateless, any
@@ -35,13 +36,24 @@ public abstract class SparseCodec implements Codec {
   public abstract boolean sharesMask();
 
   /** Writes the {@link #length} floats that travel for a vector. */
-  public abstract void select(Seed step, float[] vector, float[] sent);
+  public final void select(Seed step, float[] vector, float[] sent) {
+    select(step, vector, vector, sent);
+  }
+
+  /** The same, where the magnitudes in {@code importance} say which coordinates matter. */
+  public abstract void select(Seed step, float[] importance, float[] vector, float[] sent);
 
   /**
    * Puts values in their places, unscaled, and zeros elsewhere. Places that make no sense give a
    * row of NaN.
    */
-  public abstract void scatter(Seed step, float[] sent, float[] vector);
+  public final void scatter(Seed step, float[] sent, float[] vector) {
+    Arrays.fill(vector, 0);
+    overlay(step, sent, vector);
+  }
+
+  /** As {@link #scatter}, but the other coordinates stay as they are. */
+  public abstract void overlay(Seed step, float[] sent, float[] vector);
 
   @Override
   public abstract int length(int dimension);

@@ -44,15 +44,14 @@ public final class TopK extends SparseCodec {
   }
 
   @Override
-  public void select(Seed step, float[] vector, float[] sent) {
+  public void select(Seed step, float[] importance, float[] vector, float[] sent) {
     FloatBuffer out = FloatBuffer.wrap(sent);
     LargestValues.find(
-        vector, sent.length / 2, c -> out.put(Float.intBitsToFloat(c)).put(vector[c]));
+        importance, sent.length / 2, c -> out.put(Float.intBitsToFloat(c)).put(vector[c]));
   }
 
   @Override
-  public void scatter(Seed step, float[] sent, float[] vector) {
-    Arrays.fill(vector, 0);
+  public void overlay(Seed step, float[] sent, float[] vector) {
     int before = -1;
     for (int k = 0; k < sent.length; k += 2) {
       int index = Float.floatToRawIntBits(sent[k]);

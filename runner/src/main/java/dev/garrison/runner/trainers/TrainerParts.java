@@ -209,7 +209,10 @@ public final class TrainerParts implements AutoCloseable {
       if (config
           .options()
           .text(option)
-          .filter(value -> !Set.of(RunConfig.PARAMETER_SERVER, "distinct", "0").contains(value))
+          .filter(
+              value ->
+                  !Set.of(RunConfig.PARAMETER_SERVER, "peer-to-peer", "distinct", "0")
+                      .contains(value.split(",", 2)[0]))
           .isPresent()) {
         throw UserException.option(
             "codec", name, "does not go with --%s; leave one of the two out".formatted(option));

@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -101,15 +102,41 @@ public final class LocalTraining implements Stateful, AutoCloseable {
    */
   public ImmutableSortedMap<Integer, Done> steps(
       Paces paces, long from, long until, float[][] models, Step step) {
+    return each(
+        node -> {
+          long first = paces.steps(node.id(), from);
+          int count = (int) (paces.steps(node.id(), until) - first);
+          return count == 0 ? null : steps(node, first, count, models[node.id()], step);
+        });
+  }
+
+  /**
+   * Each node's loss at its model on its batch of a step, by id. Only for nodes without a momentum
+   * or an attack.
+   */
+  public ImmutableSortedMap<Integer, Done> losses(long step, float[][] models) {
+    Payload none = new Payload.Floats(new float[0]);
+    return each(
+        node -> new Done(1, compute(node, step, models[node.id()], none).loss(), false, false));
+  }
+
+  private WorkerOutcome compute(LogicalWorker node, long step, float[] model, Payload gradient) {
+    try (ParameterBuffers.Filling filling = buffers.take()) {
+      filling.write(0, model, dimension);
+      try (Parameters now = filling.finish()) {
+        return slots.compute(node, step, LocalWork.GRADIENT, now, gradient);
+      }
+    }
+  }
+
+  /** Lets all nodes work beside each other; a node that does nothing returns null. */
+  private ImmutableSortedMap<Integer, Done> each(Function<LogicalWorker, Done> work) {
     Done[] done = new Done[nodes.size()];
     AtomicInteger next = new AtomicInteger();
     Runnable share =
         () -> {
           for (int k = next.getAndIncrement(); k < done.length; k = next.getAndIncrement()) {
-            LogicalWorker node = nodes.get(k);
-            long first = paces.steps(node.id(), from);
-            int count = (int) (paces.steps(node.id(), until) - first);
-            done[k] = count == 0 ? null : steps(node, first, count, models[node.id()], step);
+            done[k] = work.apply(nodes.get(k));
           }
         };
     // To wake a thread may cost as much as a gradient, so each is woken once and this one helps
@@ -144,13 +171,8 @@ public final class LocalTraining implements Stateful, AutoCloseable {
     double losses = 0;
     WorkerOutcome last = null;
     for (int k = 0; k < count; k++) {
-      try (ParameterBuffers.Filling filling = buffers.take()) {
-        filling.write(0, model, dimension);
-        try (Parameters now = filling.finish()) {
-          last = slots.compute(node, first + k, LocalWork.GRADIENT, now, gradient);
-          losses += last.loss();
-        }
-      }
+      last = compute(node, first + k, model, gradient);
+      losses += last.loss();
       step.descend(node.id(), model, gradient.values());
     }
     gradients.give(gradient);

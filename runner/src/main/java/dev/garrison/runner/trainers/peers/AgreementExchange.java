@@ -70,7 +70,7 @@ final class AgreementExchange implements Exchange {
   }
 
   @Override
-  public float[] say(int node, int neighbour, float[] model, float[] out) {
+  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
     throw allAtOnce();
   }
 

@@ -6,8 +6,8 @@ import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** Nodes keep their neighbours' latest models, and mix with them after every local step. */
@@ -55,7 +55,7 @@ final class CopyExchange implements Exchange {
   }
 
   @Override
-  public float[] say(int node, int neighbour, float[] model, float[] out) {
+  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
     return model;
   }
 
@@ -91,14 +91,19 @@ final class CopyExchange implements Exchange {
     if (!network.hasModel(node)) {
       return;
     }
-    // A searching attack learns that its message is kept as it is
-    BiConsumer<float[], float[]> kept = (lie, out) -> System.arraycopy(lie, 0, out, 0, out.length);
     keep(
         node,
         speaker,
         network.hasModel(speaker)
             ? sent[speaker]
-            : liars.orElseThrow().say(time, node, models, kept));
+            : liars
+                .orElseThrow()
+                .say(
+                    time,
+                    node,
+                    speaker,
+                    models,
+                    rehearsal(time, node, new int[] {speaker}, models, sent)));
   }
 
   private void keep(int node, int speaker, float[] message) {
@@ -130,5 +135,10 @@ final class CopyExchange implements Exchange {
 
   private static String name(int node, int neighbour) {
     return "copy" + node + "-" + neighbour;
+  }
+
+  @Override
+  public float[] neutral(int node, int neighbour, float[] model) {
+    return Objects.requireNonNullElse(copies[node][neighbour], model);
   }
 }

@@ -80,10 +80,10 @@ final class DualExchange implements Exchange {
 
   @Override
   public void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
-    float[][] lies =
+    Liars.Lies lies =
         liars
             .map(some -> some.sayToAll(round, models, victim -> (message, out) -> {}))
-            .orElseGet(() -> new float[network.nodes()][]);
+            .orElse(Liars.Lies.NONE);
     for (int i = 0; i < network.nodes(); i++) {
       int[] neighbours = network.graph().neighbours().get(i).toArray();
       for (int k = 0; k < neighbours.length; k++) {
@@ -104,8 +104,11 @@ final class DualExchange implements Exchange {
             IntStream.of(one, other)
                 .filter(node -> network.hasModel(node) && !network.hasModel(one + other - node))
                 .forEach(
-                    victim -> lies[victim] = some.say(time, victim, models, (message, out) -> {})));
-    meet(Math.min(one, other), Math.max(one, other), sent, lies);
+                    victim ->
+                        lies[victim] =
+                            some.say(
+                                time, victim, one + other - victim, models, (message, out) -> {})));
+    meet(Math.min(one, other), Math.max(one, other), sent, (victim, speaker) -> lies[victim]);
     IntStream.of(one, other).filter(network::hasModel).forEach(this::pull);
   }
 
@@ -114,7 +117,7 @@ final class DualExchange implements Exchange {
    *
    * @param i the lesser id
    */
-  private void meet(int i, int j, float[][] sent, float[][] lies) {
+  private void meet(int i, int j, float[][] sent, Liars.Lies lies) {
     int k = number(i, j);
     int back = number(j, i);
     float[] w = fresh[i][k] ? said(i, j, sent, lies) : null;
@@ -133,8 +136,8 @@ final class DualExchange implements Exchange {
    * The model that node i has, or pretends to have, towards node j; null if it says nothing, or no
    * numbers.
    */
-  private float[] said(int i, int j, float[][] sent, float[][] lies) {
-    float[] model = network.hasModel(i) ? sent[i] : lies[j];
+  private float[] said(int i, int j, float[][] sent, Liars.Lies lies) {
+    float[] model = network.hasModel(i) ? sent[i] : lies.of(j, i);
     return model != null && Vectors.allFinite(model) ? model : null;
   }
 
@@ -185,7 +188,7 @@ final class DualExchange implements Exchange {
   }
 
   @Override
-  public float[] say(int node, int neighbour, float[] model, float[] out) {
+  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
     float sign = node > neighbour ? 1 : -1;
     float[] dual = duals[node][number(node, neighbour)];
     for (int c = 0; c < out.length; c++) {
@@ -245,5 +248,10 @@ final class DualExchange implements Exchange {
       }
     }
     network.computing().forEach(this::pull);
+  }
+
+  @Override
+  public float[] neutral(int node, int neighbour, float[] model) {
+    return duals[node][number(node, neighbour)];
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.core.Stateful;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** What nodes send each other at the end of a round, and what they make of it. One thread. */
 interface Exchange extends Stateful {
@@ -25,12 +26,13 @@ interface Exchange extends Stateful {
   /**
    * What a node says to a neighbour in another process, as of its last local step.
    *
+   * @param step number of the round, or of the local step
    * @param neighbour its id
    * @param model of the node
    * @param out length d; may be written to
-   * @return the model, or {@code out}
+   * @return {@link #length} values, which are valid until the next call
    */
-  float[] say(int node, int neighbour, float[] model, float[] out);
+  float[] say(long step, int node, int neighbour, float[] model, float[] out);
 
   /**
    * Whether a node has something to say to a neighbour that it has not told it; from then on it has
@@ -68,4 +70,25 @@ interface Exchange extends Stateful {
    * @param liars what colluding nodes say; empty if there are none
    */
   void meet(long time, int one, int other, float[][] models, float[][] sent, Optional<Liars> liars);
+
+  /** Number of values in a message, for models of length d. */
+  default int length(int dimension) {
+    return dimension;
+  }
+
+  /** A neighbour's message that would change nothing at a node; not to be written to. */
+  default float[] neutral(int node, int neighbour, float[] model) {
+    return model;
+  }
+
+  /**
+   * For a searching attack: works out a node's next model from a whole lie. Unless overridden, the
+   * attack learns that its lie is kept as it is.
+   *
+   * @param speakers ids of all neighbours, or of the only one
+   */
+  default BiConsumer<float[], float[]> rehearsal(
+      long step, int node, int[] speakers, float[][] models, float[][] sent) {
+    return (lie, out) -> System.arraycopy(lie, 0, out, 0, out.length);
+  }
 }

@@ -1,11 +1,17 @@
 package dev.garrison.runner.trainers.peers;
 
+import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -16,6 +22,7 @@ final class Hearing {
   private final long round;
   private final float[][] sent;
   private final AtomicReferenceArray<Boolean> finite;
+  private final Supplier<Optional<PairwiseDistances>> distances = Suppliers.memoize(this::measure);
 
   /**
    * @param round its number, from 0
@@ -33,13 +40,13 @@ final class Hearing {
    *
    * @param neighbours ids of those it hears, all or one
    * @param own its model
-   * @param lie what the colluding ones among them say
+   * @param lie what the colluding ones among them say, by id
    */
-  Neighbourhood at(int node, int[] neighbours, float[] own, float[] lie) {
+  Neighbourhood at(int node, int[] neighbours, float[] own, IntFunction<float[]> lie) {
     List<Integer> heard = new ArrayList<>();
     int spent = 0;
     for (int other : neighbours) {
-      float[] message = network.hasModel(other) ? sent[other] : lie;
+      float[] message = network.hasModel(other) ? sent[other] : lie.apply(other);
       boolean good =
           message != null
               && (network.hasModel(other) ? isFinite(other) : Vectors.allFinite(message));
@@ -52,15 +59,16 @@ final class Hearing {
     // One neighbour alone is compared with nobody
     boolean all = neighbours.length == network.graph().degree(node);
     return new Neighbourhood(
-        node,
-        round,
-        own,
-        ids,
-        Arrays.stream(ids)
-            .mapToObj(id -> network.hasModel(id) ? sent[id] : lie)
-            .toArray(float[][]::new),
-        IntStream.of(ids).mapToDouble(id -> network.weights().of(node, id)).toArray(),
-        all ? Math.min(ids.length, Math.max(0, network.bounds()[node] - spent)) : 0);
+            node,
+            round,
+            own,
+            ids,
+            Arrays.stream(ids)
+                .mapToObj(id -> network.hasModel(id) ? sent[id] : lie.apply(id))
+                .toArray(float[][]::new),
+            IntStream.of(ids).mapToDouble(id -> network.weights().of(node, id)).toArray(),
+            all ? Math.min(ids.length, Math.max(0, network.bounds()[node] - spent)) : 0)
+        .sharing(all ? distances : Optional::empty);
   }
 
   private boolean isFinite(int node) {
@@ -71,5 +79,18 @@ final class Hearing {
       finite.set(node, known);
     }
     return known;
+  }
+
+  /** The distances between all messages; empty if the neighbourhoods together have fewer pairs. */
+  private Optional<PairwiseDistances> measure() {
+    float[][] rows = Arrays.stream(sent).filter(Objects::nonNull).toArray(float[][]::new);
+    long apart =
+        network.computing().mapToLong(network.graph()::degree).map(degree -> degree * degree).sum();
+    if (rows.length < 2 || network.only().isPresent() || apart < (long) rows.length * rows.length) {
+      return Optional.empty();
+    }
+    PairwiseDistances all = new PairwiseDistances();
+    all.computeInFloat(rows);
+    return Optional.of(all);
   }
 }

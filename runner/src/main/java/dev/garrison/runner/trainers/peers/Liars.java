@@ -1,6 +1,8 @@
 package dev.garrison.runner.trainers.peers;
 
+import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Table;
 import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
@@ -22,54 +24,76 @@ import java.util.stream.IntStream;
  * honest neighbours'. One thread.
  */
 final class Liars {
+  private static final int ALL = -1;
+
   private final Attack attack;
   private final Network network;
-  private final float[][] messages;
+  private final Table<Integer, Integer, float[]> messages = HashBasedTable.create();
 
   Liars(Attack attack, Network network) {
     this.attack = attack;
     this.network = network;
-    this.messages = new float[network.nodes()][];
   }
 
-  /** Whether somebody lies to a node. */
-  private boolean surround(int victim) {
-    return network.graph().neighbours().get(victim).stream().anyMatch(network.silent()::contains);
+  /** What colluding nodes have said at one time. */
+  @FunctionalInterface
+  interface Lies {
+    /** Where nobody colludes. */
+    Lies NONE = (victim, speaker) -> null;
+
+    /** The message of a colluding neighbour. */
+    float[] of(int victim, int speaker);
+
+    default IntFunction<float[]> to(int victim) {
+      return speaker -> of(victim, speaker);
+    }
   }
 
   /**
-   * What all colluding neighbours send each node that has any, by node; null for the others.
+   * What all colluding nodes send their neighbours; valid until they say something else.
    *
    * @param models of all nodes; null for colluding ones
    * @param answers for each victim, works out its next model from such a message
-   * @return as of {@link #say}
    */
-  float[][] sayToAll(
-      long round, float[][] models, IntFunction<BiConsumer<float[], float[]>> answers) {
-    float[][] all = new float[network.nodes()][];
+  Lies sayToAll(long round, float[][] models, IntFunction<BiConsumer<float[], float[]>> answers) {
     network
         .computing()
-        .filter(this::surround)
-        .forEach(victim -> all[victim] = say(round, victim, models, answers.apply(victim)));
-    return all;
+        .forEach(
+            victim -> {
+              for (int speaker : network.graph().neighbours().get(victim).toArray()) {
+                if (!network.hasModel(speaker)) {
+                  say(round, victim, speaker, models, answers.apply(victim));
+                  if (voice(speaker) == ALL) {
+                    break;
+                  }
+                }
+              }
+            });
+    return (victim, speaker) -> messages.get(victim, voice(speaker));
+  }
+
+  private int voice(int speaker) {
+    return attack instanceof NeighbourhoodAttack own && own.variesBySpeaker() ? speaker : ALL;
   }
 
   /**
-   * What all colluding neighbours of a node send it.
+   * What a colluding neighbour of a node sends it.
    *
    * @param models of all nodes; null for colluding ones
    * @param answer works out the node's next model from such a message
    * @return length d; valid until the next message to the same node
    */
-  float[] say(long round, int victim, float[][] models, BiConsumer<float[], float[]> answer) {
-    if (messages[victim] == null) {
-      messages[victim] = new float[models[victim].length];
-    }
-    float[] message = messages[victim];
+  float[] say(
+      long round, int victim, int speaker, float[][] models, BiConsumer<float[], float[]> answer) {
+    float[] message =
+        messages
+            .row(victim)
+            .computeIfAbsent(voice(speaker), first -> new float[models[victim].length]);
     if (attack instanceof NeighbourhoodAttack own) {
       own.forge(
           new PeerView(
               round, victim, models, network.graph(), network.weights(), network.silent(), answer),
+          speaker,
           message);
     } else if (attack instanceof ColludingAttack colluding) {
       colluding.forge(view(round, victim, models), new float[][] {message});

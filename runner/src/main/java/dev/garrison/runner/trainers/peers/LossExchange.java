@@ -54,10 +54,10 @@ final class LossExchange implements Exchange {
 
   @Override
   public void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
-    float[][] lies =
+    Liars.Lies lies =
         liars
             .map(some -> some.sayToAll(round, models, victim -> (message, out) -> {}))
-            .orElseGet(() -> new float[network.nodes()][]);
+            .orElse(Liars.Lies.NONE);
     Hearing hearing = new Hearing(network, round, sent);
     Neighbourhood[] seen = new Neighbourhood[models.length];
     int[][] candidates = new int[models.length][];
@@ -66,7 +66,7 @@ final class LossExchange implements Exchange {
         .forEach(
             node -> {
               int[] neighbours = network.graph().neighbours().get(node).toArray();
-              seen[node] = hearing.at(node, neighbours, models[node], lies[node]);
+              seen[node] = hearing.at(node, neighbours, models[node], lies.to(node));
               candidates[node] = method.candidates(seen[node]);
             });
     double[] own = judge.losses(round, models);
@@ -128,7 +128,7 @@ final class LossExchange implements Exchange {
   }
 
   @Override
-  public float[] say(int node, int neighbour, float[] model, float[] out) {
+  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
     throw AgreementExchange.allAtOnce();
   }
 

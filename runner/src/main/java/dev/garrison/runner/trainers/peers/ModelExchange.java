@@ -6,6 +6,8 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Stateful;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Nodes send their models, and each mixes what it hears into its own. */
@@ -28,7 +30,7 @@ final class ModelExchange implements Exchange {
   public void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
     prepare(models);
     Hearing hearing = new Hearing(network, round, sent);
-    float[][] lies =
+    Liars.Lies lies =
         liars
             .map(
                 some ->
@@ -44,12 +46,12 @@ final class ModelExchange implements Exchange {
                                     models[victim],
                                     message,
                                     out)))
-            .orElseGet(() -> new float[network.nodes()][]);
+            .orElse(Liars.Lies.NONE);
     network
         .computing()
         .parallel()
         .forEach(
-            node -> mix(hearing, node, neighbours(node), models[node], lies[node], next[node]));
+            node -> mix(hearing, node, neighbours(node), models[node], lies.to(node), next[node]));
     network.computing().forEach(node -> take(node, models));
   }
 
@@ -59,7 +61,7 @@ final class ModelExchange implements Exchange {
   }
 
   @Override
-  public float[] say(int node, int neighbour, float[] model, float[] out) {
+  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
     return model;
   }
 
@@ -71,7 +73,13 @@ final class ModelExchange implements Exchange {
   @Override
   public void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
     prepare(models);
-    mix(new Hearing(network, round, said), node, expected, models[node], null, next[node]);
+    mix(
+        new Hearing(network, round, said),
+        node,
+        expected,
+        models[node],
+        id -> said[id],
+        next[node]);
     take(node, models);
   }
 
@@ -113,16 +121,24 @@ final class ModelExchange implements Exchange {
                 .say(
                     time,
                     node,
+                    speaker,
                     models,
                     (message, out) -> rehearse(hearing, node, only, models[node], message, out));
-    mix(hearing, node, only, models[node], lie, next[node]);
+    mix(hearing, node, only, models[node], id -> lie, next[node]);
+  }
+
+  @Override
+  public BiConsumer<float[], float[]> rehearsal(
+      long step, int node, int[] speakers, float[][] models, float[][] sent) {
+    Hearing hearing = new Hearing(network, step, sent);
+    return (lie, out) -> rehearse(hearing, node, speakers, models[node], lie, out);
   }
 
   /** As {@link #mix}, for an attack that tries a message. The rule remembers nothing of it. */
   private void rehearse(
       Hearing hearing, int node, int[] neighbours, float[] own, float[] lie, float[] out) {
     Map<String, float[]> before = state();
-    mix(hearing, node, neighbours, own, lie, out);
+    mix(hearing, node, neighbours, own, id -> lie, out);
     restore(before);
   }
 
@@ -131,11 +147,16 @@ final class ModelExchange implements Exchange {
   }
 
   /**
-   * A node's next model, where the colluding ones among those it hears send one message. It stays
-   * as it is if too few are heard for the rule.
+   * A node's next model, given what the colluding ones among those it hears send. It stays as it is
+   * if too few are heard for the rule.
    */
   private void mix(
-      Hearing hearing, int node, int[] neighbours, float[] own, float[] lie, float[] out) {
+      Hearing hearing,
+      int node,
+      int[] neighbours,
+      float[] own,
+      IntFunction<float[]> lie,
+      float[] out) {
     Neighbourhood seen = hearing.at(node, neighbours, own, lie);
     if (rule.stands(seen.count(), seen.byzantine())) {
       rule.mix(seen, out);

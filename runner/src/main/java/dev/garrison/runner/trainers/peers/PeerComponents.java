@@ -21,6 +21,7 @@ import dev.garrison.cluster.LogicalWorkers;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Seed;
@@ -158,7 +159,10 @@ final class PeerComponents implements AutoCloseable {
     codec = codec(algorithm, only.isPresent());
     // Last, since they have threads
     training = training(settings, only);
-    exchange = exchange(algorithm);
+    exchange =
+        codec instanceof SparseCodec sparse
+            ? new SparseExchange(exchange(algorithm), network, sparse, seed, replica.dimension())
+            : exchange(algorithm);
     course =
         only.isPresent()
             ? node(parts, meetings)
@@ -175,7 +179,11 @@ final class PeerComponents implements AutoCloseable {
 
   private Codec codec(PeerAlgorithm algorithm, boolean remote) {
     Codec chosen = ChosenCodec.of(registry, config.codec()).codec();
-    if (chosen.packsSigns() || algorithm instanceof DualMethod && !chosen.isPlain() && !remote) {
+    boolean sparse = chosen instanceof SparseCodec;
+    if (chosen.packsSigns()
+        || algorithm instanceof AgreementMethod && (sparse || !chosen.isPlain())
+        || algorithm instanceof LossMethod && sparse
+        || algorithm instanceof DualMethod && !chosen.isPlain() && !remote) {
       throw UserException.option(
           "codec",
           "%s does not carry what nodes of %s say in one process; take float32"
@@ -225,12 +233,9 @@ final class PeerComponents implements AutoCloseable {
                 settings.seed()),
             OptionalInt.empty());
     judges.add(trial);
-    Paces even = Paces.read("", network.nodes());
     return (round, models) -> {
       double[] losses = new double[models.length];
-      trial
-          .steps(even, round, round + 1, models, (node, model, gradient) -> {})
-          .forEach((node, done) -> losses[node] = done.loss());
+      trial.losses(round, models).forEach((node, done) -> losses[node] = done.loss());
       return losses;
     };
   }
@@ -246,7 +251,8 @@ final class PeerComponents implements AutoCloseable {
           new PeerTalk(
               parts
                   .transport()
-                  .neighbours(new PeerRun(ids, parts.replica().dimension(), codec, agreement())),
+                  .neighbours(
+                      new PeerRun(ids, exchange.length(replica.dimension()), codec, agreement())),
               exchange,
               node,
               ids,

@@ -61,7 +61,7 @@ final class PeerTalk {
     } else {
       message = message.length == model.length ? message : new float[model.length];
       for (int id : to) {
-        neighbours.say(step, asks, exchange.say(node, id, model, message), id);
+        neighbours.say(step, asks, exchange.say(step, node, id, model, message), id);
       }
     }
   }

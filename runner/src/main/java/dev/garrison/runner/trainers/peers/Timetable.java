@@ -85,7 +85,7 @@ final class Timetable implements Course {
   }
 
   private void count(float[] message, int times) {
-    bytes += message == null ? 0 : times * codec.vectorBytes(message.length);
+    bytes += message == null ? 0 : times * codec.vectorBytes(exchange.length(message.length));
   }
 
   /** The vectors that nodes with a model would send over a network. */

@@ -13,6 +13,7 @@ import dev.garrison.aggregators.gossip.rules.AdmmIsvr;
 import dev.garrison.aggregators.gossip.rules.Gossip;
 import dev.garrison.aggregators.gossip.rules.PdmmIsvr;
 import dev.garrison.aggregators.gossip.rules.StaleGossip;
+import dev.garrison.attacks.gossip.NeighboursNoise;
 import dev.garrison.core.Seed;
 import dev.garrison.runner.config.Paces;
 import java.util.ArrayList;
@@ -235,5 +236,26 @@ class ExchangeTest {
       // 400 steps in single precision
       assertEquals(w[node], models[node], 1e-4);
     }
+  }
+
+  @Test
+  void eachLiarDrawsItsOwnNoise() {
+    Network network =
+        new Network(
+            GRAPH,
+            NETWORK.weights(),
+            ImmutableSortedSet.of(1, 2),
+            ImmutableSortedSet.of(),
+            OptionalInt.empty(),
+            new int[NODES]);
+    Liars.Lies lies =
+        new Liars(new NeighboursNoise(1, new Seed(1)), network)
+            .sayToAll(0, new float[NODES][1], victim -> (lie, out) -> {});
+    assertEquals(
+        3,
+        Stream.of(lies.of(0, 1), lies.of(0, 2), lies.of(3, 1))
+            .map(lie -> lie[0])
+            .distinct()
+            .count());
   }
 }
