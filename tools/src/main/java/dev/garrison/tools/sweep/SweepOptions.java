@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
@@ -51,6 +52,7 @@ final class SweepOptions {
     OptionSet set = OptionSet.withHelp();
     set.one("dir", "DIR", "folder of all sweeps and their runs; default runs/sweeps");
     set.flag("quick", "the grid's short form");
+    Where.addOption(set);
     set.one("as", "FORMAT", "tables as text, csv, markdown or latex; default text");
     return set;
   }

@@ -21,6 +21,7 @@ import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.redteam.Processes;
 import dev.garrison.tools.sweep.grid.Grid;
 import dev.garrison.tools.sweep.grid.Setting;
+import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.results.SqlIndex;
 import dev.garrison.tools.sweep.results.SweepReport;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +57,10 @@ final class SweepRun implements AutoCloseable {
   private final StopSignal stop;
   private final Path file;
   private final Grid grid;
+
+  /** The cells that are asked for. */
+  private final List<Setting> cells;
+
   private final Engine engine;
   private final TextTable.Format format;
   private final Path folder;
@@ -80,6 +86,7 @@ final class SweepRun implements AutoCloseable {
     engine = Engine.of(arguments);
     format = TextTable.Format.of(arguments, "as");
     grid = Grid.read(file, whose.equals("byzfl"), arguments.has("quick"));
+    cells = Where.filter(grid.cells(), arguments.all("where"));
     folder = SweepOptions.folder(arguments, file);
     OutputPlace.checkFolder("dir", folder);
     store = RunStore.beside(folder);
@@ -92,8 +99,11 @@ final class SweepRun implements AutoCloseable {
   /** Returns the exit status. */
   int run() throws IOException, InterruptedException {
     Stage tuning = new Stage(manifests, store, true);
+    // A choice is made under all attacks, whichever are asked for
+    Set<Setting> defences = cells.stream().map(Tuning::defence).collect(Collectors.toSet());
     for (long seed : grid.tuningSeeds()) {
-      grid.cells()
+      grid.cells().stream()
+          .filter(cell -> defences.contains(Tuning.defence(cell)))
           .forEach(
               cell -> grid.candidates().forEach(candidate -> tuning.add(cell, candidate, seed)));
     }
@@ -129,7 +139,8 @@ final class SweepRun implements AutoCloseable {
     Tuning choices = new Tuning(tuning.entries(), store);
     Stage stage = new Stage(manifests, store, false);
     for (long seed : grid.seeds()) {
-      grid.cells()
+      cells.stream()
+          .filter(cell -> cell.seeds(grid.seeds()).contains(seed))
           .forEach(
               cell ->
                   stage.add(

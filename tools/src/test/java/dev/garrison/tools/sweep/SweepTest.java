@@ -206,4 +206,40 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
             .out();
     assertTrue(plan.matches("(?s)4 runs\n( +1 cannot be[^\n]*\n){2} +2 new\n.*"), plan);
   }
+
+  @Test
+  void aCaseHasFewerSeedsAndNodesHaveTheirOwnScore() throws IOException {
+    String table =
+        sweep(
+                0,
+                words(
+                    "'max-step': 2, seeds: 2, tables: '--metric nodes', cases: [{trainer: 'peer-to-peer,spread:1', seeds: 1}, {trainer: 'peer-to-peer'}]",
+                    "--processes",
+                    "1",
+                    "--as",
+                    "csv"))
+            .out();
+    assertEquals(3, runs().size());
+    String said =
+        Files.readString(runs().get(0).folder().resolve(StoredRun.LOG))
+            .replaceAll("(?s).*nodes: accuracy (\\S+).*", "$1");
+    assertEquals(
+        Double.parseDouble(said),
+        Double.parseDouble(table.replaceAll("(?s).*spread:1\",1,([.\\d]+).*", "$1")),
+        1e-3);
+  }
+
+  @Test
+  void aPartOfAGridIsTunedUnderAllAttacksAndCountsForTheWhole() throws IOException {
+    String grid =
+        "'max-step': 2, aggregator: [median, average], attack: [reverse, zero], tune: {lr: [0.1, 0.2]}";
+    String part =
+        sweep(0, words(grid, "--processes", "1", "--where", "aggregator=median", "attack=zero"))
+            .err();
+    assertTrue(part.contains("4 tuning runs\n") && part.contains("5 of 5 runs are done"), part);
+    String whole = sweep(0, words(grid, "--plan")).out();
+    assertTrue(whole.matches("(?s)8 tuning runs\n +4 already there\n +4 new\n.*"), whole);
+    String typo = sweep(2, words(grid, "--where", "attack=zer")).err();
+    assertTrue(typo.contains("there are: reverse zero"), typo);
+  }
 }

@@ -160,6 +160,7 @@ public record Grid(
         new LinkedHashSet<>(List.of("label", "aggregator", "attack", "nb-decl-byz-workers"));
     cells.forEach(cell -> keys.addAll(cell.values().keySet()));
     keys.remove(Setting.PUBLISHED);
+    keys.remove(Setting.SEEDS);
     for (String key : keys) {
       if (kinds(key) > 1
           && (key.equals("attack")

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Ints;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
@@ -38,6 +39,9 @@ public record Setting(Map<String, String> values) {
 
   /** The value of a run without an attack, or without pre-aggregators. */
   public static final String NONE = "none";
+
+  /** The key of a cell that has only so many of the grid's seeds. */
+  public static final String SEEDS = "seeds";
 
   private static final Options RUNNER = CommandLineOptions.all();
 
@@ -102,7 +106,8 @@ public record Setting(Map<String, String> values) {
    */
   public OptionValues options() {
     List<String> words = new ArrayList<>();
-    for (String option : Sets.difference(children(""), Set.of(PUBLISHED, VALIDATION, "label"))) {
+    for (String option :
+        Sets.difference(children(""), Set.of(PUBLISHED, SEEDS, VALIDATION, "label"))) {
       words.addAll(words(option));
     }
     OptionValues options = RunOptions.check(Arguments.parse(RUNNER, words.toArray(String[]::new)));
@@ -192,5 +197,14 @@ public record Setting(Map<String, String> values) {
   public boolean isValidated() {
     return !get(VALIDATION).matches("[0.]*")
         || values.values().stream().anyMatch(value -> value.contains("holdout"));
+  }
+
+  /** The first of a grid's seeds, as many as this cell asks for. */
+  public List<Long> seeds(List<Long> all) {
+    Integer count = Ints.tryParse(values.getOrDefault(SEEDS, "" + all.size()));
+    if (count == null || count < 1) {
+      throw new UserException("\"seeds\": expected a count in a case, got " + get(SEEDS));
+    }
+    return all.subList(0, Math.min(count, all.size()));
   }
 }

@@ -13,12 +13,14 @@ import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * The numbers of a run that has a result.
@@ -123,5 +125,25 @@ record FinishedRun(
       throw new UncheckedIOException(e);
     }
     return values.build();
+  }
+
+  /**
+   * The mean final accuracy of the honest nodes, or of the server's model; NaN for a regression.
+   */
+  double nodes() {
+    Path file = stored.folder().resolve("nodes.csv");
+    if (result.diverged() || !Files.exists(file)) {
+      return at(Long.MAX_VALUE, EvaluationLine.ACCURACY);
+    }
+    try (Stream<String> rows = Files.lines(file)) {
+      return rows.skip(1)
+          .map(row -> row.substring(row.lastIndexOf(',') + 1))
+          .filter(value -> !value.isEmpty())
+          .mapToDouble(Double::parseDouble)
+          .average()
+          .orElse(Double.NaN);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

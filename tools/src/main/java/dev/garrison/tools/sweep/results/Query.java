@@ -11,10 +11,10 @@ import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.sweep.grid.Setting;
+import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,6 @@ public final class Query {
   /** Adds the options of a query. */
   public static void addOptions(OptionSet set) {
     set.one("metric", "NAME", Score.NAMES + "; default last");
-    set.many("where", "KEY=VALUE", "only the cells with these values");
     set.many("worst", "AXIS", "keep the worst along an axis, like attack");
     set.many("select", "AXIS", "then keep the best on the validation examples");
     set.many("best", "AXIS", "then keep the best by the metric itself, which flatters");
@@ -45,6 +44,7 @@ public final class Query {
   /** The options in a line of a grid's {@code tables}. */
   public static OptionValues parse(String line) {
     OptionSet set = new OptionSet();
+    Where.addOption(set);
     addOptions(set);
     return Arguments.parse(
         set.options(),
@@ -73,7 +73,9 @@ public final class Query {
     }
     List<String> axes = List.copyOf(keys);
     cells.forEach(cell -> keys.addAll(cell.setting().values().keySet()));
-    options.all("where").forEach(this::keep);
+    Set<Setting> kept =
+        Set.copyOf(Where.filter(cells.stream().map(Cell::setting).toList(), options.all("where")));
+    cells.removeIf(cell -> !kept.contains(cell.setting()));
     Answer all =
         Answer.of(
             cells,
@@ -120,39 +122,12 @@ public final class Query {
     return Score.named(name);
   }
 
-  private void keep(String condition) {
-    String[] parts = condition.split("=", 2);
-    if (parts.length < 2) {
-      throw UserException.expected("where", "KEY=VALUE", condition);
-    }
-    String key = key("where", parts[0], keys);
-    List<String> values = cells.stream().map(cell -> cell.setting().get(key)).distinct().toList();
-    cells.removeIf(
-        cell ->
-            values.contains(parts[1])
-                ? !cell.setting().get(key).equals(parts[1])
-                : !cell.setting().matches(Setting.EMPTY.with(key, parts[1])));
-    if (cells.isEmpty()) {
-      throw UserException.option(
-          "where", condition, "no cell has that; there are: " + String.join(" ", values));
-    }
-  }
-
   /** An axis, or a key with a single value. One that follows another axis would reduce nothing. */
   private String reducible(String option, String name, Answer from) {
-    return key(
+    return Where.key(
         option,
         name,
         Sets.filter(keys, key -> from.axes().contains(key) || from.values(key).size() == 1));
-  }
-
-  private static String key(String option, String name, Collection<String> among) {
-    return among.contains(name)
-        ? name
-        : among.stream()
-            .filter(key -> Setting.shortName(key).equals(name))
-            .findFirst()
-            .orElseThrow(() -> UserException.expected(option, "one of " + among, name));
   }
 
   Answer answer() {
@@ -195,7 +170,7 @@ public final class Query {
       throw UserException.expected(
           "compare", "an axis and two of its values, without --columns", String.join(" ", words));
     }
-    String axis = key("compare", words.get(0), answer.axes());
+    String axis = Where.key("compare", words.get(0), answer.axes());
     for (String value : words.subList(1, 3)) {
       if (!answer.values(axis).contains(value)) {
         throw UserException.expected(

@@ -19,7 +19,7 @@ import java.util.function.ToLongFunction;
 record Score(
     String title, boolean share, int sign, Function<Cell, ToDoubleFunction<FinishedRun>> measure) {
   static final String NAMES =
-      "last, best, validated, validation, loss, train-loss, taken, step-ms, rule-ms, steps-to:0.9 or mb-to:0.9";
+      "last, best, validated, validation, nodes, loss, train-loss, taken, step-ms, rule-ms, steps-to:0.9 or mb-to:0.9";
   private static final String TEST = EvaluationLine.ACCURACY;
   private static final String HELD_OUT = EvaluationLine.VALIDATION + TEST;
 
@@ -40,6 +40,12 @@ record Score(
               "Test accuracy at the validation's best step", TEST, cell -> cell.bestStep(HELD_OUT));
       case "validation" ->
           accuracy("Best validation accuracy", HELD_OUT, cell -> cell.bestStep(HELD_OUT));
+      case "nodes" ->
+          new Score(
+              "Mean final test accuracy of the nodes' own models",
+              true,
+              1,
+              cell -> FinishedRun::nodes);
       case "loss" -> cost("Final test loss", run -> run.at(Long.MAX_VALUE, EvaluationLine.LOSS));
       case "train-loss" ->
           cost(

@@ -29,11 +29,12 @@ public final class Tuning {
   }
 
   /** A defender does not know the attack, so cells that differ only in that get the same values. */
-  private static Setting defence(Setting cell) {
+  public static Setting defence(Setting cell) {
     return cell.without("attack")
         .without("local-attack")
         .without("nb-real-byz-workers")
         .without("label")
+        .without(Setting.SEEDS)
         .without(Setting.PUBLISHED);
   }
 
