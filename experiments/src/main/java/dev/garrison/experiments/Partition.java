@@ -28,6 +28,11 @@ public interface Partition {
     return BatchOrder.SHUFFLED;
   }
 
+  /** Whether it keeps examples from all workers for validation. */
+  default boolean holdsOut() {
+    return false;
+  }
+
   /**
    * Builds a partition, which may be made of others.
    *

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -231,15 +232,36 @@ class PeerToPeerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"learn, bfloat16", "learn, rand-k", "mozi, top-k"})
-  void aCodecThatWouldNotActIsRefused(String algorithm, String codec) {
+  @CsvSource({
+    "learn, bfloat16, take float32",
+    "learn, rand-k, take float32",
+    "mozi, top-k, take float32",
+    "pdmm-isvr, rand-k --local-steps 2 --local-learning-rate fixed --nb-real-byz-workers 1 --attack echo, lies of colluding",
+    "trim, top-k, take rand-k",
+    "'(robust,rule:median)', top-k, take rand-k"
+  })
+  void aCodecThatWouldNotActIsRefused(String algorithm, String codec, String reason) {
     Outcome outcome =
         run(
             "run",
             "graph:complete,algorithm:" + algorithm,
             EIGHT + " --max-step 1 --codec " + codec);
     assertEquals(2, outcome.status());
-    assertTrue(outcome.err().contains("take float32"), outcome.err());
+    assertTrue(outcome.err().contains(reason), outcome.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"consecutive", "replayed"})
+  void examplesThatAnInnerPartitionHoldsOutAreValidatedOn(String outer) throws IOException {
+    Outcome outcome =
+        run(
+            "run",
+            "graph:ring",
+            "--nb-workers 3 --max-step 1 --evaluation-delta 1 --partition "
+                + outer
+                + ",of:(holdout,share:0.1)");
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(Files.readString(folder.resolve("run/eval")).contains(EvaluationLine.VALIDATION));
   }
 
   @Test

@@ -37,4 +37,9 @@ public final class Consecutive implements Partition {
   public BatchOrder order() {
     return BatchOrder.CONSECUTIVE;
   }
+
+  @Override
+  public boolean holdsOut() {
+    return inner.holdsOut();
+  }
 }

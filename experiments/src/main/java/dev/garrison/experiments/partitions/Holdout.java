@@ -58,4 +58,9 @@ public final class Holdout implements Partition {
   public BatchOrder order() {
     return whole.order();
   }
+
+  @Override
+  public boolean holdsOut() {
+    return true;
+  }
 }

@@ -35,4 +35,9 @@ public final class Replayed implements Partition {
   public BatchOrder order() {
     return BatchOrder.REPLAYED;
   }
+
+  @Override
+  public boolean holdsOut() {
+    return inner.holdsOut();
+  }
 }

@@ -4,7 +4,6 @@ import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.partitions.Holdout;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.state.CheckpointStore;
@@ -101,7 +100,7 @@ final class RunSession {
                         config.outputs().runDir().orElseThrow(), recording, firstStep));
     Experiment experiment = parts.experiment();
     Optional<Dataset> validation =
-        experiment.partition() instanceof Holdout && config.outputs().evaluationFile().isPresent()
+        experiment.partition().holdsOut() && config.outputs().evaluationFile().isPresent()
             ? trainer.assignments().unused(experiment.train())
             : Optional.empty();
     Optional<NodeLog> nodes = NodeLog.of(config, parts, trainer, progress);

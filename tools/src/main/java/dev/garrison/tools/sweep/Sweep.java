@@ -62,7 +62,9 @@ public final class Sweep {
         UserPath.parse(arguments.operand(0, "GRID", "name a file like examples/sweeps/first.json"));
     switch (verb) {
       case "query" ->
-          query(arguments, Files.isDirectory(file) ? file : SweepOptions.folder(arguments, file));
+          query(
+              arguments,
+              Files.isDirectory(file) ? file : SweepOptions.folder(arguments, file, false));
       case "work" -> {
         if (arguments.has("end-with-stdin")) {
           EndOfInput.watch(stop::ask);
@@ -82,7 +84,9 @@ public final class Sweep {
   private static void query(Arguments arguments, Path folder) throws IOException {
     TextTable.Format format = TextTable.Format.of(arguments, "as");
     if (!Files.exists(folder.resolve(SweepFile.NAME))) {
-      throw new UserException(folder + ": has no sweep; run it first, or give its --dir");
+      throw new UserException(
+          folder
+              + ": has no sweep; run it first, give its --dir, or name the folder of its report");
     }
     SweepFile sweep = SweepFile.read(folder);
     RunStore store = RunStore.beside(folder);

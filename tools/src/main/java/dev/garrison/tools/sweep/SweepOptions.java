@@ -86,10 +86,16 @@ final class SweepOptions {
     set.flag("end-with-stdin", "save and end when standard input ends");
   }
 
-  /** The folder of a grid's report. */
-  static Path folder(Arguments arguments, Path grid) throws IOException {
+  /**
+   * The folder of a grid's report.
+   *
+   * @param part whether it is about some of the cells, and so must not replace the whole one
+   */
+  static Path folder(Arguments arguments, Path grid, boolean part) throws IOException {
     String name =
-        MoreFiles.getNameWithoutExtension(grid) + (arguments.has("quick") ? "-quick" : "");
+        MoreFiles.getNameWithoutExtension(grid)
+            + (arguments.has("quick") ? "-quick" : "")
+            + (part ? "-part" : "");
     if (name.equals(RunStore.NAME) || name.matches("\\.*")) {
       throw new UserException(grid + ": a sweep cannot have this name; rename the file");
     }

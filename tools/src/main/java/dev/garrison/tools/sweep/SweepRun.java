@@ -87,13 +87,22 @@ final class SweepRun implements AutoCloseable {
     format = TextTable.Format.of(arguments, "as");
     grid = Grid.read(file, whose.equals("byzfl"), arguments.has("quick"));
     cells = Where.filter(grid.cells(), arguments.all("where"));
-    folder = SweepOptions.folder(arguments, file);
+    folder = SweepOptions.folder(arguments, file, arguments.has("where"));
     OutputPlace.checkFolder("dir", folder);
     store = RunStore.beside(folder);
-    tables = grid.tables().stream().map(Query::parse).toList();
+    tables = grid.tables().stream().map(Query::parse).map(this::narrowed).toList();
     plan = arguments.has("plan") ? System.out : System.err;
     ordered = sweep(List.of());
     manifests = new Manifests(grid.cells().get(0).options());
+  }
+
+  /** A table of a part says so in its title. */
+  private OptionValues narrowed(OptionValues table) {
+    return arguments.has("where")
+        ? table.with(
+            "where",
+            Stream.concat(table.all("where").stream(), arguments.all("where").stream()).toList())
+        : table;
   }
 
   /** Returns the exit status. */
@@ -265,7 +274,10 @@ final class SweepRun implements AutoCloseable {
                 ? ""
                 : ": " + axes.stream().map(Setting::shortName).collect(Collectors.joining(" × ")));
     return new SweepFile(
-        grid.title().isEmpty() ? title : grid.title(),
+        (grid.title().isEmpty() ? title : grid.title())
+            + (arguments.has("where")
+                ? " (only " + String.join(", ", arguments.all("where")) + ")"
+                : ""),
         grid.notes(),
         command,
         file.toAbsolutePath().toString(),

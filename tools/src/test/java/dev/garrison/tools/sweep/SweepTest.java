@@ -233,12 +233,15 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   void aPartOfAGridIsTunedUnderAllAttacksAndCountsForTheWhole() throws IOException {
     String grid =
         "'max-step': 2, aggregator: [median, average], attack: [reverse, zero], tune: {lr: [0.1, 0.2]}";
-    String part =
-        sweep(0, words(grid, "--processes", "1", "--where", "aggregator=median", "attack=zero"))
-            .err();
+    Outcome outcome =
+        sweep(0, words(grid, "--processes", "1", "--where", "aggregator=median", "attack=zero"));
+    assertTrue(outcome.out().contains("(aggregator=median, attack=zero)"), outcome.out());
+    assertTrue(Files.exists(folder.resolve("grid-part")) && !Files.exists(folder.resolve("grid")));
+    String part = outcome.err();
     assertTrue(part.contains("4 tuning runs\n") && part.contains("5 of 5 runs are done"), part);
     String whole = sweep(0, words(grid, "--plan")).out();
     assertTrue(whole.matches("(?s)8 tuning runs\n +4 already there\n +4 new\n.*"), whole);
+    assertTrue(sweep(2, words("cases: {seeds: [1, 2]}")).err().contains("a count in a case"));
     String typo = sweep(2, words(grid, "--where", "attack=zer")).err();
     assertTrue(typo.contains("there are: reverse zero"), typo);
   }

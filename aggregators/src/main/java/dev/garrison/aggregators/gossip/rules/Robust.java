@@ -58,6 +58,11 @@ public final class Robust implements MixingRule, Stateful {
             () -> Requirement.of(registry.describe(Aggregator.KIND, rule.name()).type()));
   }
 
+  /** The aggregation rule. */
+  public PluginSpec inner() {
+    return rule;
+  }
+
   @Override
   public void mix(Neighbourhood seen, float[] out) {
     int count = seen.count() + 1;

@@ -19,7 +19,6 @@ import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.LogicalWorkers;
 import dev.garrison.cluster.WorkerSettings;
-import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
@@ -156,7 +155,7 @@ final class PeerComponents implements AutoCloseable {
           "algorithm: %s exchanges several times between two steps, which it does in one process and without --local-steps"
               .formatted(options.algorithm().name()));
     }
-    codec = codec(algorithm, only.isPresent());
+    codec = PeerCodec.of(registry, config.codec(), options.algorithm(), algorithm, network);
     // Last, since they have threads
     training = training(settings, only);
     exchange =
@@ -175,21 +174,6 @@ final class PeerComponents implements AutoCloseable {
                 localSteps,
                 network.graph(),
                 codec);
-  }
-
-  private Codec codec(PeerAlgorithm algorithm, boolean remote) {
-    Codec chosen = ChosenCodec.of(registry, config.codec()).codec();
-    boolean sparse = chosen instanceof SparseCodec;
-    if (chosen.packsSigns()
-        || algorithm instanceof AgreementMethod && (sparse || !chosen.isPlain())
-        || algorithm instanceof LossMethod && sparse
-        || algorithm instanceof DualMethod && !chosen.isPlain() && !remote) {
-      throw UserException.option(
-          "codec",
-          "%s does not carry what nodes of %s say in one process; take float32"
-              .formatted(config.codec().name(), options.algorithm().name()));
-    }
-    return chosen;
   }
 
   private LocalTraining training(WorkerSettings how, OptionalInt only) {

@@ -14,11 +14,12 @@ import java.util.stream.IntStream;
 
 /**
  * Another exchange with a sparse codec. A message has only some coordinates. For the others, the
- * receiver takes values that change nothing, so a lost message does no lasting harm.
+ * receiver takes values that change nothing.
  *
  * <p>With rand-k, all messages of a step have the same coordinates. With top-k, a node sends those
  * that have changed most since it last told them to that neighbour. The last value of a message is
- * the number of its step, since it may be read in another.
+ * the number of its step, since it may be read in another. A searching attack tries whole messages,
+ * of which only the selected coordinates then arrive.
  */
 final class SparseExchange implements Exchange {
   /** A float holds every smaller number of a step. */

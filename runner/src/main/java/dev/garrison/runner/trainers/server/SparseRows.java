@@ -30,7 +30,7 @@ import java.util.Set;
  * rule work on rows of length k. Otherwise, and for parts that need whole rows, the rows are
  * unpacked to length d. One thread.
  */
-final class SparseRows {
+public final class SparseRows {
   /** Rules that would give zero wherever most workers sent nothing. */
   private static final Set<String> BY_COORDINATE =
       Set.of(
@@ -72,7 +72,8 @@ final class SparseRows {
     }
   }
 
-  private static boolean isByCoordinate(PluginRegistry registry, PluginSpec spec) {
+  /** Whether a rule, or the one inside it, judges each coordinate by itself. */
+  public static boolean isByCoordinate(PluginRegistry registry, PluginSpec spec) {
     PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
     return BY_COORDINATE.contains(rule.name())
         || rule.arguments().stream()

@@ -51,6 +51,9 @@ final class Expansion {
   }
 
   private static List<Setting> property(String path, String key, JsonElement value) {
+    if (path.isEmpty() && key.equals(Setting.SEEDS) && items(value).size() > 1) {
+      throw new UserException("\"seeds\": expected a count in a case, got " + value);
+    }
     return switch (key) {
       case "cases" -> of(path, value);
       case "zip" ->
