@@ -103,8 +103,9 @@ final class WorkerStep implements Runnable {
 
   /** The same, but not beyond a time of {@link System#nanoTime}. */
   void awaitComputed(long deadline) {
-    Uninterruptibles.awaitUninterruptibly(
-        computed, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    boolean unused =
+        Uninterruptibles.awaitUninterruptibly(
+            computed, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 
   @Override
