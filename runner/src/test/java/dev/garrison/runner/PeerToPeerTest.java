@@ -257,7 +257,7 @@ class PeerToPeerTest {
         run(
             "run",
             "graph:ring",
-            "--nb-workers 3 --max-step 1 --evaluation-delta 1 --partition "
+            "--nb-workers 3 --max-step 1 --partition "
                 + outer
                 + ",of:(holdout,share:0.1)");
     assertEquals(0, outcome.status(), outcome.err());
