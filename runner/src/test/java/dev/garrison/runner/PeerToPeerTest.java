@@ -257,9 +257,7 @@ class PeerToPeerTest {
         run(
             "run",
             "graph:ring",
-            "--nb-workers 3 --max-step 1 --partition "
-                + outer
-                + ",of:(holdout,share:0.1)");
+            "--nb-workers 3 --max-step 1 --partition " + outer + ",of:(holdout,share:0.1)");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(Files.readString(folder.resolve("run/eval")).contains(EvaluationLine.VALIDATION));
   }
