@@ -1,5 +1,6 @@
 package dev.garrison.experiments.models;
 
+import com.google.common.primitives.Longs;
 import dev.garrison.experiments.Pass;
 import java.util.List;
 import java.util.Optional;
@@ -30,14 +31,18 @@ record Pool(Kind kind, Window window) implements Layer {
       Pass pass, Operand<TFloat32> input, List<Integer> shape, long number) {
     Ops tf = pass.tf();
     Operand<TFloat32> images = window.padded(tf, input);
+    List<Long> sides = List.of(1L, (long) window.height(), (long) window.width(), 1L);
     if (kind == Kind.MEAN) {
-      List<Long> sides = List.of(1L, (long) window.height(), (long) window.width(), 1L);
       return tf.nn.avgPool(images, sides, window.strides(), window.padding());
     }
-    return tf.nn.maxPool(
-        images,
-        tf.array(1, window.height(), window.width(), 1),
-        tf.array(1, window.stride(), window.stride(), 1),
-        window.padding());
+    // tf.nn.maxPool builds MaxPoolV2, which TensorFlow does not hand to oneDNN
+    return tf.scope()
+        .opBuilder("MaxPool", "MaxPool")
+        .addInput(images.asOutput())
+        .setAttr("ksize", Longs.toArray(sides))
+        .setAttr("strides", Longs.toArray(window.strides()))
+        .setAttr("padding", window.padding())
+        .build()
+        .output(0);
   }
 }
