@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Floats;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginDescription;
@@ -12,6 +14,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -182,5 +185,62 @@ class MixingRulesTest {
     assertArrayEquals(
         new float[] {1, -2},
         mix("lower-median", 1, equal(3), new float[2], new float[][] {{1, -1}, {2, -2}, {4, -4}}));
+  }
+
+  /** The first message is so many times as far as the others, which are close to each other. */
+  @ParameterizedTest
+  @CsvSource({"1, 0.1", "1, 1e-6", "1e3, 0.1", "1e6, 1e-6", "1e12, 0.1"})
+  void rfaIsWeiszfeldsIterationOnTheCoordinates(float far, double nu) {
+    SplittableRandom random = new SplittableRandom(14);
+    float[][] rows = new float[6][100];
+    for (int k = 0; k < rows.length; k++) {
+      for (int c = 0; c < rows[k].length; c++) {
+        rows[k][c] = (float) (1 + (k == 1 ? far : 0.01) * random.nextGaussian());
+      }
+    }
+    float[][] seen = Arrays.copyOfRange(rows, 1, rows.length);
+    for (int iterations : new int[] {1, 2, 8}) {
+      assertArrayEquals(
+          weiszfeld(rows, iterations, nu),
+          mix("rfa,iterations:" + iterations + ",nu:" + nu, 1, equal(5), rows[0], seen),
+          1e-5f,
+          "seed 14, iterations " + iterations);
+    }
+  }
+
+  private static float[] weiszfeld(float[][] rows, int iterations, double nu) {
+    double[] centre = new double[rows[0].length];
+    for (int step = 0; step < iterations; step++) {
+      double[] sum = new double[centre.length];
+      double total = 0;
+      for (float[] row : rows) {
+        double squared =
+            IntStream.range(0, row.length).mapToDouble(c -> Math.pow(row[c] - centre[c], 2)).sum();
+        double weight = 1 / Math.max(nu, Math.sqrt(squared));
+        Arrays.setAll(sum, c -> sum[c] + weight * row[c]);
+        total += weight;
+      }
+      for (int c = 0; c < centre.length; c++) {
+        centre[c] = sum[c] / total;
+      }
+    }
+    return Floats.toArray(Doubles.asList(centre));
+  }
+
+  /** At one of the rows, distances that are inferred from the others' would be mere rounding. */
+  @Test
+  void rfaFindsAMajorityOfEqualModels() {
+    float[] row = {1.3f, -2.1f};
+    float[][] seen = {{900, 70}, row.clone(), row.clone(), {-30, 4000}};
+    assertArrayEquals(row, mix("rfa,iterations:60,nu:1e-9", 2, equal(4), row, seen), 1e-6f);
+  }
+
+  @Test
+  void rfaGivesNoWeightToAMessageWhoseDistanceOverflows() {
+    float[] own = {1, 2};
+    assertArrayEquals(
+        mix("rfa", 0, equal(2), own, new float[][] {{3, 4}, {-6, 8}}),
+        mix("rfa", 1, equal(3), own, new float[][] {{3, 4}, {-6, 8}, {3e38f, -3e38f}}),
+        1e-5f);
   }
 }

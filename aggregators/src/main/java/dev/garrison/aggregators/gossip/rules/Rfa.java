@@ -2,6 +2,7 @@ package dev.garrison.aggregators.gossip.rules;
 
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -11,13 +12,17 @@ import java.util.Arrays;
  * A few smoothed Weiszfeld steps towards the geometric median of a node's model and its
  * neighbours': z ← Σ w_j m_j / Σ w_j with w_j = 1/max(ν, ‖m_j − z‖), from z = 0. Papers on gossip
  * compare with this form; {@code robust,rule:geometric-median} finds the median itself. A message
- * whose distance overflows has no weight. Any thread.
+ * whose distance overflows has no weight. The steps work on the models' pairwise distances, and
+ * read the models again only where those are too coarse. Any thread.
  */
 @Plugin(
     name = "rfa",
     summary = "a few smoothed steps from zero towards the geometric median",
     paper = "Pillutla et al. 2022, Robust Aggregation for Federated Learning, IEEE TSP")
 public final class Rfa implements MixingRule {
+  /** A difference of terms this much greater has lost too many of a float's digits. */
+  private static final double CANCELLATION = 100;
+
   private final int iterations;
   private final double nu;
 
@@ -35,17 +40,58 @@ public final class Rfa implements MixingRule {
 
   @Override
   public void mix(Neighbourhood seen, float[] out) {
+    float[][] rows = seen.rows();
+    PairwiseDistances pairs = new PairwiseDistances();
+    pairs.reuse(seen.sharedDistances());
+    pairs.computeInFloat(rows);
     Arrays.fill(out, 0);
-    double[] shares = new double[seen.count()];
-    for (int step = 0; step < iterations; step++) {
-      Arrays.setAll(shares, k -> weight(seen.message(k), out));
-      double total = weight(seen.own(), out) + Arrays.stream(shares).sum();
-      Arrays.setAll(shares, k -> total == 0 ? 0 : shares[k] / total);
-      Shares.add(seen, shares, out);
+    double[] weights = weights(measured(rows, out));
+    for (int step = 1; step < iterations; step++) {
+      double[] squared = inferred(pairs, weights);
+      if (squared.length == 0) {
+        write(seen, weights, out);
+        squared = measured(rows, out);
+      }
+      weights = weights(squared);
     }
+    write(seen, weights, out);
   }
 
-  private double weight(float[] model, float[] centre) {
-    return 1 / Math.max(nu, Math.sqrt(Vectors.squaredDistance(model, centre)));
+  private static void write(Neighbourhood seen, double[] weights, float[] out) {
+    Shares.add(seen, Arrays.copyOfRange(weights, 1, weights.length), out);
+  }
+
+  private static double[] measured(float[][] rows, float[] centre) {
+    return Arrays.stream(rows).mapToDouble(row -> Vectors.squaredDistance(row, centre)).toArray();
+  }
+
+  /**
+   * The squared distances from z = Σ w_k m_k, without reading a row: ‖m_j − z‖² = Σ w_k D_jk² − ½ Σ
+   * Σ w_k w_l D_kl². Empty where that would be too coarse.
+   */
+  private double[] inferred(PairwiseDistances pairs, double[] weights) {
+    double[] squared = new double[weights.length];
+    double spread = 0;
+    for (int j = 0; j < weights.length; j++) {
+      for (int k = 0; k < weights.length; k++) {
+        squared[j] += weights[k] * pairs.squared(j, k);
+      }
+      spread += weights[j] * squared[j] / 2;
+    }
+    for (int j = 0; j < weights.length; j++) {
+      squared[j] = Math.max(nu * nu, squared[j] - spread);
+      if (!(spread < CANCELLATION * squared[j]) || !pairs.isFinite(j)) {
+        return new double[0];
+      }
+    }
+    return squared;
+  }
+
+  /** They add up to 1; where no row has any weight, the node's own has all. */
+  private double[] weights(double[] squared) {
+    double[] pulls = Arrays.stream(squared).map(s -> 1 / Math.max(nu, Math.sqrt(s))).toArray();
+    double total = Arrays.stream(pulls).sum();
+    Arrays.setAll(pulls, k -> total != 0 ? pulls[k] / total : k == 0 ? 1 : 0);
+    return pulls;
   }
 }
