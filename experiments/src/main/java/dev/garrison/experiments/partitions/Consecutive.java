@@ -4,9 +4,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchOrder;
-import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
 
 /**
@@ -16,30 +14,13 @@ import dev.garrison.experiments.Partition;
 @Plugin(
     name = "consecutive",
     summary = "another partition, each batch a random stretch in the order of the file")
-public final class Consecutive implements Partition {
-  private final Partition inner;
-
+public final class Consecutive extends Reordered {
   /**
    * @param of shares out the examples
    */
   public Consecutive(
       @Arg(name = "of", value = "iid", help = "how the examples are shared out") PluginSpec of,
       PluginRegistry registry) {
-    inner = Partition.create(registry, of);
-  }
-
-  @Override
-  public int[][] assign(Dataset data, int workers, Seed seed) {
-    return inner.assign(data, workers, seed);
-  }
-
-  @Override
-  public BatchOrder order() {
-    return BatchOrder.CONSECUTIVE;
-  }
-
-  @Override
-  public boolean holdsOut() {
-    return inner.holdsOut();
+    super(Partition.create(registry, of), BatchOrder.CONSECUTIVE);
   }
 }
