@@ -90,6 +90,22 @@ public record Cost(double seconds, double disk) {
     }
   }
 
+  /**
+   * A run that evaluates only at both ends, where that can be timed, and only if the real one does.
+   */
+  static RunConfig trial(OptionValues options, Path folder) {
+    OptionValues plain = options.without(Set.of("record-proposals", "record-limit"));
+    RunConfig real = Manifests.config(plain, folder);
+    if (!real.evaluation().isEnabled()) {
+      return real;
+    }
+    return Manifests.config(
+        plain
+            .without(Set.of("evaluation-epoch", "evaluation-period"))
+            .with("evaluation-delta", Integer.MAX_VALUE),
+        folder);
+  }
+
   private static JsonObject kind(Manifest run) {
     JsonObject kind = run.settings().deepCopy();
     List.of(
@@ -122,21 +138,7 @@ public record Cost(double seconds, double disk) {
       try (ScratchFolder scratch = ScratchFolder.create()) {
         OptionValues options = OptionValues.of(run.options());
         long start = System.nanoTime();
-        // Evaluations only at both ends, where they can be timed
-        tryOut(
-            manifests,
-            Manifests.config(
-                options
-                    .without(
-                        Set.of(
-                            "evaluation-epoch",
-                            "evaluation-period",
-                            "record-proposals",
-                            "record-limit"))
-                    .with("evaluation-delta", Integer.MAX_VALUE),
-                scratch.path()),
-            enough,
-            this);
+        tryOut(manifests, trial(options, scratch.path()), enough, this);
         long fixed = System.nanoTime() - start - (latest - first);
         long delta =
             Manifests.config(options, scratch.path()).inSteps(() -> epoch).evaluation().delta();
