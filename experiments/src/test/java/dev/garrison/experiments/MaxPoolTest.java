@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.tensorflow.GraphOperation;
 
 class MaxPoolTest {
-  /** With MaxPoolV2, a gradient of this net takes half as long again. */
+  /** MaxPoolV2 gives the same numbers, but more slowly. */
   @Test
   void graphsHaveTheOperationsThatOneDnnComputes() {
     DataShape data = new DataShape(ImmutableList.of(28, 28, 1), 10);
