@@ -12,8 +12,8 @@ import java.util.Arrays;
  * A few smoothed Weiszfeld steps towards the geometric median of a node's model and its
  * neighbours': z ← Σ w_j m_j / Σ w_j with w_j = 1/max(ν, ‖m_j − z‖), from z = 0. Papers on gossip
  * compare with this form; {@code robust,rule:geometric-median} finds the median itself. A message
- * whose distance overflows has no weight. The steps work on the models' pairwise distances, and
- * read the models again only where those are too coarse. Any thread.
+ * whose distance overflows has no weight. In a small neighbourhood the steps work on pairwise
+ * distances, and read the models again only where those are too coarse. Any thread.
  */
 @Plugin(
     name = "rfa",
@@ -42,12 +42,16 @@ public final class Rfa implements MixingRule {
   public void mix(Neighbourhood seen, float[] out) {
     float[][] rows = seen.rows();
     PairwiseDistances pairs = new PairwiseDistances();
-    pairs.reuse(seen.sharedDistances());
-    pairs.computeInFloat(rows);
+    // Pairs cost n²/2 passes over a row, and each step that they save costs 2n
+    boolean byPairs = rows.length <= 4L * (iterations - 1);
+    if (byPairs) {
+      pairs.reuse(seen.sharedDistances());
+      pairs.computeInFloat(rows);
+    }
     Arrays.fill(out, 0);
     double[] weights = weights(measured(rows, out));
     for (int step = 1; step < iterations; step++) {
-      double[] squared = inferred(pairs, weights);
+      double[] squared = byPairs ? inferred(pairs, weights) : new double[0];
       if (squared.length == 0) {
         write(seen, weights, out);
         squared = measured(rows, out);
