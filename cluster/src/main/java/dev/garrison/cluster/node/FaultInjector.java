@@ -66,13 +66,10 @@ final class FaultInjector implements AutoCloseable {
     switch (what.kind()) {
       case WRONG_LENGTH -> {
         int length = row.dimension() + (what.seed().random().nextBoolean() ? 1 : -1);
-        way.send(step, ofLength(row, length), loss, done);
+        sendCopies(step, ofLength(row, length), 1, loss, done);
       }
       case WRONG_STEP -> way.send(step + 1, row, loss, done);
-      case DUPLICATE -> {
-        way.send(step, ofLength(row, row.dimension()), loss, () -> {});
-        way.send(step, row, loss, done);
-      }
+      case DUPLICATE -> sendCopies(step, ofLength(row, row.dimension()), 2, loss, done);
       case TRUNCATED -> {
         byte[] frame = frame(step, row, 0, CodedPieces.of(codec).most());
         finish(step, Arrays.copyOf(frame, frame.length - 1), done);
@@ -80,6 +77,17 @@ final class FaultInjector implements AutoCloseable {
       case RANDOM_BYTES -> finish(step, random(what, RANDOM_BYTES), done);
       case OVERSIZED -> finish(step, random(what, FrameMarshaller.LONGEST + 1), done);
       case TRICKLE -> trickle(step, row, 0, done);
+    }
+  }
+
+  /**
+   * Frees the row before anything is sent. The server may make its next request before the last
+   * copy has left, and a worker that is still busy would turn that request away.
+   */
+  private void sendCopies(long step, Payload copy, int times, float loss, Runnable done) {
+    done.run();
+    for (int i = 0; i < times; i++) {
+      way.send(step, copy, loss, () -> {});
     }
   }
 

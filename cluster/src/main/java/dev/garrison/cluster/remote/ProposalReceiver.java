@@ -10,6 +10,7 @@ import dev.garrison.cluster.udp.Arrival;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.RunningAverages;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Assembles one worker's proposals from what its node sends, and counts late and malformed ones. No
@@ -44,8 +45,11 @@ final class ProposalReceiver {
   private State state = State.FREE;
   private long asked = -1;
 
-  /** Whether the rest of the answer to the last request is ignored. */
-  private boolean spoiled;
+  /**
+   * The step whose answer was broken off last. The rest of that answer is ignored, also if it
+   * arrives after the next request.
+   */
+  private OptionalLong spoiled = OptionalLong.empty();
 
   /** Whether the current step expects nothing more from the worker. */
   private boolean settled;
@@ -116,7 +120,9 @@ final class ProposalReceiver {
     }
     state = State.AWAITED;
     asked = step;
-    spoiled = false;
+    if (isSpoiled(step)) {
+      spoiled = OptionalLong.empty();
+    }
     row = rows.take();
     next = 0;
     averages.clear();
@@ -183,7 +189,7 @@ final class ProposalReceiver {
     if (step == asked && state == State.AWAITED) {
       return answeredInTime(sent, itsLoss);
     }
-    if (step == asked && spoiled) {
+    if (isSpoiled(step)) {
       return FINE;
     }
     if (sent) {
@@ -309,7 +315,7 @@ final class ProposalReceiver {
   synchronized void lost() {
     if (state == State.AWAITED) {
       giveUpRow();
-      spoiled = true;
+      spoiled = OptionalLong.of(asked);
       state = State.FREE;
       board.lost();
     } else if (state == State.OVERDUE) {
@@ -317,10 +323,14 @@ final class ProposalReceiver {
     }
   }
 
+  private boolean isSpoiled(long step) {
+    return spoiled.isPresent() && spoiled.getAsLong() == step;
+  }
+
   private void spoil() {
     if (state == State.AWAITED) {
       giveUpRow();
-      spoiled = true;
+      spoiled = OptionalLong.of(asked);
       state = State.FREE;
       settle(false);
     }

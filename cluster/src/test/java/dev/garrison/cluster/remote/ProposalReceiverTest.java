@@ -103,6 +103,16 @@ class ProposalReceiverTest {
     assertCounts(0, 0);
   }
 
+  @Test
+  void theEndOfAMalformedAnswerIsNotLateAfterTheNextRequest() {
+    assertTrue(piece(5, 0, 1, 2, 3, 4).isPresent());
+    assertEquals(Optional.empty(), reception.take());
+    ask(6);
+    assertEquals(FINE, answered(5));
+    assertFalse(isSettled());
+    assertCounts(0, 1);
+  }
+
   /** An asynchronous server takes at step 6 what it asked for at step 5, and no second one. */
   @Test
   void aWorkerHasOneShareInAStepWheneverItWasAsked() {
