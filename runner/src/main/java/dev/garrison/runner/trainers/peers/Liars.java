@@ -13,7 +13,11 @@ import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
+import dev.garrison.core.Stateful;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -56,20 +60,42 @@ final class Liars {
    * @param answers for each victim, works out its next model from such a message
    */
   Lies sayToAll(long round, float[][] models, IntFunction<BiConsumer<float[], float[]>> answers) {
-    network
-        .computing()
-        .forEach(
-            victim -> {
-              for (int speaker : network.graph().neighbours().get(victim).toArray()) {
-                if (!network.hasModel(speaker)) {
-                  say(round, victim, speaker, models, answers.apply(victim));
-                  if (voice(speaker) == ALL) {
-                    break;
-                  }
-                }
-              }
-            });
+    Map<BitSet, float[]> forged = new HashMap<>();
+    for (int victim : network.computing().toArray()) {
+      int[] speakers =
+          network.graph().neighbours().get(victim).stream()
+              .filter(id -> !network.hasModel(id))
+              .toArray();
+      for (int speaker : speakers) {
+        float[] same = dependsOnRowsAlone() ? forged.get(circle(victim)) : null;
+        if (same != null) {
+          System.arraycopy(same, 0, message(victim, speaker, same.length), 0, same.length);
+        } else {
+          forged.put(circle(victim), say(round, victim, speaker, models, answers.apply(victim)));
+        }
+        if (voice(speaker) == ALL) {
+          break;
+        }
+      }
+    }
     return (victim, speaker) -> messages.get(victim, voice(speaker));
+  }
+
+  /** Whether victims with the same {@link #circle} get the same lie, as in a complete graph. */
+  private boolean dependsOnRowsAlone() {
+    return !(attack instanceof NeighbourhoodAttack || attack instanceof Stateful);
+  }
+
+  /** A node and its neighbours. */
+  private BitSet circle(int node) {
+    BitSet ids = new BitSet();
+    ids.set(node);
+    network.graph().neighbours().get(node).forEach(ids::set);
+    return ids;
+  }
+
+  private float[] message(int victim, int speaker, int dimension) {
+    return messages.row(victim).computeIfAbsent(voice(speaker), first -> new float[dimension]);
   }
 
   private int voice(int speaker) {
@@ -85,10 +111,7 @@ final class Liars {
    */
   float[] say(
       long round, int victim, int speaker, float[][] models, BiConsumer<float[], float[]> answer) {
-    float[] message =
-        messages
-            .row(victim)
-            .computeIfAbsent(voice(speaker), first -> new float[models[victim].length]);
+    float[] message = message(victim, speaker, models[victim].length);
     if (attack instanceof NeighbourhoodAttack own) {
       own.forge(
           new PeerView(
