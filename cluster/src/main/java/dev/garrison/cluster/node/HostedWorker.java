@@ -179,13 +179,16 @@ final class HostedWorker implements Stateful, AutoCloseable {
                 answer(step, true, loss, "");
               });
     } else {
-      outbox.send(
-          PieceHeader.proposal(worker.id()),
-          step,
-          PieceSource.of(codec, values),
-          values.dimension(),
-          done);
-      answer(step, true, loss, "");
+      // The worker may be at its next step already, whose proposal must not come between the two
+      synchronized (outbox) {
+        outbox.send(
+            PieceHeader.proposal(worker.id()),
+            step,
+            PieceSource.of(codec, values),
+            values.dimension(),
+            done);
+        answer(step, true, loss, "");
+      }
     }
   }
 

@@ -47,7 +47,7 @@ final class ProposalReceiver {
 
   /**
    * The step whose answer was broken off last. The rest of that answer is ignored, also if it
-   * arrives after the next request.
+   * arrives after the request for another step.
    */
   private OptionalLong spoiled = OptionalLong.empty();
 
@@ -195,10 +195,10 @@ final class ProposalReceiver {
     if (sent) {
       tallies.late(worker);
     }
-    if (step == asked && state == State.OVERDUE) {
+    // A worker that names a later step confuses two: the right answer will not come.
+    if (step >= asked && state == State.OVERDUE) {
       state = State.FREE;
     } else if (step > asked) {
-      // The worker confuses two steps: the right answer will not come.
       spoil();
     }
     return FINE;

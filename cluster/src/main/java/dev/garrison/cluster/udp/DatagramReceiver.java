@@ -192,8 +192,10 @@ public final class DatagramReceiver implements AutoCloseable {
    */
   private void turn() throws IOException {
     try {
+      // Before reading: if this thread stalls later, what came meanwhile must not count as lost
+      long now = System.nanoTime();
       boolean empty = drain();
-      long wait = checkWatched();
+      long wait = checkWatched(now);
       if (empty) {
         selector.select(key -> {}, wait);
       }
@@ -224,11 +226,10 @@ public final class DatagramReceiver implements AutoCloseable {
   }
 
   /** Checks the watched rows; returns the milliseconds until the next check, 0 for never. */
-  private long checkWatched() {
+  private long checkWatched(long now) {
     if (watched.isEmpty()) {
       return 0;
     }
-    long now = System.nanoTime();
     long least = Long.MAX_VALUE;
     for (RowArrival arrival : watched) {
       long wait = arrival.checkQuiet(now);

@@ -203,6 +203,14 @@ class ProposalReceiverTest {
   }
 
   @Test
+  void aWorkerThatNamesTheWrongStepAfterTheTimeoutIsAskedAgain() {
+    assertEquals(Optional.empty(), reception.take());
+    assertEquals(FINE, answered(6));
+    assertTrue(reception.isFree());
+    assertCounts(1, 0);
+  }
+
+  @Test
   void anAnswerToAStepToComeEndsTheWait() {
     piece(7, 0, 1, 2, 3);
     assertEquals(FINE, answered(7));
