@@ -42,9 +42,10 @@ class ReproduceScriptsTest {
     Outcome outcome = run("signsgd", "--only", "logreg", "--seeds", "1");
     assertEquals(1, outcome.status(), outcome.err());
     assertEquals(
-        "error: logreg, clean, distsgd, seed 1: stopped before epoch 80; the same command goes"
-            + " on from there\n",
-        outcome.err());
+        List.of(
+            "error: logreg, clean, distsgd, seed 1: stopped before epoch 80; the same command goes"
+                + " on from there"),
+        outcome.err().lines().skip(2).toList());
     assertFalse(outcome.out().contains("50"), outcome.out());
   }
 
@@ -55,5 +56,15 @@ class ReproduceScriptsTest {
     Outcome outcome = run("signsgd", "--only", "logreg", "--seeds", "2");
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.out().contains("| clean | 50.0 ± 0.0 | 95.3 |"), outcome.out());
+  }
+
+  @Test
+  void theStudySaysItsCostBeforeItsFirstRun() throws Exception {
+    stub("signsgd", "case $* in *--keep*) echo 'error: a real run' >&2; exit 1;; esac");
+    Outcome outcome = run("signsgd", "--only", "logreg,mnist", "--seeds", "3");
+    // 27 cells of logreg, and the 11 published ones of MNIST
+    assertTrue(
+        outcome.err().matches("measuring .*\ncost: 114 runs, roughly .*\nerror: a real run\n"),
+        outcome.err());
   }
 }
