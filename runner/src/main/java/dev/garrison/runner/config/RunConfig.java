@@ -162,6 +162,11 @@ public record RunConfig(
         outputs);
   }
 
+  /** Whether the model is evaluated during the run: by steps, by time or by epochs. */
+  public boolean evaluates() {
+    return evaluation.isEnabled() || epochs.evaluation() > 0;
+  }
+
   /**
    * This run with its length counted from where it resumes.
    *

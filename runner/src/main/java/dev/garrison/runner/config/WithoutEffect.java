@@ -46,7 +46,7 @@ public final class WithoutEffect {
         "wk-job-name",
         "ev-job-name");
     all.unless(
-        config.evaluation().isEnabled() || config.epochs().evaluation() > 0,
+        config.evaluates(),
         "evaluations are off; leave it out, or give --evaluation-delta STEPS",
         "evaluation-file",
         "evaluation-wait");

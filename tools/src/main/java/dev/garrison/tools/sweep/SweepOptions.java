@@ -61,6 +61,7 @@ final class SweepOptions {
     set.group("Running");
     set.flag("plan", "say what would be run and what it costs, and exit");
     set.flag("estimate", "say what it costs, and run");
+    set.one("seeds", "K", "only the grid's first K seeds; tuning keeps its own");
     set.one("format", "garrison|byzfl", "whose grid it is; default garrison");
     set.one(
         "processes",
@@ -89,7 +90,8 @@ final class SweepOptions {
   /**
    * The folder of a grid's report.
    *
-   * @param part whether it is about some of the cells, and so must not replace the whole one
+   * @param part whether it is about some of the cells or seeds, and so must not replace the whole
+   *     one
    */
   static Path folder(Arguments arguments, Path grid, boolean part) throws IOException {
     String name =

@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,6 +61,9 @@ final class SweepRun implements AutoCloseable {
 
   /** The cells that are asked for. */
   private final List<Setting> cells;
+
+  /** The seeds of the final runs that are asked for. */
+  private final List<Long> seeds;
 
   private final Engine engine;
   private final TextTable.Format format;
@@ -87,13 +91,32 @@ final class SweepRun implements AutoCloseable {
     format = TextTable.Format.of(arguments, "as");
     grid = Grid.read(file, whose.equals("byzfl"), arguments.has("quick"));
     cells = Where.filter(grid.cells(), arguments.all("where"));
-    folder = SweepOptions.folder(arguments, file, arguments.has("where"));
+    seeds = firstSeeds(arguments, grid.seeds());
+    folder = SweepOptions.folder(arguments, file, !limits().isEmpty());
     OutputPlace.checkFolder("dir", folder);
     store = RunStore.beside(folder);
     tables = grid.tables().stream().map(Query::parse).map(this::narrowed).toList();
     plan = arguments.has("plan") ? System.out : System.err;
     ordered = sweep(List.of());
     manifests = new Manifests(grid.cells().get(0).options());
+  }
+
+  private static List<Long> firstSeeds(Arguments arguments, List<Long> all) {
+    int count = arguments.integer("seeds", all.size(), 1);
+    if (count > all.size()) {
+      throw UserException.expected("seeds", "at most the grid's " + all.size(), count)
+          .withRemedy("add more to \"seeds\" in the grid");
+    }
+    return all.subList(0, count);
+  }
+
+  /** What makes this sweep a part of its grid, in words; empty for the whole. */
+  private List<String> limits() {
+    List<String> limits = new ArrayList<>(arguments.all("where"));
+    if (seeds.size() < grid.seeds().size()) {
+      limits.add("%d of %d seeds".formatted(seeds.size(), grid.seeds().size()));
+    }
+    return limits;
   }
 
   /** A table of a part says so in its title. */
@@ -147,7 +170,7 @@ final class SweepRun implements AutoCloseable {
   private Stage finalStage(Stage tuning) {
     Tuning choices = new Tuning(tuning.entries(), store);
     Stage stage = new Stage(manifests, store, false);
-    for (long seed : grid.seeds()) {
+    for (long seed : seeds) {
       cells.stream()
           .filter(cell -> cell.seeds(grid.seeds()).contains(seed))
           .forEach(
@@ -275,9 +298,7 @@ final class SweepRun implements AutoCloseable {
                 : ": " + axes.stream().map(Setting::shortName).collect(Collectors.joining(" × ")));
     return new SweepFile(
         (grid.title().isEmpty() ? title : grid.title())
-            + (arguments.has("where")
-                ? " (only " + String.join(", ", arguments.all("where")) + ")"
-                : ""),
+            + (limits().isEmpty() ? "" : " (only " + String.join(", ", limits()) + ")"),
         grid.notes(),
         command,
         file.toAbsolutePath().toString(),

@@ -245,4 +245,26 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
     String typo = sweep(2, words(grid, "--where", "attack=zer")).err();
     assertTrue(typo.contains("there are: reverse zero"), typo);
   }
+
+  @Test
+  void theFirstSeedsAreAPartThatCountsForTheWhole() throws IOException {
+    String grid = "'max-step': 2, aggregator: median, seeds: [7, 3, 5]";
+    sweep(0, words(grid, "--processes", "1", "--seeds", "2"));
+    SweepFile part = SweepFile.read(folder.resolve("grid-part"));
+    assertEquals(List.of(7L, 3L), part.entries().stream().map(SweepFile.Entry::seed).toList());
+    assertTrue(part.title().endsWith("(only 2 of 3 seeds)"), part.title());
+    String whole = sweep(0, words(grid, "--plan")).out();
+    assertTrue(whole.matches("(?s)3 runs\n +2 already there\n +1 new\n.*"), whole);
+    String tooMany = sweep(2, words(grid, "--seeds", "4")).err();
+    assertTrue(tooMany.contains("--seeds: expected at most the grid's 3"), tooMany);
+  }
+
+  @Test
+  void tuningAcceptsEvaluationsByEpochsAlone() throws IOException {
+    String grid =
+        "'max-step': 2, aggregator: median, 'evaluation-epoch': 1, 'evaluation-period': -1,"
+            + " tune: {lr: [0.1, 0.2]}";
+    String plan = sweep(0, words(grid, "--plan")).out();
+    assertTrue(plan.startsWith("2 tuning runs\n"), plan);
+  }
 }

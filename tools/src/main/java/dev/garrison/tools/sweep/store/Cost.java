@@ -96,7 +96,7 @@ public record Cost(double seconds, double disk) {
   static RunConfig trial(OptionValues options, Path folder) {
     OptionValues plain = options.without(Set.of("record-proposals", "record-limit"));
     RunConfig real = Manifests.config(plain, folder);
-    if (!real.evaluation().isEnabled() && !options.has("evaluation-epoch")) {
+    if (!real.evaluates()) {
       return real;
     }
     return Manifests.config(

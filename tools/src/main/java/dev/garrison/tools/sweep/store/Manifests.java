@@ -130,9 +130,7 @@ public final class Manifests implements AutoCloseable {
     OptionValues placed = options.with("checkpoint-dir", folder);
     RunConfig config = RunConfig.of(placed);
     RunConfig waiting =
-        config.evaluation().isEnabled()
-            ? RunConfig.of(placed.with("evaluation-wait", List.of()))
-            : config;
+        config.evaluates() ? RunConfig.of(placed.with("evaluation-wait", List.of())) : config;
     return options.has("max-epoch") ? waiting.withEpochsInAll() : waiting;
   }
 

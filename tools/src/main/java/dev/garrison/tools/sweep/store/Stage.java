@@ -46,7 +46,7 @@ public final class Stage {
     String key = "";
     if (obstacle.isEmpty()) {
       RunConfig config = Manifests.config(options, store.folder());
-      if (tuning && !(cell.with(tuned).isValidated() && config.evaluation().isEnabled())) {
+      if (tuning && !(cell.with(tuned).isValidated() && config.evaluates())) {
         throw new UserException("\"tune\": needs evaluations and a \"validation\" above 0");
       }
       Manifest manifest = manifests.of(options, config);
