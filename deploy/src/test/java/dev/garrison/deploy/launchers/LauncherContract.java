@@ -41,11 +41,14 @@ public abstract class LauncherContract {
     process = launcher.open(TASK, host());
     shell = process.outputWriter(UTF_8);
     said = process.inputReader(UTF_8);
+    // A test may write or read the files that the launcher's program uses while it starts
+    say("echo open\n");
+    assertEquals("open", said.readLine());
   }
 
   @AfterEach
-  void kill() {
-    process.destroyForcibly();
+  void kill() throws InterruptedException {
+    process.destroyForcibly().waitFor();
   }
 
   @Test
