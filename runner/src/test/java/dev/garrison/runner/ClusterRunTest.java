@@ -114,6 +114,8 @@ class ClusterRunTest {
             words(
                 command,
                 there,
+                "--step-timeout",
+                "60",
                 "--server",
                 spec.canonical(),
                 "--credentials",
@@ -135,7 +137,7 @@ class ClusterRunTest {
             words(
                 "--experiment logreg --aggregator median --nb-workers 5 --nb-decl-byz-workers 1"
                     + " --learning-rate-args initial-rate:0.1 --max-step 50 --no-progress"
-                    + " --insecure --udp 3 --udp-rate 1000000 --udp-fill previous",
+                    + " --insecure --udp 3 --udp-rate 1000000 --udp-fill previous --step-timeout 60",
                 dir,
                 "--server",
                 cluster(List.of(start(0, Optional.empty()).port())).canonical()));
@@ -166,7 +168,7 @@ class ClusterRunTest {
                 defence
                     + " --experiment logreg --nb-workers 6 --nb-decl-byz-workers 1"
                     + " --learning-rate-args initial-rate:0.01 --max-step 0"
-                    + " --trace --no-progress --insecure",
+                    + " --trace --no-progress --insecure --step-timeout 60",
                 dir,
                 "--server",
                 cluster(ports).canonical()))) {

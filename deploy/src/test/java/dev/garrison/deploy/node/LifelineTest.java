@@ -37,7 +37,7 @@ class LifelineTest {
   void endsAfterALongSilenceAndNotWhileSomebodyIsHeard() throws Exception {
     try (PipedOutputStream out = new PipedOutputStream();
         PipedInputStream in = new PipedInputStream(out)) {
-      Lifeline lifeline = new Lifeline(in, Duration.ofSeconds(2));
+      Lifeline lifeline = new Lifeline(in, Duration.ofSeconds(4));
       long begin = System.nanoTime();
       CompletableFuture<Void> ended =
           CompletableFuture.runAsync(
@@ -49,7 +49,7 @@ class LifelineTest {
                 }
               });
       // As long as bytes come the wait below times out; they come for longer than the patience
-      for (int i = 0; i < 8; i++) {
+      for (int i = 0; i < 12; i++) {
         out.write('\n');
         out.flush();
         CompletableFuture<Void> tick =
@@ -59,7 +59,7 @@ class LifelineTest {
       assertTrue(!ended.isDone(), "ended although it heard something");
       ended.get(1, TimeUnit.MINUTES);
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin);
-      assertTrue(seconds >= 5, "ended after " + seconds + " s");
+      assertTrue(seconds >= 9, "ended after " + seconds + " s");
     }
   }
 }

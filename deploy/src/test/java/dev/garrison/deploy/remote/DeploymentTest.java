@@ -183,6 +183,8 @@ class DeploymentTest {
         script(
             "ssh",
             "#!/bin/sh\necho Welcome; echo '@garrisons'; echo motd >&2\n"
+                // More blank lines than a pipe holds: the script goes on once "motd" is read
+                + "printf '%0200000d' 0 | tr 0 '\\n' >&2\n"
                 + "while [ $# -gt 2 ]; do shift; done\nexec sh -c \"$2\"\n");
     assertEquals(1, start(node(FIRST, "a")).size());
     assertEquals(0, count("motd"));
@@ -236,13 +238,14 @@ class DeploymentTest {
 
   @Test
   void aHostThatStaysAwayIsGivenUpInTheEnd() throws Exception {
-    patience = Duration.ofMillis(2500);
+    // Pauses of 1 s and 2 s fit with time to spare, and one of 4 s more never does
+    patience = Duration.ofMillis(6900);
     ssh = script("ssh", "#!/bin/sh\necho 'connect to host a: Connection refused' >&2\nexit 255\n");
     assertFailed(
         "no SSH server answers (connect to host a: Connection refused); try by hand: "
             + ssh
             + " a");
-    assertEquals(1, count("trying again"));
+    assertEquals(2, count("trying again"));
   }
 
   @Test
