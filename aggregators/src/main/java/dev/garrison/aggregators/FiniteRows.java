@@ -144,9 +144,15 @@ final class FiniteRows {
 
   /** As {@link #select(Proposals, IntPredicate)}, and finds the finite rows itself, in parallel. */
   void selectFinite(Proposals step) {
+    boolean[] finite = find(step);
+    select(step, i -> finite[i]);
+  }
+
+  /** Whether each row is finite; in parallel. */
+  static boolean[] find(Proposals step) {
     boolean[] finite = new boolean[step.count()];
     ColumnBlocks.forEach(
         finite.length, 1, (i, next, block) -> finite[i] = Vectors.allFinite(step.row(i)));
-    select(step, i -> finite[i]);
+    return finite;
   }
 }

@@ -5,7 +5,6 @@ import com.google.common.math.Quantiles;
 import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
-import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
@@ -118,9 +117,10 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
   }
 
   private void weigh(Proposals proposals, Account[] present) {
+    boolean[] found = FiniteRows.find(proposals);
     BitSet finite = new BitSet();
     for (int i = 0; i < present.length; i++) {
-      finite.set(i, Vectors.allFinite(proposals.row(i)));
+      finite.set(i, found[i]);
       present[i].evidence += finite.get(i) ? 0 : 1;
     }
     int[] active = finite.stream().filter(i -> present[i].status == Status.ACTIVE).toArray();

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  * the medoid is robust. Ties: the lowest worker id. A row that is not finite is excluded and spends
  * one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
- * <p>Inputs are not modified. One call at a time. Cost: two readings of the rows for each
- * iteration, and all distances for the medoid.
+ * <p>Inputs are not modified. One call at a time. Cost: one reading of the rows for each iteration,
+ * and all distances for the medoid.
  *
  * <p>Paper: Pillutla et al. 2022, Robust Aggregation for Federated Learning, IEEE TSP.
  */
@@ -66,17 +66,11 @@ public final class Rfa implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    rows.selectFinite(proposals);
+    begin(proposals, out);
     float[][] finite = rows.all();
     double[] shares = Weights.shares(rows.weights());
-    switch (start) {
-      case MEDOID -> leave(medoid(finite, rows.weights()), finite, shares, out);
-      case MEAN -> WeightedSums.sum(shares, finite, out);
-      case ZERO -> Arrays.fill(out, 0);
-    }
     double before = Double.POSITIVE_INFINITY;
     for (int k = 0; k < iterations; k++) {
-      distances.compute(finite, out);
       double objective = 0;
       double total = 0;
       double[] pulls = new double[finite.length];
@@ -93,7 +87,35 @@ public final class Rfa implements Aggregator {
       for (int i = 0; i < pulls.length; i++) {
         pulls[i] /= total;
       }
-      WeightedSums.sum(pulls, finite, out);
+      if (k + 1 < iterations) {
+        distances.computeToSum(pulls, finite, out);
+      } else {
+        WeightedSums.sum(pulls, finite, out);
+      }
+    }
+  }
+
+  /** Selects the finite rows, writes the first point, and measures their distances to it. */
+  private void begin(Proposals proposals, float[] out) {
+    switch (start) {
+      case MEDOID -> {
+        proposals.measure(pairs);
+        rows.select(proposals, pairs::isFinite);
+        leave(medoid(rows.weights()), rows.all(), Weights.shares(rows.weights()), out);
+        distances.compute(rows.all(), out);
+      }
+      case MEAN -> {
+        rows.selectFinite(proposals);
+        distances.computeToSum(Weights.shares(rows.weights()), rows.all(), out);
+      }
+      case ZERO -> {
+        Arrays.fill(out, 0);
+        distances.compute(proposals.rows(), out);
+        rows.select(proposals, i -> !Double.isNaN(distances.squared(i)));
+        if (rows.count() < proposals.count()) {
+          distances.compute(rows.all(), out);
+        }
+      }
     }
   }
 
@@ -101,16 +123,18 @@ public final class Rfa implements Aggregator {
    * The row whose nearest majority is closest. A sum over all rows would drown in one huge
    * distance.
    */
-  private float[] medoid(float[][] finite, long[] weights) {
-    pairs.compute(finite);
-    return finite[
+  private float[] medoid(long[] weights) {
+    return rows.row(
         KrumScores.least(
-            IntStream.range(0, finite.length).mapToDouble(i -> reach(i, weights)).toArray(), 1)[0]];
+            IntStream.range(0, weights.length).mapToDouble(i -> reach(i, weights)).toArray(), 1)[
+            0]);
   }
 
   private double reach(int row, long[] weights) {
     double[] squared =
-        IntStream.range(0, weights.length).mapToDouble(j -> pairs.squared(row, j)).toArray();
+        IntStream.range(0, weights.length)
+            .mapToDouble(j -> pairs.squared(rows.index(row), rows.index(j)))
+            .toArray();
     long wanted = Weights.sum(weights) / 2 + 1;
     double reach = 0;
     for (int j :

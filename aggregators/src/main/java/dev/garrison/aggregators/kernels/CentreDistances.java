@@ -17,13 +17,32 @@ public final class CentreDistances {
   private final ConcurrentLinkedQueue<float[]> idle = new ConcurrentLinkedQueue<>();
   private double[] partial = {};
   private double[] squared = {};
+  private int[] first = {};
 
   /** Reads the rows; the centre is as long as they are and finite. */
   public void compute(float[][] rows, float[] centre) {
+    compute(rows, centre, (from, to, block) -> {});
+  }
+
+  /**
+   * Writes {@link WeightedSums#sum} of the rows to {@code centre} and measures the distances to it.
+   * The rows are read from memory once for both.
+   *
+   * @param weights such that the sum is finite
+   */
+  public void computeToSum(double[] weights, float[][] rows, float[] centre) {
+    compute(rows, centre, WeightedSums.byBlock(weights, rows, centre));
+  }
+
+  private void compute(float[][] rows, float[] centre, ColumnBlocks.Body writeCentre) {
     prepare(rows);
     int n = rows.length;
     ColumnBlocks.forEach(
-        centre.length, (from, to, block) -> block(rows, from, to, centre, from, block * n));
+        centre.length,
+        (from, to, block) -> {
+          writeCentre.accept(from, to, block);
+          block(rows, from, to, centre, from, block * n);
+        });
     addUp(ColumnBlocks.count(centre.length, ColumnBlocks.COLUMNS));
   }
 
@@ -53,6 +72,7 @@ public final class CentreDistances {
   }
 
   private void prepare(float[][] rows) {
+    first = SharedArrays.firstOfEach(rows);
     int blocks = ColumnBlocks.count(rows[0].length, ColumnBlocks.COLUMNS);
     if (squared.length != rows.length) {
       squared = new double[rows.length];
@@ -65,6 +85,10 @@ public final class CentreDistances {
   private void block(float[][] rows, int from, int to, float[] centre, int at, int partialAt) {
     float[] scratch = Segments.scratch();
     for (int i = 0; i < rows.length; i++) {
+      if (first[i] != i) {
+        partial[partialAt + i] = partial[partialAt + first[i]];
+        continue;
+      }
       double sum = 0;
       for (int start = from, length; start < to; start += length) {
         length = Segments.length(start, to);

@@ -44,12 +44,15 @@ public final class RowNorms {
     if (partial.length < blocks * n) {
       partial = new double[blocks * n];
     }
+    int[] first = SharedArrays.firstOfEach(rows);
     ColumnBlocks.forEach(
         d,
         (from, to, block) -> {
           float[] scratch = Segments.scratch();
           for (int i = 0; i < n; i++) {
-            if (!tinyOnly) {
+            if (first[i] != i) {
+              partial[block * n + i] = partial[block * n + first[i]];
+            } else if (!tinyOnly) {
               partial[block * n + i] = squaredNorm(rows[i], from, to, scratch);
             } else if (squared[i] < TINY) {
               partial[block * n + i] = squaredNormInDouble(rows[i], from, to);

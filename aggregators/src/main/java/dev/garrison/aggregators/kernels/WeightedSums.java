@@ -21,6 +21,11 @@ public final class WeightedSums {
    * @param out not a row
    */
   public static void sum(double[] weights, float[][] rows, float[] out) {
+    ColumnBlocks.forEach(out.length, byBlock(weights, rows, out));
+  }
+
+  /** The work of {@link #sum} on one block of {@link ColumnBlocks#COLUMNS}. */
+  static ColumnBlocks.Body byBlock(double[] weights, float[][] rows, float[] out) {
     int used = 0;
     boolean wide = false;
     for (double weight : weights) {
@@ -37,16 +42,14 @@ public final class WeightedSums {
       }
     }
     boolean inDouble = wide;
-    ColumnBlocks.forEach(
-        out.length,
-        (from, to, block) -> {
-          if (!inDouble) {
-            inFloat(by, chosen, from, to, out);
-          }
-          if (inDouble || !Vectors.kernels().allFinite(out, from, to)) {
-            inDouble(by, chosen, from, to, out);
-          }
-        });
+    return (from, to, block) -> {
+      if (!inDouble) {
+        inFloat(by, chosen, from, to, out);
+      }
+      if (inDouble || !Vectors.kernels().allFinite(out, from, to)) {
+        inDouble(by, chosen, from, to, out);
+      }
+    };
   }
 
   private static void inFloat(double[] weights, float[][] rows, int from, int to, float[] out) {
