@@ -3,6 +3,7 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.algorithms.Shuffles;
 import dev.garrison.aggregators.kernels.CentreDistances;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -11,6 +12,8 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
 /**
@@ -25,7 +28,7 @@ import java.util.stream.IntStream;
  * NotEnoughProposalsException}.
  *
  * <p>Inputs are not modified. One call at a time. Cost: that of the other rule, and n·d scattered
- * readings.
+ * readings, in parallel over the rows.
  *
  * <p>Paper: Liu et al. 2023, Byzantine-Robust Learning on Heterogeneous Data via Gradient
  * Splitting, ICML.
@@ -37,12 +40,20 @@ import java.util.stream.IntStream;
         "Liu et al. 2023, Byzantine-Robust Learning on Heterogeneous Data via Gradient Splitting, ICML")
 @Requires(perF = 2, plus = 1)
 public final class Gas implements Aggregator {
+  /** Columns that are gathered at a time, so that a row stays in a cache for many pieces. */
+  private static final int GATHERED = 1 << 16;
+
+  /** Shared, since each node of a graph has a rule of its own and only a few run at a time. */
+  private static final Queue<float[][][]> IDLE = new ConcurrentLinkedQueue<>();
+
   private final FiniteRows rows;
   private final List<Aggregator> rules;
   private final int pieces;
   private final Seed seed;
   private final CentreDistances distances = new CentreDistances();
   private int[] order = {};
+
+  private float[] centre = {};
 
   /** The other rule must have no memory. */
   public Gas(
@@ -77,26 +88,63 @@ public final class Gas implements Aggregator {
   private double[] scores(Proposals finite) {
     Aggregator rule = rules.get(rules.size() - 1 - rows.f());
     double[] scores = new double[finite.count()];
-    float[][] piece = {};
-    float[] centre = {};
-    for (int from = 0; from < order.length; from += centre.length) {
-      int length = Math.min((order.length - 1) / pieces + 1, order.length - from);
-      if (length != centre.length) {
-        piece = new float[scores.length][length];
-        centre = new float[length];
-      }
-      for (int i = 0; i < scores.length; i++) {
-        float[] row = finite.row(i);
-        for (int k = 0; k < length; k++) {
-          piece[i][k] = row[order[from + k]];
-        }
-      }
+    int length = Math.max(0, order.length - 1) / pieces + 1;
+    int whole = order.length / length;
+    float[][][] gathered =
+        take(Math.max(1, Math.min(whole, GATHERED / length)), scores.length, length);
+    for (int first = 0; first < whole; first += gathered.length) {
+      float[][][] some = Arrays.copyOf(gathered, Math.min(gathered.length, whole - first));
+      addScores(finite, rule, first * length, some, scores);
+    }
+    if (length <= GATHERED) {
+      IDLE.offer(gathered);
+    }
+    if (whole * length < order.length) {
+      float[][][] rest = new float[1][scores.length][order.length - whole * length];
+      addScores(finite, rule, whole * length, rest, scores);
+    }
+    return scores;
+  }
+
+  /** Pieces × rows × columns. */
+  private static float[][][] take(int count, int n, int length) {
+    float[][][] taken = IDLE.poll();
+    return taken != null
+            && taken.length == count
+            && taken[0].length == n
+            && taken[0][0].length == length
+        ? taken
+        : new float[count][n][length];
+  }
+
+  /**
+   * Fills the pieces with the shuffled columns from {@code from} on, and judges one after the
+   * other.
+   */
+  private void addScores(
+      Proposals finite, Aggregator rule, int from, float[][][] some, double[] scores) {
+    int length = some[0][0].length;
+    ColumnBlocks.forEach(
+        scores.length,
+        1,
+        (i, next, block) -> {
+          float[] row = finite.row(i);
+          for (int p = 0; p < some.length; p++) {
+            float[] piece = some[p][i];
+            for (int k = 0, at = from + p * length; k < length; k++) {
+              piece[k] = row[order[at + k]];
+            }
+          }
+        });
+    if (centre.length != length) {
+      centre = new float[length];
+    }
+    for (float[][] piece : some) {
       rule.aggregate(finite.withRows(piece), centre);
       distances.compute(piece, centre);
       for (int i = 0; i < scores.length; i++) {
         scores[i] += Math.sqrt(distances.squared(i));
       }
     }
-    return scores;
   }
 }

@@ -70,4 +70,22 @@ class GasTest extends AggregatorContract {
         "gas: needs a rule without a memory, got cclip",
         assertThrows(UserException.class, () -> Rules.of("gas,rule:cclip", 5, 1)).getMessage());
   }
+
+  /** Seven pieces are gathered in three turns, or six in two and then a shorter one. */
+  @Test
+  void longRowsGiveWhatTheOracleGives() {
+    for (int d : new int[] {140_000, 140_003}) {
+      float[][] rows = Rows.random(d, 9, d);
+      float[] out = new float[d];
+      new Gas(new Cohort(9, 4), new Seed(1), REGISTRY, PluginSpec.of("median"), 7)
+          .aggregate(Proposals.of(rows), out);
+      assertArrayEquals(
+          oracle(Rows.wide(rows), 4), Rows.wide(new float[][] {out})[0], 1e-5, "seed and d " + d);
+    }
+  }
+
+  @Test
+  void takesRowsWithoutColumns() {
+    assertEquals(0, Rules.of("gas,p:1", 3, 1).aggregate(new float[3][0]).length);
+  }
 }
