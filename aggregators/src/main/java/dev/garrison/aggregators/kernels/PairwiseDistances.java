@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class PairwiseDistances {
   /** Rows whose segments stay in the second-level cache while all others pass by; even. */
-  private static final int TILE = 24;
+  private static final int TILE = 48;
 
   /** The different arrays among the rows: n of them. Only they are measured. */
   private float[][] distinct = {};
@@ -68,9 +68,6 @@ public final class PairwiseDistances {
     }
     columns = ColumnBlocks.columnsFor(d, rows.length * (rows.length - 1) / 2);
     int blocks = ColumnBlocks.count(d, columns);
-    if (partial.length < blocks * pairs) {
-      partial = new double[blocks * pairs];
-    }
     if (finite.length != n) {
       finite = new boolean[n];
       squared = new double[n * n];
@@ -78,6 +75,9 @@ public final class PairwiseDistances {
     Arrays.fill(finite, true);
     if (known.isPresent() && known.get().columns == columns && complete(known.get(), d)) {
       return;
+    }
+    if (partial.length < blocks * pairs) {
+      partial = new double[blocks * pairs];
     }
     Arrays.fill(partial, 0, blocks * pairs, 0);
     ColumnBlocks.forEach(d, columns, (from, to, block) -> block(distinct, from, to, block * pairs));
