@@ -82,6 +82,11 @@ public final class Nnm extends MixingStep {
         .toArray(float[][][]::new);
   }
 
+  @Override
+  boolean sawOnlyFinite() {
+    return IntStream.range(0, distances.count()).allMatch(distances::isFinite);
+  }
+
   /** The {@code m} finite rows nearest row i, in the order of the workers. */
   private float[][] nearest(float[][] rows, int i, int m) {
     double[] squared = new double[rows.length];

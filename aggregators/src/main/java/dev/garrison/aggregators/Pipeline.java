@@ -62,10 +62,11 @@ public final class Pipeline implements Aggregator {
     PreAggregator last = Iterables.getLast(before, rows -> rows);
     if (isFused()) {
       SortingRule sorting = (SortingRule) rule;
-      float[][][] groups = ((MixingStep) last).groups(seen);
+      MixingStep mixing = (MixingStep) last;
+      float[][][] groups = mixing.groups(seen);
       sorting.step.check(groups.length);
       if (wanted) {
-        sorting.step.aggregate(groups, out);
+        sorting.step.aggregate(groups, mixing.sawOnlyFinite(), out);
       }
     } else {
       seen = last.apply(seen);

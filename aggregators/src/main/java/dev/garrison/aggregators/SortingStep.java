@@ -72,9 +72,14 @@ final class SortingStep {
   /**
    * The same for the means of groups, which are never whole. Without weights only, and after {@link
    * #check}.
+   *
+   * @param finite whether all their rows are known to be finite
    */
-  void aggregate(float[][][] groups, float[] out) {
-
-    mixtures.combine(groups, f, out);
+  void aggregate(float[][][] groups, boolean finite, float[] out) {
+    if (finite) {
+      mixtures.combineFinite(groups, f, out);
+    } else {
+      mixtures.combine(groups, f, out);
+    }
   }
 }

@@ -63,9 +63,23 @@ public final class ColumnSorter {
    * @param out elements from {@code at} on are written
    */
   void combine(float[][] rows, int f, int from, int length, float[] out, int at) {
+    combine(rows, allFinite(rows, from, from + length), f, from, length, out, at);
+  }
+
+  /** The same for rows that are known to be finite there. */
+  void combineFinite(float[][] rows, int f, int from, int length, float[] out, int at) {
+    combine(rows, true, f, from, length, out, at);
+  }
+
+  /** {@link Combiner#margin}. */
+  int margin(int n, int f) {
+    return combiner.margin(n, f);
+  }
+
+  private void combine(
+      float[][] rows, boolean finite, int f, int from, int length, float[] out, int at) {
     Segment taken = idle.poll();
     Segment segment = taken != null && taken.fits(rows.length) ? taken : new Segment(rows.length);
-    boolean finite = allFinite(rows, from, from + length);
     for (int done = 0; done < length; done += segment.width) {
       int part = Math.min(segment.width, length - done);
       segment.combine(rows, finite, f, from + done, part, out, at + done);
@@ -80,6 +94,15 @@ public final class ColumnSorter {
       finite &= Vectors.kernels().allFinite(row, from, to);
     }
     return finite;
+  }
+
+  private static boolean areOneArray(float[][] rows) {
+    for (float[] row : rows) {
+      if (row != rows[0]) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** A few columns, sorted in cache. One thread at a time. */
@@ -108,6 +131,10 @@ public final class ColumnSorter {
     }
 
     void combine(float[][] rows, boolean finite, int f, int from, int length, float[] out, int at) {
+      if (finite && areOneArray(rows)) {
+        combineCopies(rows, f, from, length, out, at);
+        return;
+      }
       encode(rows, finite, from, length);
       if (count == 0) {
         Arrays.fill(out, at, at + length, 0);
@@ -124,6 +151,17 @@ public final class ColumnSorter {
           combineLevel(level, usableF, length, out, at);
         }
       }
+    }
+
+    /** Copies of one row are in order already. */
+    private void combineCopies(float[][] rows, int f, int from, int length, float[] out, int at) {
+      int margin = combiner.margin(rows.length, f);
+      for (int i = margin; i < rows.length - margin; i++) {
+        Vectors.kernels().encode(rows[i], from, keys[i], length);
+      }
+      Arrays.fill(ignored, 0);
+      sorted.show(length, rows.length, 0);
+      combiner.combine(sorted, f, out, at);
     }
 
     private SortingNetwork network(int margin) {

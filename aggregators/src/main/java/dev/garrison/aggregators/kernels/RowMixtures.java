@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
+import com.google.common.primitives.Ints;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +47,28 @@ public final class RowMixtures {
    * @param f how many of the means may be Byzantine
    */
   public void combine(float[][][] groups, int f, float[] out) {
+    combine(groups, false, f, out);
+  }
+
+  /**
+   * As {@link #combine}, to the same bits, for rows that are known to be finite. If one group comes
+   * so often that the others fit into the sorter's margin, its mean is every value that the sorter
+   * looks at. The other means are then not computed.
+   */
+  public void combineFinite(float[][][] groups, int f, float[] out) {
+    int[] times = new int[groups.length];
+    for (int g : firstOfEach(groups)) {
+      times[g]++;
+    }
+    int most = Ints.max(times);
+    float[][][] seen = groups.clone();
+    if (groups.length - most <= sorter.margin(groups.length, f)) {
+      Arrays.fill(seen, groups[Ints.indexOf(times, most)]);
+    }
+    combine(seen, true, f, out);
+  }
+
+  private void combine(float[][][] groups, boolean finite, int f, float[] out) {
     int[] first = firstOfEach(groups);
     int[] distinct = IntStream.range(0, first.length).filter(g -> first[g] == g).toArray();
     MixingTiles.Mixing mixing =
@@ -69,7 +92,11 @@ public final class RowMixtures {
             } else {
               mixing.means(start, length, scratch, 0);
             }
-            sorter.combine(means, f, 0, length, out, start);
+            if (finite) {
+              sorter.combineFinite(means, f, 0, length, out, start);
+            } else {
+              sorter.combine(means, f, 0, length, out, start);
+            }
           }
           idle.offer(scratch);
         });
