@@ -2,50 +2,125 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.SharedArrays;
 import dev.garrison.aggregators.kernels.Vectors;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The rows of one step with the longer ones scaled down to a norm. Rows that are not finite stay as
  * they are. Scaled rows are this object's own, valid until the next step; one thread at a time.
+ *
+ * <p>Where the same proposals come again with {@link Proposals#changesOnly}, only the changing row
+ * is measured and scaled again. The result passes that promise on while the threshold stays.
  */
 final class ClippedRows {
-  private final RowNorms norms = new RowNorms();
+  private final RowNorms measured = new RowNorms();
   private Proposals proposals;
+  private double[] norms = {};
   private float[][] own = {};
+
+  /** The array that may have changed when {@link #proposals} come again. */
+  private Optional<float[]> changing = Optional.empty();
+
+  /** The last result for those proposals, if it can serve again. */
+  private Optional<Kept> kept = Optional.empty();
+
+  /**
+   * @param neverScaled whether the changing row was within the threshold every time
+   */
+  private record Kept(Proposals clipped, double threshold, boolean neverScaled) {}
 
   /** Measures the rows of a step. */
   void measure(Proposals step) {
+    Optional<float[]> promised = step.change().map(Proposals.Change::row);
+    float[][] rows = step.rows();
+    if (step == proposals && changing.isPresent() && changing.equals(promised)) {
+      measured.compute(new float[][] {changing.get()});
+      Arrays.setAll(norms, i -> rows[i] == changing.get() ? measuredNorm(0) : norms[i]);
+      return;
+    }
+    measured.compute(rows);
+    norms = IntStream.range(0, rows.length).mapToDouble(this::measuredNorm).toArray();
     proposals = step;
-    norms.compute(step.rows());
+    changing = promised;
+    kept = Optional.empty();
+  }
+
+  private double measuredNorm(int i) {
+    return Math.sqrt(measured.squared(i));
   }
 
   /** ‖x_i‖₂; NaN if the row is not finite. */
   double norm(int i) {
-    return Math.sqrt(norms.squared(i));
+    return norms[i];
   }
 
-  /** The proposals with every norm at most {@code threshold}; the given ones if all were. */
+  /** The proposals with every norm at most {@code threshold}; may be the given ones if all were. */
   Proposals clip(double threshold) {
     float[][] rows = proposals.rows();
     if (own.length < rows.length) {
       own = new float[rows.length][];
     }
-    boolean changed = false;
+    int i = changing.map(Arrays.asList(rows)::indexOf).orElse(-1);
+    if (i >= 0) {
+      return clipChanging(rows, i, threshold);
+    }
+    return Arrays.stream(norms).anyMatch(norm -> norm > threshold)
+        ? clipAll(rows, -1, threshold)
+        : proposals;
+  }
+
+  /** Row i always goes to an array of this object, so that the result keeps its arrays. */
+  private Proposals clipChanging(float[][] rows, int i, double threshold) {
+    Proposals.Change change = proposals.change().orElseThrow();
+    Optional<Kept> earlier = kept.filter(last -> last.threshold() == threshold);
+    boolean tooLong = norms[i] > threshold;
+    boolean neverScaled = !tooLong && earlier.map(Kept::neverScaled).orElse(true);
+    // Scaling changes every column
+    int from = neverScaled ? change.from() : 0;
+    int to = neverScaled ? change.to() : rows[i].length;
+    if (tooLong) {
+      scaled(i, rows[i], threshold / norms[i]);
+    } else if (earlier.isPresent()) {
+      System.arraycopy(rows[i], from, own(i), from, to - from);
+    } else {
+      System.arraycopy(rows[i], 0, own(i), 0, rows[i].length);
+    }
+    Proposals clipped = earlier.map(Kept::clipped).orElseGet(() -> clipAll(rows, i, threshold));
+    clipped.clearExcluded();
+    clipped.changesOnly(own[i], from, to);
+    kept = Optional.of(new Kept(clipped, threshold, neverScaled));
+    return clipped;
+  }
+
+  /**
+   * @param done the row that is in its own array already, or −1
+   */
+  private Proposals clipAll(float[][] rows, int done, double threshold) {
+    int[] first = SharedArrays.firstOfEach(rows);
     for (int i = 0; i < rows.length; i++) {
-      double norm = norm(i);
-      if (norm > threshold) {
-        rows[i] = scaled(i, rows[i], threshold / norm);
-        changed = true;
+      if (first[i] != i) {
+        rows[i] = rows[first[i]];
+      } else if (i == done) {
+        rows[i] = own[i];
+      } else if (norms[i] > threshold) {
+        rows[i] = scaled(i, rows[i], threshold / norms[i]);
       }
     }
-    return changed ? proposals.withRows(rows) : proposals;
+    return proposals.withRows(rows);
+  }
+
+  private float[] own(int i) {
+    if (own[i] == null || own[i].length != proposals.dimension()) {
+      own[i] = new float[proposals.dimension()];
+    }
+    return own[i];
   }
 
   private float[] scaled(int i, float[] row, double factor) {
-    if (own[i] == null || own[i].length != row.length) {
-      own[i] = new float[row.length];
-    }
-    float[] out = own[i];
+    float[] out = own(i);
     // A factor that is no normal float has lost digits: the product is made in double
     boolean wide = factor < Float.MIN_NORMAL;
     ColumnBlocks.forEach(

@@ -12,9 +12,9 @@ import dev.garrison.core.Plugin;
  * float are computed in double.
  *
  * <p>Inputs are not modified: rows to scale are scaled into this object's own, valid until the next
- * call; the others are passed on themselves. Parallel over blocks of columns, one call at a time.
- * Cost: 2·n·d operations and one reading of n·d floats, one more and a writing for rows that are
- * scaled.
+ * call; the others may be passed on themselves. Parallel over blocks of columns, one call at a
+ * time. Cost: 2·n·d operations and one reading of n·d floats, one more and a writing for rows that
+ * are scaled.
  */
 @Plugin(
     name = "clipping",

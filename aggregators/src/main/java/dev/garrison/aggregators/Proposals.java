@@ -29,9 +29,7 @@ public final class Proposals {
   private final int dimension;
   private final long step;
   private Supplier<Optional<PairwiseDistances>> known = Optional::empty;
-  private float[] changing;
-  private int changesFrom;
-  private int changesTo;
+  private Optional<Change> change = Optional.empty();
 
   private final BitSet excluded = new BitSet();
   private final List<Disagreement> outvoted = new ArrayList<>();
@@ -237,22 +235,29 @@ public final class Proposals {
 
   /**
    * Promises that only columns [from, to) of this array change while these proposals are aggregated
-   * again and again. Rules then keep the other rows' distances.
+   * again and again. Rules then keep the other rows' norms and distances.
    */
   public void changesOnly(float[] row, int from, int to) {
     Objects.checkFromToIndex(from, to, dimension);
-    changing = row;
-    changesFrom = from;
-    changesTo = to;
+    change = Optional.of(new Change(row, from, to));
+  }
+
+  /** Columns [from, to) of an array, which may be several rows. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Change(float[] row, int from, int to) {}
+
+  /** What {@link #changesOnly} has promised. */
+  Optional<Change> change() {
+    return change;
   }
 
   /** Has the rows' distances measured. */
   void measure(PairwiseDistances distances) {
-    if (changing == null) {
+    if (change.isEmpty()) {
       distances.reuse(known.get());
       distances.compute(rows());
     } else {
-      distances.compute(rows(), this, changing, changesFrom, changesTo);
+      distances.compute(rows(), this, change.get().row(), change.get().from(), change.get().to());
     }
   }
 
