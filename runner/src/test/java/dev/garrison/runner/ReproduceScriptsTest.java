@@ -1,7 +1,6 @@
 package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.Outcome;
@@ -46,7 +45,8 @@ class ReproduceScriptsTest {
             "error: logreg, clean, distsgd, seed 1: stopped before epoch 80; the same command goes"
                 + " on from there"),
         outcome.err().lines().skip(2).toList());
-    assertFalse(outcome.out().contains("50"), outcome.out());
+    // Nor has it begun a row, into which the error would run on a terminal
+    assertEquals("", outcome.out());
   }
 
   @Test
