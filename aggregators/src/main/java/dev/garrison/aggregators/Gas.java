@@ -10,8 +10,10 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
@@ -43,8 +45,11 @@ public final class Gas implements Aggregator {
   /** Columns that are gathered at a time, so that a row stays in a cache for many pieces. */
   private static final int GATHERED = 1 << 16;
 
-  /** Shared, since each node of a graph has a rule of its own and only a few run at a time. */
-  private static final Queue<float[][][]> IDLE = new ConcurrentLinkedQueue<>();
+  /**
+   * Shared, since each node of a graph has a rule of its own and only a few run at a time. Long
+   * pieces are freed when memory is short.
+   */
+  private static final Queue<SoftReference<Scratch>> IDLE = new ConcurrentLinkedQueue<>();
 
   private final FiniteRows rows;
   private final List<Aggregator> rules;
@@ -52,8 +57,6 @@ public final class Gas implements Aggregator {
   private final Seed seed;
   private final CentreDistances distances = new CentreDistances();
   private int[] order = {};
-
-  private float[] centre = {};
 
   /** The other rule must have no memory. */
   public Gas(
@@ -90,31 +93,46 @@ public final class Gas implements Aggregator {
     double[] scores = new double[finite.count()];
     int length = Math.max(0, order.length - 1) / pieces + 1;
     int whole = order.length / length;
-    float[][][] gathered =
-        take(Math.max(1, Math.min(whole, GATHERED / length)), scores.length, length);
-    for (int first = 0; first < whole; first += gathered.length) {
-      float[][][] some = Arrays.copyOf(gathered, Math.min(gathered.length, whole - first));
-      addScores(finite, rule, first * length, some, scores);
-    }
-    if (length <= GATHERED) {
-      IDLE.offer(gathered);
+    int count = Math.max(1, Math.min(whole, GATHERED / length));
+    SoftReference<Scratch> idle = IDLE.poll();
+    Scratch scratch = Optional.ofNullable(idle).map(SoftReference::get).orElseGet(Scratch::new);
+    scratch.whole = scratch.whole.shaped(count, scores.length, length);
+    for (int first = 0; first < whole; first += count) {
+      addScores(finite, rule, first * length, scratch.whole.first(whole - first), scores);
     }
     if (whole * length < order.length) {
-      float[][][] rest = new float[1][scores.length][order.length - whole * length];
-      addScores(finite, rule, whole * length, rest, scores);
+      scratch.rest = scratch.rest.shaped(1, scores.length, order.length - whole * length);
+      addScores(finite, rule, whole * length, scratch.rest, scores);
     }
+    IDLE.offer(new SoftReference<>(scratch));
     return scores;
   }
 
-  /** Pieces × rows × columns. */
-  private static float[][][] take(int count, int n, int length) {
-    float[][][] taken = IDLE.poll();
-    return taken != null
-            && taken.length == count
-            && taken[0].length == n
-            && taken[0][0].length == length
-        ? taken
-        : new float[count][n][length];
+  private static final class Scratch {
+    private Pieces whole = Pieces.NONE;
+
+    /** The last, shorter piece. */
+    private Pieces rest = Pieces.NONE;
+  }
+
+  /**
+   * @param values pieces × rows × columns
+   * @param centre the other rule's result for one piece
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Pieces(float[][][] values, float[] centre) {
+    static final Pieces NONE = new Pieces(new float[0][][], new float[0]);
+
+    /** Returns these if they have that shape, and otherwise new ones. */
+    Pieces shaped(int count, int n, int length) {
+      return values.length == count && values[0].length == n && centre.length == length
+          ? this
+          : new Pieces(new float[count][n][length], new float[length]);
+    }
+
+    Pieces first(int maximum) {
+      return new Pieces(Arrays.copyOf(values, Math.min(values.length, maximum)), centre);
+    }
   }
 
   /**
@@ -122,8 +140,10 @@ public final class Gas implements Aggregator {
    * other.
    */
   private void addScores(
-      Proposals finite, Aggregator rule, int from, float[][][] some, double[] scores) {
-    int length = some[0][0].length;
+      Proposals finite, Aggregator rule, int from, Pieces filled, double[] scores) {
+    float[][][] some = filled.values();
+    float[] centre = filled.centre();
+    int length = centre.length;
     ColumnBlocks.forEach(
         scores.length,
         1,
@@ -136,9 +156,6 @@ public final class Gas implements Aggregator {
             }
           }
         });
-    if (centre.length != length) {
-      centre = new float[length];
-    }
     for (float[][] piece : some) {
       rule.aggregate(finite.withRows(piece), centre);
       distances.compute(piece, centre);
