@@ -35,7 +35,7 @@ final class ModelGraph implements AutoCloseable {
   private final int stateSize;
   private final Output<?> statistics;
   private final Output<?> loss;
-  private final Output<?> gradient;
+  private final ImmutableList<Output<?>> gradient;
   private final Output<?> lossSum;
   private final Output<?> correct;
   private final Output<?> outputs;
@@ -113,8 +113,8 @@ final class ModelGraph implements AutoCloseable {
     }
     Penalty penalty = penalty(tf, parameters, (float) l1, (float) l2, mean, slope);
     loss = penalty.loss().asOutput();
-    gradient = penalty.gradient().asOutput();
     values = valuesPerExample();
+    gradient = GradientParts.of(tf, penalty.gradient());
   }
 
   private static Placeholder<TInt64> seed(Ops tf) {
@@ -224,8 +224,8 @@ final class ModelGraph implements AutoCloseable {
     return loss;
   }
 
-  /** Gradient of {@link #loss}, shape [d]. */
-  Output<?> gradient() {
+  /** Gradient of {@link #loss}, as vectors of d values in all. */
+  ImmutableList<Output<?>> gradient() {
     return gradient;
   }
 
