@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  *
  * <p>Inputs are not modified: the mixed rows are this object's own, valid until the next call.
  * Parallel over blocks of columns, one call at a time. Cost: 3·d·n(n − 1)/2 operations for
- * distances, n(n − f)·d additions from cache, two readings and one writing of n·d floats; memory
+ * distances, at most n²·d additions from cache, two readings and one writing of n·d floats; memory
  * for n rows, kept. Rows with the same neighbours share one mean. Before a median or a trimmed
  * mean, a {@link Pipeline} mixes in cache and needs no such memory.
  *
@@ -61,6 +61,7 @@ public final class Nnm extends MixingStep {
             .filter(i -> first[i] == i && distances.isFinite(i))
             .toArray();
     tiles.means(
+        proposals.rows(),
         IntStream.of(mixed).mapToObj(i -> groups[i]).toArray(float[][][]::new),
         IntStream.of(mixed).mapToObj(i -> own[i]).toArray(float[][]::new));
     return proposals.withRows(

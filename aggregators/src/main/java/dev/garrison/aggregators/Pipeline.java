@@ -66,7 +66,7 @@ public final class Pipeline implements Aggregator {
       float[][][] groups = mixing.groups(seen);
       sorting.step.check(groups.length);
       if (wanted) {
-        sorting.step.aggregate(groups, mixing.sawOnlyFinite(), out);
+        sorting.step.aggregate(seen.rows(), groups, mixing.sawOnlyFinite(), out);
       }
     } else {
       seen = last.apply(seen);

@@ -73,11 +73,12 @@ final class SortingStep {
    * The same for the means of groups, which are never whole. Without weights only, and after {@link
    * #check}.
    *
+   * @param rows those that the groups are taken from
    * @param finite whether all their rows are known to be finite
    */
-  void aggregate(float[][][] groups, boolean finite, float[] out) {
+  void aggregate(float[][] rows, float[][][] groups, boolean finite, float[] out) {
     if (finite) {
-      mixtures.combineFinite(groups, f, out);
+      mixtures.combineFinite(rows, groups, f, out);
     } else {
       mixtures.combine(groups, f, out);
     }

@@ -59,7 +59,17 @@ final class BitsOfEveryPlugin {
         hashes.put(spec.toString(), hash(step));
       }
     }
+    hashes.put("nnm+trimmed-mean of many rows", ofManyRows());
     return hashes;
+  }
+
+  /** From 40 rows on, machines with wide vectors measure and mix in other loops. */
+  private static String ofManyRows() {
+    Cohort many = new Cohort(61, 20);
+    float[] out =
+        new Pipeline(List.of(new Nnm(many)), new TrimmedMean(many, Weights.equal()))
+            .aggregate(Rows.random(1, many.n(), D));
+    return Integer.toHexString(Arrays.hashCode(out));
   }
 
   private static List<PluginSpec> specs(PluginRegistry registry, PluginKind<?> kind) {

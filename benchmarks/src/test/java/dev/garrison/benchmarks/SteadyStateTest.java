@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Maps;
 import com.sun.management.ThreadMXBean;
 import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Nnm;
 import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.Rules;
 import dev.garrison.core.PluginRegistry;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -56,5 +60,26 @@ class SteadyStateTest {
       minimum = Math.min(minimum, threads.getCurrentThreadAllocatedBytes() - before - allowed);
     }
     return minimum;
+  }
+
+  /** Two pieces of 70,001 columns and a shorter one. */
+  @Test
+  void gasKeepsItsLongPieces() {
+    float[][] rows = Rows.random(12, 210_001);
+    float[] out = new float[rows[0].length];
+    Aggregator gas = Rules.of("gas,p:3", 12, 1);
+    long bytes = minimumBytes(() -> gas.aggregate(Proposals.of(rows), out), 0);
+    assertTrue(bytes < Float.BYTES * D, bytes + " bytes");
+  }
+
+  /**
+   * From 40 rows on, other kernels may be used. Vectors that became objects would take gigabytes.
+   */
+  @Test
+  void nnmOfManyRowsAllocatesNoRow() {
+    float[][] rows = Rows.random(48, D);
+    Nnm nnm = new Nnm(new Cohort(rows.length, 16));
+    long bytes = minimumBytes(() -> nnm.apply(Proposals.of(rows)), 0);
+    assertTrue(bytes < Float.BYTES * D, bytes + " bytes");
   }
 }

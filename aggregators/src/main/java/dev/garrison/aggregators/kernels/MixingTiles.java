@@ -1,28 +1,28 @@
 package dev.garrison.aggregators.kernels;
 
-import java.util.Arrays;
-import java.util.IdentityHashMap;
+import com.google.common.base.Suppliers;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 /**
  * Means of many groups of the same rows, with the bits of {@link RowMeans}. A tile holds a few
- * columns of all rows side by side, and a sum stays in registers. Any thread.
+ * columns of all rows side by side, and a sum stays in registers. Many large groups go through a
+ * {@link MemberMatrix}, others through a {@link SumPlan}. Any thread.
  */
 public final class MixingTiles {
   /** Maximum number of columns at a time. */
   static final int PART = 512;
 
-  /** Copying a row into a tile pays if that many groups use it. */
-  private static final int USES = 4;
-
   private final ConcurrentLinkedQueue<float[][]> idle = new ConcurrentLinkedQueue<>();
 
   /**
    * Writes the mean of each group to its row of {@code out}, in parallel over blocks of columns.
+   *
+   * @param order all rows; it is faster if each group has its own in this order
    */
-  public void means(float[][][] groups, float[][] out) {
-    Mixing mixing = new Mixing(groups);
+  public void means(float[][] order, float[][][] groups, float[][] out) {
+    Mixing mixing = new Mixing(order, groups);
     ColumnBlocks.forEach(
         out[0].length,
         (from, to, block) -> {
@@ -35,37 +35,23 @@ public final class MixingTiles {
   /** The means of one step's groups. */
   final class Mixing {
     private final float[][][] groups;
-    private final float[][] rows;
-    private final Optional<SumPlan> plan;
+    private final Optional<MemberMatrix> matrix;
+    private final Supplier<Optional<SumPlan>> plan;
 
-    Mixing(float[][][] groups) {
+    /**
+     * @param order as for {@link MixingTiles#means}; empty if it is not known
+     */
+    Mixing(float[][] order, float[][][] groups) {
       this.groups = groups;
-      IdentityHashMap<float[], Integer> numbers = new IdentityHashMap<>();
-      int[][] members = new int[groups.length][];
-      long terms = 0;
-      for (int g = 0; g < groups.length; g++) {
-        members[g] =
-            Arrays.stream(groups[g])
-                .mapToInt(row -> numbers.computeIfAbsent(row, first -> numbers.size()))
-                .toArray();
-        terms += members[g].length;
-      }
-      this.rows = new float[numbers.size()][];
-      numbers.forEach((row, i) -> rows[i] = row);
-      this.plan =
-          terms / USES >= rows.length && rows[0].length >= PART
-              ? Optional.of(new SumPlan(members, rows.length))
-              : Optional.empty();
+      this.matrix = groups[0][0].length >= PART ? MemberMatrix.of(order, groups) : Optional.empty();
+      this.plan = Suppliers.memoize(() -> SumPlan.of(groups));
     }
 
     /** Mixes at most {@link #PART} columns, in the calling thread. */
     void means(int from, int length, float[][] out, int at) {
       // The JIT makes vectors of plain loops with equal offsets, which beat scalar tiles
       boolean plain = at == from && Vectors.kernels() instanceof ScalarKernels;
-      boolean tiled = plan.isPresent() && length == PART && !plain;
-      if (tiled) {
-        inTiles(plan.get(), from, out, at);
-      }
+      boolean tiled = length == PART && !plain && inTiles(from, out, at);
       for (int g = 0; g < groups.length; g++) {
         if (!tiled || !Vectors.allFinite(out[g], at, at + length)) {
           RowMeans.mean(groups[g], from, length, out[g], at);
@@ -73,9 +59,20 @@ public final class MixingTiles {
       }
     }
 
-    private void inTiles(SumPlan sums, int from, float[][] out, int at) {
+    /** Returns false if the groups overlap too little; nothing is written then. */
+    private boolean inTiles(int from, float[][] out, int at) {
+      if (matrix.isPresent() && matrix.get().isFast(from)) {
+        matrix.get().means(from, out, at);
+        return true;
+      }
+      plan.get().ifPresent(sums -> follow(sums, from, out, at));
+      return plan.get().isPresent();
+    }
+
+    private void follow(SumPlan sums, int from, float[][] out, int at) {
       TileKernels kernels = Vectors.kernels().tiles();
       int columns = kernels.columns();
+      float[][] rows = sums.rows();
       float[][] taken = idle.poll();
       float[][] tiles =
           taken != null && taken[0].length >= sums.size()

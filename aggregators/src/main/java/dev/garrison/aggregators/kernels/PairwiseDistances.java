@@ -3,6 +3,8 @@ package dev.garrison.aggregators.kernels;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * All pairwise squared distances of n rows of length d, and which rows are finite, in one pass.
@@ -13,12 +15,15 @@ import java.util.Optional;
  *
  * <p>Rows are not modified. One call of {@link #compute} at a time, itself parallel over blocks of
  * columns; tables are reused from call to call. Cost: 3·d·n(n−1)/2 operations, one reading of n·d
- * floats, n²·d/{@value ColumnBlocks#COLUMNS} doubles of scratch; 3·d more in double for each pair
- * that overflows.
+ * floats, n²·d/{@value ColumnBlocks#COLUMNS} doubles of scratch, and 8 KB per row and thread where
+ * {@link DistancePanels} are used; 3·d more in double for each pair that overflows.
  */
 public final class PairwiseDistances {
   /** Rows whose segments stay in the second-level cache while all others pass by; even. */
   private static final int TILE = 48;
+
+  /** Shared, since each node of a graph has a rule of its own and only a few run at a time. */
+  private static final Queue<DistancePanels> IDLE = new ConcurrentLinkedQueue<>();
 
   /** The different arrays among the rows: n of them. Only they are measured. */
   private float[][] distinct = {};
@@ -181,17 +186,34 @@ public final class PairwiseDistances {
 
   private void block(float[][] rows, int from, int to, int at) {
     float[] scratch = Segments.scratch();
+    Optional<DistancePanels> panels = takePanels();
     for (int start = from, length; start < to; start += length) {
       length = Segments.length(start, to);
-      double sum =
-          length < Kernels.LANES
-              ? shortSegment(rows, start, length, at, scratch)
-              : segment(rows, start, length, at, scratch);
+      boolean allFinite;
+      if (length < Kernels.LANES) {
+        allFinite = Double.isFinite(shortSegment(rows, start, length, at, scratch));
+      } else if (panels.isPresent()) {
+        allFinite = panels.get().measure(rows, start, length, (i, j, x) -> add(at + pair(i, j), x));
+      } else {
+        allFinite = Double.isFinite(segment(rows, start, length, at, scratch));
+      }
       // Finite distances prove every row finite; only otherwise is it worth asking which is not
-      if (n == 1 || !Double.isFinite(sum)) {
+      if (n == 1 || !allFinite) {
         noteNonFinite(rows, start, start + length);
       }
     }
+    panels.ifPresent(IDLE::offer);
+  }
+
+  /** Empty where panels gain nothing. */
+  private Optional<DistancePanels> takePanels() {
+    Optional<PanelKernels> kernels = Vectors.kernels().tiles().panels();
+    if (kernels.isEmpty() || n < DistancePanels.MINIMUM_ROWS) {
+      return Optional.empty();
+    }
+    DistancePanels taken = IDLE.poll();
+    return Optional.of(
+        taken != null && taken.fits(n) ? taken : new DistancePanels(kernels.get(), n));
   }
 
   /** Adds a segment's distances to the block's; returns their sum. */

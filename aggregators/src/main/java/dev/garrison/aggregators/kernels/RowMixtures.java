@@ -47,15 +47,17 @@ public final class RowMixtures {
    * @param f how many of the means may be Byzantine
    */
   public void combine(float[][][] groups, int f, float[] out) {
-    combine(groups, false, f, out);
+    combine(new float[0][], groups, false, f, out);
   }
 
   /**
    * As {@link #combine}, to the same bits, for rows that are known to be finite. If one group comes
    * so often that the others fit into the sorter's margin, its mean is every value that the sorter
    * looks at. The other means are then not computed.
+   *
+   * @param order as for {@link MixingTiles#means}
    */
-  public void combineFinite(float[][][] groups, int f, float[] out) {
+  public void combineFinite(float[][] order, float[][][] groups, int f, float[] out) {
     int[] times = new int[groups.length];
     for (int g : firstOfEach(groups)) {
       times[g]++;
@@ -65,14 +67,16 @@ public final class RowMixtures {
     if (groups.length - most <= sorter.margin(groups.length, f)) {
       Arrays.fill(seen, groups[Ints.indexOf(times, most)]);
     }
-    combine(seen, true, f, out);
+    combine(order, seen, true, f, out);
   }
 
-  private void combine(float[][][] groups, boolean finite, int f, float[] out) {
+  private void combine(float[][] order, float[][][] groups, boolean finite, int f, float[] out) {
     int[] first = firstOfEach(groups);
     int[] distinct = IntStream.range(0, first.length).filter(g -> first[g] == g).toArray();
     MixingTiles.Mixing mixing =
-        tiles.new Mixing(IntStream.of(distinct).mapToObj(g -> groups[g]).toArray(float[][][]::new));
+        tiles
+        .new Mixing(
+            order, IntStream.of(distinct).mapToObj(g -> groups[g]).toArray(float[][][]::new));
     ColumnBlocks.forEach(
         out.length,
         (from, to, block) -> {

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Optional;
+
 /** The twin of the vector loops in plain Java. */
 final class ScalarTileKernels implements TileKernels {
   private static final int COLUMNS = 64;
@@ -7,6 +9,11 @@ final class ScalarTileKernels implements TileKernels {
 
   ScalarTileKernels(Kernels plain) {
     this.plain = plain;
+  }
+
+  @Override
+  public Optional<PanelKernels> panels() {
+    return Optional.empty();
   }
 
   @Override

@@ -4,7 +4,9 @@ import com.google.common.collect.Multimaps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -21,10 +23,14 @@ final class SumPlan {
   /** A shorter common beginning costs more to store than to add again. */
   private static final int WORTH_SHARING = 4;
 
+  /** Copying a row into a tile pays if that many groups use it. */
+  private static final int USES = 4;
+
   @SuppressWarnings("ArrayRecordComponent")
   private record Sum(int round, int[] terms, int place) {}
 
   private final TileKernels kernels = Vectors.kernels().tiles();
+  private final float[][] rows;
   private final int[][] groups;
   private final int[] results;
   private final List<Sum> sums = new ArrayList<>();
@@ -32,14 +38,37 @@ final class SumPlan {
 
   /**
    * @param groups numbers of each group's rows, at least one
-   * @param rows how many rows there are; they have the first places
+   * @param rows they have the first places
    */
-  SumPlan(int[][] groups, int rows) {
+  private SumPlan(int[][] groups, float[][] rows) {
+    this.rows = rows;
     this.groups = groups;
     this.results = new int[groups.length];
-    this.size = rows * kernels.columns();
+    this.size = rows.length * kernels.columns();
     branch(IntStream.range(0, groups.length).boxed().toList(), 0, 0, -1);
     sums.sort(Comparator.comparingInt(Sum::round));
+  }
+
+  /** Returns empty if the groups overlap too little. */
+  static Optional<SumPlan> of(float[][][] groups) {
+    IdentityHashMap<float[], Integer> numbers = new IdentityHashMap<>();
+    int[][] members = new int[groups.length][];
+    long terms = 0;
+    for (int g = 0; g < groups.length; g++) {
+      members[g] =
+          Arrays.stream(groups[g])
+              .mapToInt(row -> numbers.computeIfAbsent(row, first -> numbers.size()))
+              .toArray();
+      terms += members[g].length;
+    }
+    float[][] rows = new float[numbers.size()][];
+    numbers.forEach((row, i) -> rows[i] = row);
+    return terms / USES >= rows.length ? Optional.of(new SumPlan(members, rows)) : Optional.empty();
+  }
+
+  /** The rows, in the order of their places. */
+  float[][] rows() {
+    return rows;
   }
 
   /** Elements of a tile. */

@@ -1,10 +1,15 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Optional;
+
 /**
  * Loops that keep many values in registers, and conversions. The rules of {@link Kernels} hold for
  * them.
  */
 interface TileKernels {
+  /** Empty where the machine has too few registers for them. */
+  Optional<PanelKernels> panels();
+
   /** Columns of a tile. No result depends on it. */
   int columns();
 

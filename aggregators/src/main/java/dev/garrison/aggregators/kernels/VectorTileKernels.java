@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Optional;
 import jdk.incubator.vector.DoubleVector;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
@@ -16,6 +17,14 @@ final class VectorTileKernels implements TileKernels {
   private static final VectorSpecies<Double> DOUBLES = DoubleVector.SPECIES_PREFERRED;
   private static final int WIDTH = FLOATS.length();
   private static final int WIDE_WIDTH = DOUBLES.length();
+
+  private final Optional<PanelKernels> panels =
+      WIDTH == VectorPanelKernels.WIDTH ? Optional.of(new VectorPanelKernels()) : Optional.empty();
+
+  @Override
+  public Optional<PanelKernels> panels() {
+    return panels;
+  }
 
   @Override
   public int columns() {

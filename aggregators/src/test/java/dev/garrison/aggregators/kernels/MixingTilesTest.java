@@ -36,10 +36,10 @@ class MixingTilesTest {
                   .mapToObj(i -> rows[g % 5 == 0 ? n - 1 - i : i])
                   .toArray(float[][]::new));
       float[][] mixed = new float[groups.length][d];
-      tiles.means(groups, mixed);
+      tiles.means(rows, groups, mixed);
       // The scalar kernels use tiles only where the offsets differ
       float[][] shifted = new float[groups.length][MixingTiles.PART];
-      tiles.new Mixing(groups).means(1, MixingTiles.PART, shifted, 0);
+      tiles.new Mixing(rows, groups).means(1, MixingTiles.PART, shifted, 0);
       for (int g = 0; g < groups.length; g++) {
         float[] expected = new float[d];
         RowMeans.mean(groups[g], expected);

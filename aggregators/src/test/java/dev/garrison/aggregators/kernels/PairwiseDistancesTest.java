@@ -180,4 +180,26 @@ class PairwiseDistancesTest {
     reusing.compute(some);
     assertEquals(odd == 1, fresh.squared(0, 4) == reusing.squared(0, 4));
   }
+
+  /** With vectors of 512 bits, this many rows are measured in panels, and two rows are not. */
+  @ParameterizedTest
+  @ValueSource(ints = {103, 40, 41, 42, 49})
+  void manyRowsGiveTheBitsOfTwo(int n) {
+    float[][] rows = rows(n, n, 4096 + 2048 + 96 + 5);
+    rows[5][4200] = Float.NaN;
+    rows[n - 1][17] = n % 2 == 0 ? Float.NEGATIVE_INFINITY : 1e30f;
+    distances.compute(rows);
+    PairwiseDistances two = new PairwiseDistances();
+    for (int i = 0; i < n; i++) {
+      for (int j = 0; j < i; j++) {
+        two.compute(new float[][] {rows[j], rows[i]});
+        assertEquals(two.isFinite(1), distances.isFinite(i), "seed " + n + ", row " + i);
+        if (two.isFinite(0) && two.isFinite(1)) {
+          // Distances that overflow a float are summed in blocks that depend on their number
+          double tolerance = two.squared(0, 1) > Float.MAX_VALUE ? 1e47 : 0;
+          assertEquals(two.squared(0, 1), distances.squared(j, i), tolerance, "seed " + n);
+        }
+      }
+    }
+  }
 }

@@ -1,0 +1,58 @@
+package dev.garrison.aggregators.kernels;
+
+/**
+ * Loops that keep 16 vectors of sums in registers: distances of four rows to four rows, and the
+ * sums of four groups. They give the bits of the loops that take one at a time. A panel holds one
+ * segment of {@link #ROWS} rows, in the order in which the loop reads them. Stateless, any thread.
+ */
+interface PanelKernels {
+  /** Rows of a panel. */
+  int ROWS = 4;
+
+  /** Elements of a panel. */
+  int SIZE = ROWS * Segments.LENGTH;
+
+  /** Length of the array that distances are summed in. */
+  int SCRATCH = ROWS * ROWS * Kernels.LANES;
+
+  /** Columns that {@link #addMembers} adds at a time. */
+  int COLUMNS = 64;
+
+  /**
+   * Copies a segment of a row into a panel.
+   *
+   * @param length a multiple of {@link Kernels#LANES}
+   * @param slot the row's number in the panel
+   */
+  void pack(float[] row, int from, int length, float[] panel, int slot);
+
+  /** Measures two panels; {@link #distance} reads the results. */
+  void squaredDistances(float[] a, float[] b, int length, float[] scratch);
+
+  /** Copies {@link #COLUMNS} columns of a row into each tile, as its row {@code slot}. */
+  void spread(float[] row, int from, float[][] tiles, int slot);
+
+  /**
+   * Adds the rows of a tile to {@link #ROWS} sums, each row times 1 or 0. Those products are exact,
+   * so a fused multiply-add rounds as an addition does. But a sum of −0 may become +0.
+   *
+   * @param tile rows of {@link #COLUMNS} elements; a non-finite one makes all four sums non-finite
+   * @param members for each row, its factor in each sum
+   * @param sums elements from {@code at} on are added to
+   */
+  void addMembers(float[] tile, float[] members, float[][] sums, int at);
+
+  /** Whether an element is −0; the length is a multiple of {@link Kernels#LANES}. */
+  boolean hasNegativeZero(float[] row, int from, int length);
+
+  /** The squared distance of row i of the first panel to row j of the second. */
+  static float distance(float[] scratch, int i, int j) {
+    return scratch[(i * ROWS + j) * Kernels.LANES];
+  }
+
+  /**
+   * Whether an element other than 0 is below 2⁻¹⁰⁰ in size. Sums of other values are never
+   * subnormal. Length as above.
+   */
+  boolean hasTiny(float[] row, int from, int length);
+}
