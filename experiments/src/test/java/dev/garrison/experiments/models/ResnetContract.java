@@ -164,16 +164,17 @@ abstract class ResnetContract {
     int weights = 0;
     int from = 0;
     for (Weight weight : model(norm).weights(TINY)) {
+      int to = from + weight.size();
       double square = 0;
-      for (int i = from; i < from + weight.size(); i++) {
+      for (int i = from; i < to; i++) {
         square += (double) gradient[i] * gradient[i];
       }
       assertTrue(square > 0, weight.name());
-      for (int i = from; i < from + weight.size(); i++) {
+      for (int i = from; i < to; i++) {
         direction[i] = gradient[i] / square;
       }
       weights++;
-      from += weight.size();
+      from = to;
     }
     // So small a step crosses hardly a kink, and double precision still has the difference.
     double h = 1e-8;
@@ -215,7 +216,8 @@ abstract class ResnetContract {
         assertTrue(loss < last, "step " + step + ": " + loss + " after " + last);
         last = loss;
         for (int i = 0; i < values.length; i++) {
-          assertTrue(Float.isFinite(gradient[i]), "parameter " + i);
+          int at = i;
+          assertTrue(Float.isFinite(gradient[i]), () -> "parameter " + at);
           values[i] -= 0.001f * gradient[i];
         }
       }

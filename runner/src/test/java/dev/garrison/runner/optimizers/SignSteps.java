@@ -1,6 +1,6 @@
 package dev.garrison.runner.optimizers;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import dev.garrison.experiments.Parameters;
 import java.util.List;
@@ -67,12 +67,8 @@ final class SignSteps {
               // The one thing in which they may differ
               x[k] = graph[k];
             }
-            assertEquals(
-                Float.floatToRawIntBits(x[k]),
-                Float.floatToRawIntBits(graph[k]),
-                "%s, seed %d, step %d, coordinate %d: formula %s, graph %s"
-                    .formatted(spec, SEED, step, k, x[k], graph[k]));
           }
+          assertArrayEquals(x, graph, "%s, seed %d, step %d".formatted(spec, SEED, step));
         }
       }
     }
