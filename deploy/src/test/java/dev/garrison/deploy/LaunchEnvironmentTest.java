@@ -117,4 +117,12 @@ class LaunchEnvironmentTest {
     assertEquals(
         "java glibc.malloc.hugetlb=0", called(Map.of("GLIBC_TUNABLES", "glibc.malloc.hugetlb=0")));
   }
+
+  @Test
+  void tensorFlowKeepsItsConvolutionsUnlessTheUserDecides() throws Exception {
+    String name = "TF_MKL_OPTIMIZE_PRIMITIVE_MEMUSE";
+    tree.script("tools/bin/java", "echo \"java $" + name + "\"; cat");
+    assertEquals("java false", called(Map.of()));
+    assertEquals("java true", called(Map.of(name, "true")));
+  }
 }

@@ -25,4 +25,20 @@ class MaxPoolTest {
               .collect(Collectors.toSet()));
     }
   }
+
+  /** The numbers are the same in the other order, which rectifies four times as many. */
+  @Test
+  void imagesArePooledBeforeTheyAreRectified() {
+    DataShape data = new DataShape(ImmutableList.of(28, 28, 1), 10);
+    try (ModelGraph model = new ModelGraph(new Cnn(2, 3, 4), data, 0, 0)) {
+      assertEquals(
+          Set.of("MaxPool"),
+          Streams.stream(model.graph().operations())
+              .filter(operation -> operation.type().equals("Relu"))
+              .map(relu -> relu.input(0))
+              .filter(input -> input.shape().numDimensions() == 4)
+              .map(input -> input.op().type())
+              .collect(Collectors.toSet()));
+    }
+  }
 }

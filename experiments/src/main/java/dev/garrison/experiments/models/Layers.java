@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.tensorflow.Operand;
@@ -156,11 +158,27 @@ public final class Layers {
   Operand<TFloat32> outputs(Pass pass, Operand<TFloat32> inputs, List<Integer> input, long first) {
     List<Integer> shape = input;
     Operand<TFloat32> values = inputs;
+    List<Layer> ordered = poolsFirst();
     for (int i = 0; i < layers.size(); i++) {
-      values = layers.get(i).apply(pass, values, shape, first + i);
-      shape = after(layers.get(i), shape);
+      values = ordered.get(i).apply(pass, values, shape, first + i);
+      shape = after(ordered.get(i), shape);
     }
     return values;
+  }
+
+  /**
+   * A maximum of rectified values is the rectified maximum, which leaves fewer values to rectify.
+   */
+  private List<Layer> poolsFirst() {
+    List<Layer> ordered = new ArrayList<>(layers);
+    for (int i = 1; i < ordered.size(); i++) {
+      if (ordered.get(i - 1) instanceof Relu
+          && ordered.get(i) instanceof Pool pool
+          && pool.kind() == Pool.Kind.MAXIMUM) {
+        Collections.swap(ordered, i - 1, i);
+      }
+    }
+    return ordered;
   }
 
   /**
