@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.KrumScores;
+import dev.garrison.aggregators.algorithms.MeanDistances;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.WeightedSums;
@@ -8,6 +9,8 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -20,8 +23,9 @@ import java.util.stream.IntStream;
  * the medoid is robust. Ties: the lowest worker id. A row that is not finite is excluded and spends
  * one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
- * <p>Inputs are not modified. One call at a time. Cost: one reading of the rows for each iteration,
- * and all distances for the medoid.
+ * <p>Inputs are not modified. One call at a time. Cost: one reading of the rows for each iteration.
+ * From the medoid, all pairwise distances and one more reading; an iteration then reads the rows
+ * only if those distances are too coarse for it.
  *
  * <p>Paper: Pillutla et al. 2022, Robust Aggregation for Federated Learning, IEEE TSP.
  */
@@ -66,75 +70,83 @@ public final class Rfa implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    begin(proposals, out);
-    float[][] finite = rows.all();
+    double[] squared = begin(proposals, out);
     double[] shares = Weights.shares(rows.weights());
+    double[] point = {};
     double before = Double.POSITIVE_INFINITY;
     for (int k = 0; k < iterations; k++) {
+      squared = k == 0 ? squared : squaredDistancesTo(point, out);
       double objective = 0;
       double total = 0;
-      double[] pulls = new double[finite.length];
+      double[] pulls = new double[shares.length];
       for (int i = 0; i < pulls.length; i++) {
-        double distance = Math.sqrt(distances.squared(i));
+        double distance = Math.sqrt(squared[i]);
         objective += shares[i] * distance;
         pulls[i] = shares[i] / Math.max(nu, distance);
         total += pulls[i];
       }
       if (before - objective < TOLERANCE * objective) {
-        return;
+        break;
       }
       before = objective;
       for (int i = 0; i < pulls.length; i++) {
         pulls[i] /= total;
       }
-      if (k + 1 < iterations) {
-        distances.computeToSum(pulls, finite, out);
-      } else {
-        WeightedSums.sum(pulls, finite, out);
-      }
+      point = pulls;
     }
+    WeightedSums.sum(point, rows.all(), out);
   }
 
-  /** Selects the finite rows, writes the first point, and measures their distances to it. */
-  private void begin(Proposals proposals, float[] out) {
-    switch (start) {
+  /** Selects the finite rows, and returns their squared distances to the first point. */
+  private double[] begin(Proposals proposals, float[] scratch) {
+    return switch (start) {
       case MEDOID -> {
         proposals.measure(pairs);
         rows.select(proposals, pairs::isFinite);
-        leave(medoid(rows.weights()), rows.all(), Weights.shares(rows.weights()), out);
-        distances.compute(rows.all(), out);
+        yield squaredDistancesTo(leave(medoid(rows.weights()), scratch), scratch);
       }
       case MEAN -> {
         rows.selectFinite(proposals);
-        distances.computeToSum(Weights.shares(rows.weights()), rows.all(), out);
+        yield squaredDistancesTo(Weights.shares(rows.weights()), scratch);
       }
       case ZERO -> {
-        Arrays.fill(out, 0);
-        distances.compute(proposals.rows(), out);
+        Arrays.fill(scratch, 0);
+        distances.compute(proposals.rows(), scratch);
         rows.select(proposals, i -> !Double.isNaN(distances.squared(i)));
-        if (rows.count() < proposals.count()) {
-          distances.compute(rows.all(), out);
-        }
+        yield ofEachRow(i -> distances.squared(rows.index(i)));
       }
-    }
+    };
+  }
+
+  /** The point is given as weights of the finite rows. */
+  private double[] squaredDistancesTo(double[] point, float[] scratch) {
+    Optional<double[]> inferred =
+        start == Start.MEDOID ? MeanDistances.squared(this::squared, point, 0) : Optional.empty();
+    return inferred.orElseGet(
+        () -> {
+          distances.computeToSum(point, rows.all(), scratch);
+          return ofEachRow(distances::squared);
+        });
+  }
+
+  private double squared(int i, int j) {
+    return pairs.squared(rows.index(i), rows.index(j));
+  }
+
+  private double[] ofEachRow(IntToDoubleFunction value) {
+    return IntStream.range(0, rows.count()).mapToDouble(value).toArray();
   }
 
   /**
    * The row whose nearest majority is closest. A sum over all rows would drown in one huge
    * distance.
    */
-  private float[] medoid(long[] weights) {
-    return rows.row(
-        KrumScores.least(
-            IntStream.range(0, weights.length).mapToDouble(i -> reach(i, weights)).toArray(), 1)[
-            0]);
+  private int medoid(long[] weights) {
+    return KrumScores.least(ofEachRow(i -> reach(i, weights)), 1)[0];
   }
 
   private double reach(int row, long[] weights) {
-    double[] squared =
-        IntStream.range(0, weights.length)
-            .mapToDouble(j -> pairs.squared(rows.index(row), rows.index(j)))
-            .toArray();
+    double[] squared = ofEachRow(j -> squared(row, j));
     long wanted = Weights.sum(weights) / 2 + 1;
     double reach = 0;
     for (int j :
@@ -152,12 +164,12 @@ public final class Rfa implements Aggregator {
    * A smoothed step from a row would be as short as ν, so the first one is Vardi and Zhang's
    * (2000).
    */
-  private void leave(float[] row, float[][] finite, double[] shares, float[] out) {
-    distances.compute(finite, row);
-    double[] pulls = new double[finite.length];
+  private double[] leave(int row, float[] scratch) {
+    double[] shares = Weights.shares(rows.weights());
+    double[] pulls = new double[shares.length];
     double held = 0;
     for (int i = 0; i < pulls.length; i++) {
-      double distance = Math.sqrt(distances.squared(i));
+      double distance = Math.sqrt(squared(row, i));
       if (distance > nu) {
         pulls[i] = shares[i] / distance;
       } else {
@@ -165,12 +177,12 @@ public final class Rfa implements Aggregator {
       }
     }
     double total = Arrays.stream(pulls).sum();
-    WeightedSums.sum(
-        Arrays.stream(pulls).map(pull -> pull == 0 ? 0 : pull / total).toArray(), finite, out);
-    distances.compute(new float[][] {out}, row);
-    double stays = Math.min(1, held / (total * Math.sqrt(distances.squared(0))));
-    for (int c = 0; c < out.length; c++) {
-      out[c] = (float) (stays * row[c] + (1 - stays) * out[c]);
+    if (total == 0) {
+      return ofEachRow(i -> i == row ? 1 : 0);
     }
+    double[] others = ofEachRow(i -> pulls[i] / total);
+    double stays =
+        Math.min(1, held / (total * Math.sqrt(squaredDistancesTo(others, scratch)[row])));
+    return ofEachRow(i -> i == row ? stays : (1 - stays) * others[i]);
   }
 }

@@ -4,6 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ObjectArrays;
+import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Floats;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,15 +48,68 @@ class RfaTest extends AggregatorContract implements WeightedContract {
 
   @Override
   protected double[] oracle(double[][] rows, int f) {
+    return iterate(rows, new double[rows[0].length], 0.1);
+  }
+
+  /** Vardi and Zhang's step from the row whose nearest majority is closest. */
+  private static double[] fromTheMedoid(double[][] rows) {
+    ToDoubleFunction<double[]> reach =
+        row ->
+            Arrays.stream(rows)
+                .mapToDouble(other -> Rows.squaredDistance(row, other))
+                .sorted()
+                .toArray()[rows.length / 2];
+    double[] medoid = Collections.min(Arrays.asList(rows), Comparator.comparingDouble(reach));
+    double[] pulls =
+        Arrays.stream(rows)
+            .mapToDouble(row -> Math.sqrt(Rows.squaredDistance(row, medoid)))
+            .map(distance -> distance > 0 ? 1 / distance : 0)
+            .toArray();
+    double[] others = Rows.weighted(rows, pulls);
+    double force = Arrays.stream(pulls).sum() * Math.sqrt(Rows.squaredDistance(others, medoid));
+    double stays = Math.min(1, Arrays.stream(pulls).filter(pull -> pull == 0).count() / force);
+    return Rows.weighted(new double[][] {medoid, others}, new double[] {stays, 1 - stays});
+  }
+
+  /** A far row makes the pairwise distances too coarse, so that the rows are read again. */
+  @ParameterizedTest
+  @CsvSource({
+    "5000, 1, 1",
+    "5000, 3, 1",
+    "5000, 1, 30",
+    "5000, 1, 1e6",
+    "5000, 2, 1e30",
+    "2, 1, 1",
+    "2, 3, 1e3"
+  })
+  void agreesWithTheOracleFromTheMedoid(int d, int copies, float far) {
+    float[][] rows = Rows.random(d + copies, 11, d);
+    for (int c = 0; c < d; c++) {
+      rows[4][c] *= far;
+      rows[0][c] /= 3;
+    }
+    Arrays.fill(rows, 0, copies, rows[0]);
+    double[][] exact =
+        Arrays.stream(rows)
+            .map(row -> Doubles.toArray(Floats.asList(row)))
+            .toArray(double[][]::new);
+    double[] expected = iterate(exact, fromTheMedoid(exact), 1e-6);
+    float[] out =
+        Rules.of("rfa", 12, 2).aggregate(ObjectArrays.concat(Rows.filled(d, Float.NaN), rows));
+    assertArrayEquals(
+        expected, Doubles.toArray(Floats.asList(out)), tolerance(11), "seed " + (d + copies));
+  }
+
+  private static double[] iterate(double[][] rows, double[] start, double nu) {
     int n = rows.length;
-    double[] z = new double[rows[0].length];
+    double[] z = start;
     double before = Double.MAX_VALUE;
     for (int k = 0; k < 3; k++) {
       double[] pulls = new double[n];
       double sum = 0;
       for (int i = 0; i < n; i++) {
         double distance = Math.sqrt(Rows.squaredDistance(rows[i], z));
-        pulls[i] = 1 / Math.max(0.1, distance);
+        pulls[i] = 1 / Math.max(nu, distance);
         sum += distance;
       }
       if (before - sum < 1e-6 * sum) {

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.algorithms.MeanDistances;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
@@ -7,6 +8,8 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A few smoothed Weiszfeld steps towards the geometric median of a node's model and its
@@ -20,9 +23,6 @@ import java.util.Arrays;
     summary = "a few smoothed steps from zero towards the geometric median",
     paper = "Pillutla et al. 2022, Robust Aggregation for Federated Learning, IEEE TSP")
 public final class Rfa implements MixingRule {
-  /** A difference of terms this much greater has lost too many of a float's digits. */
-  private static final double CANCELLATION = 100;
-
   private final int iterations;
   private final double nu;
 
@@ -47,16 +47,17 @@ public final class Rfa implements MixingRule {
     if (byPairs) {
       pairs.reuse(seen.sharedDistances());
       pairs.computeInFloat(rows);
+      byPairs = IntStream.range(0, rows.length).allMatch(pairs::isFinite);
     }
     Arrays.fill(out, 0);
     double[] weights = weights(measured(rows, out));
     for (int step = 1; step < iterations; step++) {
-      double[] squared = byPairs ? inferred(pairs, weights) : new double[0];
-      if (squared.length == 0) {
+      Optional<double[]> inferred =
+          byPairs ? MeanDistances.squared(pairs::squared, weights, nu) : Optional.empty();
+      if (inferred.isEmpty()) {
         write(seen, weights, out);
-        squared = measured(rows, out);
       }
-      weights = weights(squared);
+      weights = weights(inferred.orElseGet(() -> measured(rows, out)));
     }
     write(seen, weights, out);
   }
@@ -67,28 +68,6 @@ public final class Rfa implements MixingRule {
 
   private static double[] measured(float[][] rows, float[] centre) {
     return Arrays.stream(rows).mapToDouble(row -> Vectors.squaredDistance(row, centre)).toArray();
-  }
-
-  /**
-   * The squared distances from z = Σ w_k m_k, without reading a row: ‖m_j − z‖² = Σ w_k D_jk² − ½ Σ
-   * Σ w_k w_l D_kl². Empty where that would be too coarse.
-   */
-  private double[] inferred(PairwiseDistances pairs, double[] weights) {
-    double[] squared = new double[weights.length];
-    double spread = 0;
-    for (int j = 0; j < weights.length; j++) {
-      for (int k = 0; k < weights.length; k++) {
-        squared[j] += weights[k] * pairs.squared(j, k);
-      }
-      spread += weights[j] * squared[j] / 2;
-    }
-    for (int j = 0; j < weights.length; j++) {
-      squared[j] = Math.max(nu * nu, squared[j] - spread);
-      if (!(spread < CANCELLATION * squared[j]) || !pairs.isFinite(j)) {
-        return new double[0];
-      }
-    }
-    return squared;
   }
 
   /** They add up to 1; where no row has any weight, the node's own has all. */
