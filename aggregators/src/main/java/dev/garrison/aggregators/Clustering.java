@@ -3,7 +3,6 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.AverageLinkage;
 import dev.garrison.aggregators.algorithms.NormMedian;
 import dev.garrison.aggregators.kernels.RowGram;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Plugin;
 
@@ -21,7 +20,7 @@ import dev.garrison.core.Plugin;
  * made in double and do not overflow. Rows not averaged are excluded.
  *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: d·n(n + 1)
- * + 4·n·d operations, three readings of n·d floats; n³ for the clusters.
+ * + 2·n·d operations, two readings of n·d floats; n³ for the clusters.
  *
  * <p>Errors: {@link NotEnoughProposalsException} if too few finite rows came; {@link
  * IllegalArgumentException} if {@code out} does not fit or is a row.
@@ -38,7 +37,6 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 public final class Clustering implements Aggregator {
   private final FiniteRows rows;
-  private final RowNorms norms = new RowNorms();
   private final RowGram gram = new RowGram();
 
   /**
@@ -51,13 +49,12 @@ public final class Clustering implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    NormMedian lengths = new NormMedian(rows.selectByNorm(proposals, norms));
-    gram.compute(rows.all());
+    NormMedian lengths = new NormMedian(rows.selectByNorm(proposals, gram));
     int n = rows.count();
     double[][] distances = new double[n][n];
     for (int i = 0; i < n; i++) {
       for (int j = 0; j < n; j++) {
-        distances[i][j] = i == j ? 0 : 1 - gram.cosine(i, j);
+        distances[i][j] = i == j ? 0 : 1 - gram.cosine(rows.index(i), rows.index(j));
       }
     }
     int[] larger = AverageLinkage.larger(distances);

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.RowGram;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import java.util.function.IntPredicate;
@@ -77,6 +78,18 @@ final class FiniteRows {
     norms.compute(step.rows());
     select(step, i -> !Double.isNaN(norms.squared(i)));
     return IntStream.range(0, count).mapToDouble(i -> Math.sqrt(norms.squared(index[i]))).toArray();
+  }
+
+  /**
+   * As {@link #selectByNorm(Proposals, RowNorms)}, and leaves the inner products of all rows in
+   * {@code gram}.
+   */
+  double[] selectByNorm(Proposals step, RowGram gram) {
+    gram.compute(step.rows());
+    select(step, i -> Double.isFinite(gram.get(i, i)));
+    return IntStream.range(0, count)
+        .mapToDouble(i -> Math.sqrt(gram.get(index[i], index[i])))
+        .toArray();
   }
 
   /** Weight of each finite row's worker; all 1 if they are equal. */

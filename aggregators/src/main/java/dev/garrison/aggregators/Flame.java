@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.NormMedian;
 import dev.garrison.aggregators.kernels.RowGram;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
@@ -37,7 +36,6 @@ public final class Flame implements Aggregator {
   private record Link(int i, int j, double length) {}
 
   private final FiniteRows rows;
-  private final RowNorms norms = new RowNorms();
   private final RowGram gram = new RowGram();
   private final Seed seed;
   private final double lambda;
@@ -60,8 +58,7 @@ public final class Flame implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    NormMedian lengths = new NormMedian(rows.selectByNorm(proposals, norms));
-    gram.compute(rows.all());
+    NormMedian lengths = new NormMedian(rows.selectByNorm(proposals, gram));
     int[] kept = majority(rows.count());
     rows.excludeAllBut(kept);
     WeightedSums.sum(lengths.clippedMean(kept), rows.select(kept), out);
@@ -79,7 +76,7 @@ public final class Flame implements Aggregator {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < n; i++) {
       for (int j = 0; j < i; j++) {
-        links.add(new Link(i, j, 1 - gram.cosine(i, j)));
+        links.add(new Link(i, j, 1 - gram.cosine(rows.index(i), rows.index(j))));
       }
     }
     links.sort(Comparator.comparingDouble(Link::length));

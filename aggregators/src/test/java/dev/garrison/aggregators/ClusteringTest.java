@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusteringTest extends AggregatorContract {
   ClusteringTest() {
-    super("clustering", "n >= 2f + 1", Clustering::new, 0xdb50ab8d);
+    super("clustering", "n >= 2f + 1", Clustering::new, 0x2d494dfa);
   }
 
   @Override

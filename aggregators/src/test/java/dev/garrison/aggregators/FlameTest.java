@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Cases by hand have six decimals. */
 class FlameTest extends AggregatorContract {
   FlameTest() {
-    super("flame", "n >= 2f + 1", cohort -> new Flame(cohort, new Seed(1), 0), 0x2c2b360d);
+    super("flame", "n >= 2f + 1", cohort -> new Flame(cohort, new Seed(1), 0), 0xccc441b0);
   }
 
   @Override

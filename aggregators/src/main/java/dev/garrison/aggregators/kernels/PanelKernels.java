@@ -1,9 +1,10 @@
 package dev.garrison.aggregators.kernels;
 
 /**
- * Loops that keep 16 vectors of sums in registers: distances of four rows to four rows, and the
- * sums of four groups. They give the bits of the loops that take one at a time. A panel holds one
- * segment of {@link #ROWS} rows, in the order in which the loop reads them. Stateless, any thread.
+ * Loops that keep 16 vectors of sums in registers: distances and inner products of four rows with
+ * four rows, and the sums of four groups. They give the bits of the loops that take one at a time.
+ * A panel holds one segment of {@link #ROWS} rows, in the order in which the loop reads them.
+ * Stateless, any thread.
  */
 interface PanelKernels {
   /** Rows of a panel. */
@@ -28,6 +29,17 @@ interface PanelKernels {
 
   /** Measures two panels; {@link #distance} reads the results. */
   void squaredDistances(float[] a, float[] b, int length, float[] scratch);
+
+  /**
+   * Computes the inner products of four rows with four rows, as {@link Kernels#products} does. All
+   * values must be floats. Their products are exact in double, so a fused multiply-add changes no
+   * bit.
+   *
+   * @param first number of the first of four rows
+   * @param second the same for the other four
+   * @param scratch gets {@link Kernels#WIDE_LANES} sums for each of the 16 pairs, to be folded
+   */
+  void products(double[][] rows, int first, int second, int length, double[] scratch);
 
   /** Copies {@link #COLUMNS} columns of a row into each tile, as its row {@code slot}. */
   void spread(float[] row, int from, float[][] tiles, int slot);

@@ -1,15 +1,18 @@
 package dev.garrison.aggregators.kernels;
 
+import static dev.garrison.aggregators.kernels.PanelKernels.ROWS;
+
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Inner products of n finite rows of length d about a centre, in double.
+ * Inner products of n rows of length d about a centre, in double.
  *
  * <p>Formula: G_ij = Σ_c (x_ic − z_c)(x_jc − z_c). Differences and products of floats are exact or
  * nearly so in double and cannot overflow it, so the error of G_ij is a few 1e-16 of ‖x_i − z‖ ‖x_j
- * − z‖, however far other rows are. Distances in float, which are ten times as fast, cannot say
- * that.
+ * − z‖, however far other rows are. Distances in float, which are faster, cannot say that. G_ii is
+ * finite if row i is, and a row that is not spoils only its own products.
  *
  * <p>Rows are not modified. One call of {@link #compute} at a time, itself parallel over blocks of
  * columns; tables are reused from call to call. Cost: d·n(n + 1) operations in double, one reading
@@ -17,7 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class RowGram {
   /** Columns that n rows of doubles share the second-level cache with. */
-  private static final int STRIP = 256;
+  private static final int STRIP = 512;
 
   private final ConcurrentLinkedQueue<double[][]> idle = new ConcurrentLinkedQueue<>();
   private double[] partial = {};
@@ -26,7 +29,7 @@ public final class RowGram {
   /**
    * Reads the rows; their inner products about zero.
    *
-   * @param rows at least one, of equal length, finite
+   * @param rows at least one, of equal length
    */
   public void compute(float[][] rows) {
     compute(rows, null);
@@ -35,8 +38,8 @@ public final class RowGram {
   /**
    * Reads the rows.
    *
-   * @param rows at least one, of equal length, finite
-   * @param centre of their length, may be one of them; null for zero
+   * @param rows at least one, of equal length
+   * @param centre finite and of their length, may be one of them; null for zero
    */
   public void compute(float[][] rows, float[] centre) {
     int n = rows.length;
@@ -73,8 +76,12 @@ public final class RowGram {
   private void block(float[][] rows, float[] centre, int from, int to, int at) {
     int n = rows.length;
     double[][] taken = idle.poll();
-    double[][] strip = taken != null && taken.length == n ? taken : new double[n][STRIP];
-    double[] scratch = new double[4 * Kernels.WIDE_LANES];
+    int padded = ColumnBlocks.count(n, ROWS) * ROWS;
+    double[][] strip = taken != null && taken.length == padded ? taken : new double[padded][STRIP];
+    double[] scratch = new double[ROWS * ROWS * Kernels.WIDE_LANES];
+    // Products of differences are not exact
+    Optional<PanelKernels> panels =
+        centre == null ? Vectors.kernels().tiles().panels() : Optional.empty();
     for (int start = from; start < to; start += STRIP) {
       int length = Math.min(STRIP, to - start);
       for (int i = 0; i < n; i++) {
@@ -84,7 +91,11 @@ public final class RowGram {
           wide[k] -= centre[start + k];
         }
       }
-      addProducts(strip, padded(length), at, scratch);
+      if (panels.isPresent()) {
+        addInFours(panels.get(), strip, padded(length), at, scratch);
+      } else {
+        addInTwos(strip, padded(length), at, scratch);
+      }
     }
     idle.offer(strip);
   }
@@ -100,10 +111,27 @@ public final class RowGram {
     return (length + Kernels.WIDE_LANES - 1) / Kernels.WIDE_LANES * Kernels.WIDE_LANES;
   }
 
+  /** Four rows by four rows. Nobody reads the products of the rows that fill the last four up. */
+  private void addInFours(
+      PanelKernels panels, double[][] strip, int length, int at, double[] scratch) {
+    int n = gram.length;
+    for (int first = 0; first < n; first += ROWS) {
+      for (int second = 0; second <= first; second += ROWS) {
+        panels.products(strip, first, second, length, scratch);
+        for (int i = first; i < Math.min(n, first + ROWS); i++) {
+          for (int j = second; j < Math.min(i + 1, second + ROWS); j++) {
+            int pair = (i - first) * ROWS + j - second;
+            partial[at + i * n + j] += Kernels.fold(scratch, pair * Kernels.WIDE_LANES);
+          }
+        }
+      }
+    }
+  }
+
   /** Two rows by two rows; of an odd number the last stands in for one that is not there. */
-  private void addProducts(double[][] strip, int length, int at, double[] scratch) {
+  private void addInTwos(double[][] strip, int length, int at, double[] scratch) {
     Kernels kernels = Vectors.kernels();
-    int n = strip.length;
+    int n = gram.length;
     for (int i = 0; i < n; i += 2) {
       int i1 = Math.min(i + 1, n - 1);
       for (int j = 0; j <= i; j += 2) {

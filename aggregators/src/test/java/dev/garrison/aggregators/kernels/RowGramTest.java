@@ -52,4 +52,49 @@ class RowGramTest {
     double expected = 300 * Math.pow(2.0 * Float.MAX_VALUE, 2);
     assertEquals(expected, gram.get(1, 1), 300 * 0x1p-53 * expected);
   }
+
+  /**
+   * With a centre they are multiplied two by two, without one four by four where the machine can.
+   */
+  @Test
+  void aCentreOfZerosChangesNoBit() {
+    for (int n = 1; n <= 9; n++) {
+      float[][] rows = spread(n, 4096 + 531);
+      RowGram about = new RowGram();
+      about.compute(rows, new float[rows[0].length]);
+      gram.compute(rows);
+      for (int pair = 0; pair < n * n; pair++) {
+        assertEquals(about.get(pair / n, pair % n), gram.get(pair / n, pair % n), "seed " + n);
+      }
+    }
+  }
+
+  @Test
+  void aRowThatIsNotFiniteSpoilsOnlyItsOwnProducts() {
+    float[][] rows = spread(8, 700);
+    rows[1][699] = Float.NEGATIVE_INFINITY;
+    rows[7][0] = Float.NaN;
+    // The last row stays in the scratch when fewer come
+    for (int n : new int[] {8, 6}) {
+      gram.compute(Arrays.copyOf(rows, n));
+      for (int i = 0; i < n; i++) {
+        for (int j = 0; j < n; j++) {
+          assertEquals(i % 6 != 1 && j % 6 != 1, Double.isFinite(gram.get(i, j)), i + " " + j);
+        }
+      }
+    }
+  }
+
+  /** From subnormal to huge; the seed is n. */
+  private static float[][] spread(int n, int d) {
+    SplittableRandom random = new SplittableRandom(n);
+    float[][] rows = new float[n][d];
+    for (int i = 0; i < n; i++) {
+      for (int c = 0; c < d; c++) {
+        rows[i][c] =
+            (float) Math.scalb(random.nextDouble() - 0.5, i * 31 - 135 + random.nextInt(9));
+      }
+    }
+    return rows;
+  }
 }
