@@ -6,6 +6,7 @@ import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Floats;
 import dev.garrison.aggregators.algorithms.GapStatistic;
 import dev.garrison.aggregators.algorithms.HessianEstimate;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -140,10 +141,7 @@ public final class Fldetector implements Aggregator, Stateful {
 
   /** The finite rows' scores. Any other row is noted with the step's greatest error. */
   private double[] scores(Proposals proposals, float[] change) {
-    double[] finite =
-        IntStream.range(0, rows.count())
-            .mapToDouble(i -> error(proposals.worker(rows.index(i)), rows.row(i), change))
-            .toArray();
+    double[] finite = errors(proposals, change);
     double total = Arrays.stream(finite).sum();
     double[] all = new double[proposals.count()];
     Arrays.fill(all, Doubles.max(finite));
@@ -159,16 +157,35 @@ public final class Fldetector implements Aggregator, Stateful {
     return IntStream.range(0, finite.length).mapToDouble(i -> all[rows.index(i)]).toArray();
   }
 
-  private double error(int worker, float[] row, float[] change) {
-    boolean known = sent.has(worker);
-    float[] before = sent.of(worker, row.length);
+  /**
+   * How far each finite row is from its prediction; 0 for a new worker. The rows are remembered.
+   */
+  private double[] errors(Proposals proposals, float[] change) {
+    boolean[] known = new boolean[rows.count()];
+    float[][] before = new float[known.length][];
+    for (int i = 0; i < known.length; i++) {
+      int worker = proposals.worker(rows.index(i));
+      known[i] = sent.has(worker);
+      before[i] = sent.of(worker, change.length);
+    }
+    double[] finite = new double[known.length];
+    ColumnBlocks.forEach(
+        known.length,
+        1,
+        (i, next, block) -> {
+          finite[i] = known[i] ? error(rows.row(i), before[i], change) : 0;
+          System.arraycopy(rows.row(i), 0, before[i], 0, change.length);
+        });
+    return finite;
+  }
+
+  private static double error(float[] row, float[] before, float[] change) {
     double squares = 0;
     for (int c = 0; c < row.length; c++) {
       double off = (double) row[c] - before[c] - change[c];
       squares += off * off;
-      before[c] = row[c];
     }
-    return known ? Math.sqrt(squares) : 0;
+    return Math.sqrt(squares);
   }
 
   private float[] difference(float[] a, float[] b) {

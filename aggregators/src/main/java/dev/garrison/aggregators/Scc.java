@@ -70,12 +70,17 @@ public final class Scc implements Aggregator, Stateful {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    rows.selectFinite(proposals);
-    float[] centre = memory.of(0, out.length);
-    products.compute(rows.all(), centre);
+    float[] kept = memory.of(0, out.length);
+    products.compute(proposals.rows(), kept);
+    rows.select(proposals, i -> Double.isFinite(products.squared(i)));
     int[] order =
         KrumScores.least(
-            IntStream.range(0, rows.count()).mapToDouble(products::cosine).toArray(), rows.count());
+            IntStream.range(0, rows.count())
+                .map(rows::index)
+                .mapToDouble(products::cosine)
+                .toArray(),
+            rows.count());
+    float[] centre = kept;
     for (int[] bucket : deal(order, products.squaredReference() == 0, proposals.step())) {
       float[][] members = members(bucket, out.length);
       distances.compute(members, centre);
@@ -85,9 +90,12 @@ public final class Scc implements Aggregator, Stateful {
         weights[k + 1] = share / members.length;
         weights[0] += (1 - share) / members.length;
       }
-      WeightedSums.sum(weights, ObjectArrays.concat(centre, members), out);
-      System.arraycopy(out, 0, centre, 0, out.length);
+      // The two vectors take turns, which saves a copy for each bucket
+      float[] next = centre == kept ? out : kept;
+      WeightedSums.sum(weights, ObjectArrays.concat(centre, members), next);
+      centre = next;
     }
+    System.arraycopy(centre, 0, centre == kept ? out : kept, 0, out.length);
   }
 
   /** The buckets of rows in this order, which it shuffles. */

@@ -42,8 +42,9 @@ public final class ServerMomentum implements PreAggregator, Stateful {
   @Override
   public Proposals apply(Proposals proposals) {
     float[][] rows = proposals.rows();
+    boolean[] finite = FiniteRows.find(proposals);
     for (int i = 0; i < rows.length; i++) {
-      if (Vectors.allFinite(rows[i])) {
+      if (finite[i]) {
         float[] momentum = momenta.of(proposals.worker(i), proposals.dimension());
         float[] row = rows[i];
         ColumnBlocks.forEach(
