@@ -127,7 +127,9 @@ final class RuleTimer {
               registry.create(Aggregator.KIND, PluginSpec.of(rule.name()), bindings);
           each.accept(rule.name(), () -> aggregator.aggregate(Proposals.of(rows), out));
         } catch (UserException e) {
-          refused.accept(e.getMessage());
+          // The message may be that of a rule inside this one
+          String name = rule.name() + ": ";
+          refused.accept((e.getMessage().startsWith(name) ? "" : name) + e.getMessage());
         }
       }
     }
