@@ -31,6 +31,31 @@ class SharedWorkTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"median", "trimmed-mean", "phocas", "mean-around-median"})
+  void sortingSumsGivesWhatSortingMeansGives(String rule) {
+    for (int n : new int[] {7, 12, 15, 18, 21, 39}) {
+      float[][] rows = Rows.random(n, n, D);
+      for (int i = 0; i < n; i++) {
+        for (int c = 0; c < 100; c++) {
+          // Sums that differ, but whose means are the same or zeros of either sign
+          rows[i][c] = Math.round(2 * rows[i][c]) * Float.MIN_VALUE;
+        }
+        rows[i][100] = -0f;
+        // Only the sums of some groups overflow
+        rows[i][1000] = i % 3 == 0 ? Float.MAX_VALUE / (n / 4f) : 0;
+      }
+      float[][] withoutOverflow = copies(rows);
+      Arrays.stream(withoutOverflow).forEach(row -> row[1000] = 0);
+      Aggregator fused = Rules.of("nnm " + rule, n, n / 5);
+      for (float[][] given : List.of(rows, withoutOverflow)) {
+        Proposals mixed = new Nnm(new Cohort(n, n / 5)).apply(Proposals.of(given));
+        assertArrayEquals(
+            Rules.of(rule, n, n / 5).aggregate(mixed), fused.aggregate(given), "seed " + n);
+      }
+    }
+  }
+
   @Test
   void keptDistancesAreThoseMeasuredAnew() {
     float[][] rows = Rows.random(2, 7, D);

@@ -1,6 +1,6 @@
 package dev.garrison.attacks;
 
-import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.CentreDistances;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -13,6 +13,7 @@ import java.util.function.DoubleConsumer;
  */
 final class DefenceSearch {
   private final int evaluations;
+  private final CentreDistances distances = new CentreDistances();
   private float[] out = {};
 
   /**
@@ -66,29 +67,8 @@ final class DefenceSearch {
         evaluations);
   }
 
-  /** In double, and in the order of the blocks for every number of threads. */
-  private static double distance(float[] a, float[] b) {
-    double[] parts = new double[ColumnBlocks.count(a.length, ColumnBlocks.COLUMNS)];
-    ColumnBlocks.forEach(a.length, (from, to, block) -> parts[block] = squared(a, b, from, to));
-    double sum = 0;
-    for (double part : parts) {
-      sum += part;
-    }
-    return Double.isFinite(sum) ? Math.sqrt(sum) : 0;
-  }
-
-  /** Two sums, since each addition would wait for the one before. */
-  private static double squared(float[] a, float[] b, int from, int to) {
-    int half = (to - from) / 2;
-    double last = (to - from) % 2 == 0 ? 0 : (double) a[to - 1] - b[to - 1];
-    double lower = 0;
-    double upper = last * last;
-    for (int k = from; k < from + half; k++) {
-      double low = (double) a[k] - b[k];
-      double high = (double) a[k + half] - b[k + half];
-      lower += low * low;
-      upper += high * high;
-    }
-    return lower + upper;
+  private double distance(float[] result, float[] mean) {
+    distances.compute(new float[][] {result}, mean);
+    return Double.isNaN(distances.squared(0)) ? 0 : Math.sqrt(distances.squared(0));
   }
 }

@@ -50,6 +50,23 @@ public final class ColumnSorter {
     }
   }
 
+  /** Sums of equally many finite rows, over some columns. One thread. */
+  interface Sums {
+    /** Number of sums at each column. */
+    int count();
+
+    /** Number of rows in each sum. */
+    int terms();
+
+    /**
+     * Writes each sum to its wire, as {@link Kernels#encode} does.
+     *
+     * @param from and the length are multiples of {@link TileKernels#columns}
+     * @return false if a sum overflowed
+     */
+    boolean encode(int from, int length, int[][] wires);
+  }
+
   /** Combines all columns of the rows, in parallel. */
   public void combine(float[][] rows, int f, float[] out) {
     ColumnBlocks.forEach(
@@ -71,6 +88,29 @@ public final class ColumnSorter {
     combine(rows, true, f, from, length, out, at);
   }
 
+  /**
+   * Combines the means of the sums, in the calling thread. A division keeps the order, so the sums
+   * are sorted and only those are divided that the combiner looks at.
+   *
+   * @return false if a sum overflowed; {@code out} then means nothing
+   */
+  boolean combineMeans(Sums sums, int f, int length, float[] out, int at) {
+    Segment segment = take(sums.count());
+    boolean finite = true;
+    for (int done = 0; finite && done < length; done += segment.width) {
+      finite =
+          segment.combineMeans(
+              sums, f, done, Math.min(segment.width, length - done), out, at + done);
+    }
+    idle.offer(segment);
+    return finite;
+  }
+
+  private Segment take(int rows) {
+    Segment taken = idle.poll();
+    return taken != null && taken.fits(rows) ? taken : new Segment(rows);
+  }
+
   /** {@link Combiner#margin}. */
   int margin(int n, int f) {
     return combiner.margin(n, f);
@@ -78,8 +118,7 @@ public final class ColumnSorter {
 
   private void combine(
       float[][] rows, boolean finite, int f, int from, int length, float[] out, int at) {
-    Segment taken = idle.poll();
-    Segment segment = taken != null && taken.fits(rows.length) ? taken : new Segment(rows.length);
+    Segment segment = take(rows.length);
     for (int done = 0; done < length; done += segment.width) {
       int part = Math.min(segment.width, length - done);
       segment.combine(rows, finite, f, from + done, part, out, at + done);
@@ -119,7 +158,8 @@ public final class ColumnSorter {
     private int networkKey;
 
     Segment(int rows) {
-      this.width = Math.max(256, Math.min(512, CACHE / rows / 64 * 64));
+      // Whole tiles, at any width of vectors
+      this.width = Math.max(256, Math.min(512, CACHE / rows / 128 * 128));
       this.keys = new int[SortingNetwork.padded(rows)][width];
       this.ignored = new int[width];
       this.part = new float[width];
@@ -151,6 +191,22 @@ public final class ColumnSorter {
           combineLevel(level, usableF, length, out, at);
         }
       }
+    }
+
+    boolean combineMeans(Sums sums, int f, int from, int length, float[] out, int at) {
+      if (!sums.encode(from, length, keys)) {
+        return false;
+      }
+      clear();
+      count = sums.count();
+      int margin = combiner.margin(count, f);
+      network(margin).sortRuns(keys, count, length);
+      for (int i = margin; i < count - margin; i++) {
+        Vectors.kernels().tiles().divideKeys(keys[i], sums.terms(), length);
+      }
+      sorted.show(length, count, 0);
+      combiner.combine(sorted, f, out, at);
+      return true;
     }
 
     /** Copies of one row are in order already. */
@@ -195,13 +251,17 @@ public final class ColumnSorter {
       }
     }
 
-    private void encode(float[][] rows, boolean finite, int from, int length) {
+    private void clear() {
       if (mostIgnored > 0) {
         Arrays.fill(ignored, 0);
       }
       count = 0;
       dropped = 0;
       mostIgnored = 0;
+    }
+
+    private void encode(float[][] rows, boolean finite, int from, int length) {
+      clear();
       for (float[] row : rows) {
         if (finite || Vectors.kernels().allFinite(row, from, from + length)) {
           Vectors.kernels().encode(row, from, keys[count++], length);

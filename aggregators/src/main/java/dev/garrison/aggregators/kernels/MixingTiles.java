@@ -1,8 +1,10 @@
 package dev.garrison.aggregators.kernels;
 
 import com.google.common.base.Suppliers;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +37,7 @@ public final class MixingTiles {
   /** The means of one step's groups. */
   final class Mixing {
     private final float[][][] groups;
+    private final boolean equallyLarge;
     private final Optional<MemberMatrix> matrix;
     private final Supplier<Optional<SumPlan>> plan;
 
@@ -43,6 +46,7 @@ public final class MixingTiles {
      */
     Mixing(float[][] order, float[][][] groups) {
       this.groups = groups;
+      this.equallyLarge = Arrays.stream(groups).allMatch(group -> group.length == groups[0].length);
       this.matrix = groups[0][0].length >= PART ? MemberMatrix.of(order, groups) : Optional.empty();
       this.plan = Suppliers.memoize(() -> SumPlan.of(groups));
     }
@@ -69,15 +73,36 @@ public final class MixingTiles {
       return plan.get().isPresent();
     }
 
+    /**
+     * Hands the sums of {@link #PART} columns to a sorter, which divides fewer of them than {@link
+     * #means} would.
+     *
+     * @param wires for each value of a column, the number of its group
+     * @return false if the groups are not fit for that, or the sorter returns false
+     */
+    boolean sort(int from, int[] wires, Predicate<ColumnSorter.Sums> sorter) {
+      if (!equallyLarge || matrix.isPresent() || plan.get().isEmpty()) {
+        return false;
+      }
+      float[][] tiles = take(plan.get().get());
+      boolean sorted =
+          sorter.test(new TiledSums(plan.get().get(), from, tiles[0], wires, groups[0].length));
+      idle.offer(tiles);
+      return sorted;
+    }
+
+    private float[][] take(SumPlan sums) {
+      float[][] taken = idle.poll();
+      return taken != null && taken[0].length >= sums.size()
+          ? taken
+          : new float[PART / Vectors.kernels().tiles().columns()][sums.size()];
+    }
+
     private void follow(SumPlan sums, int from, float[][] out, int at) {
       TileKernels kernels = Vectors.kernels().tiles();
       int columns = kernels.columns();
       float[][] rows = sums.rows();
-      float[][] taken = idle.poll();
-      float[][] tiles =
-          taken != null && taken[0].length >= sums.size()
-              ? taken
-              : new float[PART / columns][sums.size()];
+      float[][] tiles = take(sums);
       for (int i = 0; i < rows.length; i++) {
         for (int t = 0; t < tiles.length; t++) {
           System.arraycopy(rows[i], from + t * columns, tiles[t], i * columns, columns);
@@ -92,6 +117,34 @@ public final class MixingTiles {
         }
       }
       idle.offer(tiles);
+    }
+  }
+
+  /** Sums each tile just before the sorter needs it, so that the sums are still in cache. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record TiledSums(SumPlan plan, int start, float[] tile, int[] groups, int terms)
+      implements ColumnSorter.Sums {
+    @Override
+    public int count() {
+      return groups.length;
+    }
+
+    @Override
+    public boolean encode(int from, int length, int[][] wires) {
+      TileKernels kernels = Vectors.kernels().tiles();
+      boolean finite = true;
+      for (int at = 0; at < length; at += kernels.columns()) {
+        float[][] rows = plan.rows();
+        for (int i = 0; i < rows.length; i++) {
+          System.arraycopy(
+              rows[i], start + from + at, tile, i * kernels.columns(), kernels.columns());
+        }
+        plan.run(tile);
+        for (int i = 0; i < groups.length; i++) {
+          finite &= kernels.encode(tile, plan.result(groups[i]), wires[i], at);
+        }
+      }
+      return finite;
     }
   }
 }

@@ -73,6 +73,7 @@ public final class RowMixtures {
   private void combine(float[][] order, float[][][] groups, boolean finite, int f, float[] out) {
     int[] first = firstOfEach(groups);
     int[] distinct = IntStream.range(0, first.length).filter(g -> first[g] == g).toArray();
+    int[] wires = IntStream.of(first).map(g -> Arrays.binarySearch(distinct, g)).toArray();
     MixingTiles.Mixing mixing =
         tiles
         .new Mixing(
@@ -86,9 +87,15 @@ public final class RowMixtures {
                   ? taken
                   : new float[groups.length][PART];
           float[][] means = new float[groups.length][];
-          Arrays.setAll(means, g -> scratch[Arrays.binarySearch(distinct, first[g])]);
+          Arrays.setAll(means, g -> scratch[wires[g]]);
           for (int start = from; start < to; start += PART) {
             int length = Math.min(PART, to - start);
+            int at = start;
+            if (finite
+                && length == PART
+                && mixing.sort(start, wires, sums -> sorter.combineMeans(sums, f, PART, out, at))) {
+              continue;
+            }
             if (ofFinite) {
               for (int g : distinct) {
                 RowMeans.meanOfFinite(groups[g], start, length, Float.NaN, means[g], 0);

@@ -61,6 +61,21 @@ final class ScalarTileKernels implements TileKernels {
   }
 
   @Override
+  public boolean encode(float[] tile, int from, int[] keys, int at) {
+    for (int k = 0; k < COLUMNS; k++) {
+      keys[at + k] = Kernels.flip(Float.floatToRawIntBits(tile[from + k]));
+    }
+    return plain.allFinite(tile, from, from + COLUMNS);
+  }
+
+  @Override
+  public void divideKeys(int[] keys, float n, int length) {
+    for (int k = 0; k < length; k++) {
+      keys[k] = Kernels.flip(Float.floatToRawIntBits(Kernels.value(keys[k]) / n));
+    }
+  }
+
+  @Override
   public void sortFour(int[][] wires, int first, int length) {
     plain.compareExchange(wires[first], wires[first + 1], length);
     plain.compareExchange(wires[first + 2], wires[first + 3], length);

@@ -15,6 +15,9 @@ final class Segments {
 
   private static final float[] ZEROS = new float[LENGTH];
 
+  private static final ThreadLocal<float[]> SCRATCH =
+      ThreadLocal.withInitial(() -> new float[Kernels.SCRATCH]);
+
   private Segments() {}
 
   /** Length of the segment that begins at {@code from} when columns end at {@code to}. */
@@ -23,9 +26,9 @@ final class Segments {
     return rest < Kernels.LANES ? rest : Math.min(LENGTH, rest - rest % Kernels.LANES);
   }
 
-  /** Scratch for the sums of one thread. */
+  /** The calling thread's scratch for sums. The next kernel may overwrite it. */
   static float[] scratch() {
-    return new float[Kernels.SCRATCH];
+    return SCRATCH.get();
   }
 
   /** Squared distance over one segment, in float. */

@@ -23,6 +23,16 @@ interface TileKernels {
   void divide(float[] tile, int from, float n, float[] out, int at);
 
   /**
+   * As {@link Kernels#encode}, for {@link #columns} elements.
+   *
+   * @return whether they are all finite
+   */
+  boolean encode(float[] tile, int from, int[] keys, int at);
+
+  /** Divides the value of each key by n. The length is a multiple of {@link Kernels#LANES}. */
+  void divideKeys(int[] keys, float n, int length);
+
+  /**
    * Sorts each column of the four wires from {@code first} on. The length is a multiple of {@link
    * Kernels#LANES}.
    */

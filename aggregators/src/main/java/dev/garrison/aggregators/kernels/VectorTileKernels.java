@@ -71,6 +71,41 @@ final class VectorTileKernels implements TileKernels {
   }
 
   @Override
+  public boolean encode(float[] tile, int from, int[] keys, int at) {
+    FloatVector zero = FloatVector.zero(FLOATS);
+    FloatVector zeros = zero;
+    for (int k = 0; k < 8 * WIDTH; k += WIDTH) {
+      FloatVector values = FloatVector.fromArray(FLOATS, tile, from + k);
+      // 0 if they are finite, NaN otherwise
+      zeros = values.sub(values).add(zeros);
+      IntVector bits = values.reinterpretAsInts();
+      bits.lanewise(VectorOperators.ASHR, 31)
+          .lanewise(VectorOperators.LSHR, 1)
+          .lanewise(VectorOperators.XOR, bits)
+          .intoArray(keys, at + k);
+    }
+    return zero.add(zeros).compare(VectorOperators.EQ, zero).allTrue();
+  }
+
+  @Override
+  public void divideKeys(int[] keys, float n, int length) {
+    for (int k = 0; k < length; k += WIDTH) {
+      IntVector key = IntVector.fromArray(INTS, keys, k);
+      IntVector bits =
+          key.lanewise(VectorOperators.ASHR, 31)
+              .lanewise(VectorOperators.LSHR, 1)
+              .lanewise(VectorOperators.XOR, key)
+              .reinterpretAsFloats()
+              .div(n)
+              .reinterpretAsInts();
+      bits.lanewise(VectorOperators.ASHR, 31)
+          .lanewise(VectorOperators.LSHR, 1)
+          .lanewise(VectorOperators.XOR, bits)
+          .intoArray(keys, k);
+    }
+  }
+
+  @Override
   public void sortFour(int[][] wires, int first, int length) {
     int[] w0 = wires[first];
     int[] w1 = wires[first + 1];

@@ -1,7 +1,13 @@
 package dev.garrison.aggregators.kernels;
 
+import static dev.garrison.aggregators.kernels.MixingTiles.PART;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RowMixturesTest {
@@ -27,5 +33,43 @@ class RowMixturesTest {
     new RowMixtures(new ColumnSorter(MEDIAN))
         .combineFinite(most, new float[][][] {most, unread, most, unread, most}, 2, out);
     assertArrayEquals(new float[] {2, 5}, out);
+  }
+
+  /** Every group lacks another row. */
+  private static float[][][] allButOne(float[][] rows) {
+    float[][][] groups = new float[rows.length][][];
+    Arrays.setAll(
+        groups, g -> Arrays.stream(rows).filter(row -> row != rows[g]).toArray(float[][]::new));
+    return groups;
+  }
+
+  @Test
+  void sumsAreSortedOnlyIfTheyHaveEquallyManyTermsAndDoNotOverflow() {
+    float[][] rows = new float[7][PART];
+    for (int i = 0; i < rows.length; i++) {
+      Arrays.fill(rows[i], i * i);
+    }
+    float[][][] groups = allButOne(rows);
+    float[] out = new float[PART];
+    assertTrue(sortsSums(rows, groups, out));
+    // The middle one lacks 9 of the 91
+    assertEquals(82f / 6, out[PART - 1]);
+
+    rows[0][PART - 1] = Float.MAX_VALUE;
+    rows[1][PART - 1] = Float.MAX_VALUE;
+    assertFalse(sortsSums(rows, groups, out));
+
+    rows[0][PART - 1] = 0;
+    groups[3] = rows;
+    assertFalse(sortsSums(rows, groups, out));
+  }
+
+  private static boolean sortsSums(float[][] rows, float[][][] groups, float[] out) {
+    ColumnSorter sorter = new ColumnSorter(MEDIAN);
+    return new MixingTiles().new Mixing(rows, groups)
+        .sort(
+            0,
+            IntStream.range(0, groups.length).toArray(),
+            sums -> sorter.combineMeans(sums, 1, PART, out, 0));
   }
 }
