@@ -143,7 +143,7 @@ public final class Distribution implements AutoCloseable {
   }
 
   private void writeArchive(FileChannel channel) throws IOException {
-    FastGzip out = new FastGzip(Channels.newOutputStream(channel));
+    StoredGzip out = new StoredGzip(Channels.newOutputStream(channel));
     TarWriter tar = new TarWriter(out);
     for (Map.Entry<String, Path> file : files.entrySet()) {
       tar.file(file.getKey(), file.getValue(), file.getKey().startsWith("bin/"));
@@ -215,11 +215,14 @@ public final class Distribution implements AutoCloseable {
     }
   }
 
-  /** Compresses fast rather than well, since most of a distribution is already compressed. */
-  private static final class FastGzip extends GZIPOutputStream {
-    FastGzip(OutputStream out) throws IOException {
+  /**
+   * Has the form and the checksum of gzip. Compressing the jars again would take seconds and save
+   * 3%.
+   */
+  private static final class StoredGzip extends GZIPOutputStream {
+    StoredGzip(OutputStream out) throws IOException {
       super(new BufferedOutputStream(out, BUFFER), BUFFER);
-      def.setLevel(Deflater.BEST_SPEED);
+      def.setLevel(Deflater.NO_COMPRESSION);
     }
   }
 }
