@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ObjectArrays;
-import com.google.common.primitives.Doubles;
-import com.google.common.primitives.Floats;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -48,7 +46,7 @@ class RfaTest extends AggregatorContract implements WeightedContract {
 
   @Override
   protected double[] oracle(double[][] rows, int f) {
-    return iterate(rows, new double[rows[0].length], 0.1);
+    return iterate(rows, new double[rows[0].length], 0.1, 3);
   }
 
   /** Vardi and Zhang's step from the row whose nearest majority is closest. */
@@ -89,22 +87,38 @@ class RfaTest extends AggregatorContract implements WeightedContract {
       rows[0][c] /= 3;
     }
     Arrays.fill(rows, 0, copies, rows[0]);
-    double[][] exact =
-        Arrays.stream(rows)
-            .map(row -> Doubles.toArray(Floats.asList(row)))
-            .toArray(double[][]::new);
-    double[] expected = iterate(exact, fromTheMedoid(exact), 1e-6);
+    double[][] exact = Rows.wide(rows);
+    double[] expected = iterate(exact, fromTheMedoid(exact), 1e-6, 3);
     float[] out =
         Rules.of("rfa", 12, 2).aggregate(ObjectArrays.concat(Rows.filled(d, Float.NaN), rows));
     assertArrayEquals(
-        expected, Doubles.toArray(Floats.asList(out)), tolerance(11), "seed " + (d + copies));
+        expected, Rows.wide(new float[][] {out})[0], tolerance(11), "seed " + (d + copies));
   }
 
-  private static double[] iterate(double[][] rows, double[] start, double nu) {
+  /** One iteration, since more would hide a wrong start. */
+  @Test
+  void aWeightCountsAsCopiesDoFromTheMedoid() {
+    float[][] rows = Rows.random(5, 5, 7);
+    double[][] copies =
+        Rows.wide(
+            new float[][] {
+              rows[0], rows[1], rows[1], rows[2], rows[3], rows[3], rows[3], rows[4], rows[4]
+            });
+    float[] out =
+        new Rfa(new Cohort(5, 0), Weights.of(1, 2, 1, 3, 2), Rfa.Start.MEDOID, 1, 1e-6)
+            .aggregate(rows);
+    assertArrayEquals(
+        iterate(copies, fromTheMedoid(copies), 1e-6, 1),
+        Rows.wide(new float[][] {out})[0],
+        1e-5,
+        "seed 5");
+  }
+
+  private static double[] iterate(double[][] rows, double[] start, double nu, int iterations) {
     int n = rows.length;
     double[] z = start;
     double before = Double.MAX_VALUE;
-    for (int k = 0; k < 3; k++) {
+    for (int k = 0; k < iterations; k++) {
       double[] pulls = new double[n];
       double sum = 0;
       for (int i = 0; i < n; i++) {

@@ -10,7 +10,7 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * One value for every window, channel by channel. With {@link Border#AROUND} the zeros take part:
- * they do not change maxima of rectified images.
+ * they change no maximum where a rectifier comes just before or after.
  *
  * @param kind what the value is
  */
