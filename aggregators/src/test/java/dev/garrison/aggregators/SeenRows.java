@@ -1,7 +1,9 @@
 package dev.garrison.aggregators;
 
+import com.google.common.base.Suppliers;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -16,6 +18,9 @@ final class SeenRows {
   private final double[][] good;
   private final boolean[] isFinite;
   private final double[] mean;
+  private final Supplier<Double> diameter = Suppliers.memoize(this::measureDiameter);
+  private final Supplier<Double> longestGood =
+      Suppliers.memoize(() -> farthestGood(new double[dimension()]));
 
   /**
    * @param isGood by number of the row, at least one
@@ -101,9 +106,15 @@ final class SeenRows {
 
   /** Greatest distance between two good rows. */
   double diameter() {
+    return diameter.get();
+  }
+
+  private double measureDiameter() {
     double most = 0;
-    for (double[] row : good) {
-      most = Math.max(most, farthestGood(row));
+    for (int i = 0; i < good.length; i++) {
+      for (int j = 0; j < i; j++) {
+        most = Math.max(most, distance(good[i], good[j]));
+      }
     }
     return most;
   }
@@ -129,7 +140,7 @@ final class SeenRows {
   }
 
   double longestGood() {
-    return farthestGood(new double[dimension()]);
+    return longestGood.get();
   }
 
   /** Square root of the mean squared distance of the good rows to their mean. */

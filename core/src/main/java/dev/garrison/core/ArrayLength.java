@@ -1,5 +1,7 @@
 package dev.garrison.core;
 
+import java.util.function.Supplier;
+
 /** Lengths of arrays that are products of a user's numbers. Stateless, any thread. */
 public final class ArrayLength {
   /** The longest array that every JVM makes. */
@@ -10,11 +12,12 @@ public final class ArrayLength {
   /**
    * The product, if an array can be so long.
    *
-   * @param what is that long, with its remedy: {@code batch-size: take a smaller one}
+   * @param what is that long, with its remedy: {@code batch-size: take a smaller one}; asked only
+   *     on failure
    * @param factors not negative
    * @throws UserException if it cannot
    */
-  public static int of(String what, long... factors) {
+  public static int of(Supplier<String> what, long... factors) {
     double exact = 1;
     long product = 1;
     for (long factor : factors) {
@@ -23,7 +26,7 @@ public final class ArrayLength {
     }
     if (exact > MOST) {
       throw new UserException(
-          "%s (%.3g values, an array holds at most %d)".formatted(what, exact, MOST));
+          "%s (%.3g values, an array holds at most %d)".formatted(what.get(), exact, MOST));
     }
     return (int) product;
   }

@@ -26,13 +26,13 @@ public final class Batch {
     this.inputs =
         new float
             [ArrayLength.of(
-                "a batch of %d examples is too large; take a smaller one".formatted(size),
+                () -> "a batch of %d examples is too large; take a smaller one".formatted(size),
                 size,
                 shape.features())];
     this.targets =
         new float
             [ArrayLength.of(
-                "a batch of %d examples is too large; take a smaller one".formatted(size),
+                () -> "a batch of %d examples is too large; take a smaller one".formatted(size),
                 size,
                 shape.targets())];
   }

@@ -35,7 +35,7 @@ public record DataShape(ImmutableList<Integer> input, int classes, int targets) 
    * @throws UserException if they are more than an array holds
    */
   public int features() {
-    // Every example that is read asks for this, so only a failure pays for its message
+    // Every example that is read asks for this, so only a failure pays for a stream
     double product = 1;
     for (int k = 0; k < input.size(); k++) {
       product *= input.get(k);
@@ -44,7 +44,7 @@ public record DataShape(ImmutableList<Integer> input, int classes, int targets) 
       return (int) product;
     }
     return ArrayLength.of(
-        "examples of shape %s are too large; take smaller ones".formatted(input),
+        () -> "examples of shape %s are too large; take smaller ones".formatted(input),
         input.stream().mapToLong(Integer::longValue).toArray());
   }
 

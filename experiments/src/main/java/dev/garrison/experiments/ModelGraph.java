@@ -48,7 +48,7 @@ final class ModelGraph implements AutoCloseable {
     ImmutableList<Weight> weights = model.weights(data);
     dimension =
         ArrayLength.of(
-            "model: it has too many parameters; take a smaller one",
+            () -> "model: it has too many parameters; take a smaller one",
             weights.stream().mapToLong(Weight::size).sum());
     parameters = placeholder(tf, "parameters", Shape.of(dimension));
     inputs = placeholder(tf, "inputs", inputShape(data));

@@ -39,7 +39,8 @@ final class SoftmaxGradients implements Gradients {
 
   private float[] matrix(long rows) {
     return new float
-        [ArrayLength.of("the model or its batch is too large; take a smaller one", rows * classes)];
+        [ArrayLength.of(
+            () -> "the model or its batch is too large; take a smaller one", rows * classes)];
   }
 
   @Override

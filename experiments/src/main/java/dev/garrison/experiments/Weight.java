@@ -18,7 +18,7 @@ public record Weight(String name, ImmutableList<Integer> shape, Initializer init
    */
   public int size() {
     return ArrayLength.of(
-        "model: %s of shape %s is too large; take a smaller model".formatted(name, shape),
+        () -> "model: %s of shape %s is too large; take a smaller model".formatted(name, shape),
         shape.stream().mapToLong(Integer::longValue).toArray());
   }
 }

@@ -183,7 +183,7 @@ class InboxFuzzTest {
       Optional<WorkerResult> three = receptions.get(3).take();
       assertTrue(three.isPresent(), "seed " + SEED + ", step " + step);
       for (float value : three.get().row()) {
-        assertEquals(step, value, "seed " + SEED);
+        assertEquals(step, value, () -> "seed " + SEED);
       }
       rows.give(three.get().proposal());
       receptions.get(1).take().ifPresent(answer -> rows.give(answer.proposal()));

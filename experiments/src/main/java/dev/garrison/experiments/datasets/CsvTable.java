@@ -122,7 +122,7 @@ public final class CsvTable {
     float[] inputs =
         new float
             [ArrayLength.of(
-                "csv: " + file + ": is too large; take fewer rows", rows.size(), width)];
+                () -> "csv: " + file + ": is too large; take fewer rows", rows.size(), width)];
     float[] targets = new float[rows.size()];
     for (int i = 0; i < targets.length; i++) {
       double[] row = rows.get(i);

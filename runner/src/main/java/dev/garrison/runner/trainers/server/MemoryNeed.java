@@ -87,8 +87,9 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
 
   private static void checkBatch(String option, int size, DataShape shape) {
     ArrayLength.of(
-        "%s %d: too many examples for one batch; take at most %d"
-            .formatted(option, size, ArrayLength.MOST / shape.features()),
+        () ->
+            "%s %d: too many examples for one batch; take at most %d"
+                .formatted(option, size, ArrayLength.MOST / shape.features()),
         size,
         shape.features());
   }
