@@ -17,6 +17,12 @@ import java.util.regex.Pattern;
  * {@link #forward}, passes on new ones, but no more than a person can read. Any thread.
  */
 final class ErrorLines {
+  /**
+   * What bootstrap.sh writes to standard error before it starts a node. It counts as {@link
+   * #forward}: the node's first lines may be read before anything on standard output is.
+   */
+  static final String START = "garrison: the node starts";
+
   private static final int KEPT = 20;
   private static final int MOST_IN_A_WHILE = 100;
   private static final long WHILE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -82,6 +88,10 @@ final class ErrorLines {
 
   /** Adds a line from any source. */
   synchronized void add(String line) {
+    if (line.endsWith(START)) {
+      forward();
+      return;
+    }
     if (line.isBlank() || NOISE.matcher(line).matches()) {
       return;
     }

@@ -171,5 +171,7 @@ garrison() {
   # Every time: half a file after a loss of power, or a jar that somebody changed, would show late
   intact "$garrison_dir" || install
   say run
+  # The same for the reader of standard error, which cannot tell the order of the two streams
+  echo 'garrison: the node starts' >&2
   exec $garrison_nice bash -p "$garrison_dir/bin/launch" deploy "$garrison_main" "$@"
 }

@@ -192,15 +192,33 @@ class DeploymentTest {
 
   @Test
   void whatANodeSaysIsPassedOnButForNoise() throws Exception {
+    // The deployer hears of the start only after it has read the node's first lines
+    ssh =
+        script(
+            "ssh",
+            """
+            #!/bin/sh
+            while [ $# -gt 2 ]; do shift; done
+            mkfifo '%1$s/read'
+            sh -c "$2" | while read -r line; do
+              [ "$line" != '@garrison run' ] || cat '%1$s/read'
+              printf '%%s\\n' "$line"
+            done
+            """
+                .formatted(folder));
     script(
         "bin/launch",
         NODE.replace(
-            "echo '@garrison up 7000'",
+            "echo @garrison credentials",
             "echo 'WARNING: Using incubator modules: x' >&2; echo 'warn: y' >&2;"
-                + " echo '@garrison up 7000'"));
+                // More blank lines than a pipe holds
+                + " printf '%0200000d' 0 | tr 0 '\\n' >&2; : >'"
+                + folder
+                + "/read'; echo @garrison credentials"));
     start(node(FIRST, "a"));
     assertEquals("workers:0| warn: y", lines.await("|"));
     assertEquals(0, count("incubator"));
+    assertEquals(0, count(ErrorLines.START));
   }
 
   @ParameterizedTest
