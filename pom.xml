@@ -66,8 +66,8 @@
     <sshd.version>2.20.1</sshd.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 
-    <!-- JVM arguments of a test run; modules add to them -->
-    <garrison.test.modules>--add-modules jdk.incubator.vector</garrison.test.modules>
+    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same limit, and says why -->
+    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000</garrison.test.jvm>
     <!-- The TensorFlow native library: chosen by the profiles below -->
     <tensorflow.native>linux-x86_64</tensorflow.native>
   </properties>
@@ -391,7 +391,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${garrison.test.modules} -Djava.awt.headless=true</argLine>
+            <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests that start JVMs: those are failsafe's, and all others are not -->
             <excludedGroups>process</excludedGroups>
@@ -465,7 +465,7 @@
           </includes>
           <!-- Not as groups, which .ci/run gives -->
           <excludedGroups>!process</excludedGroups>
-          <argLine>${garrison.test.modules} -Djava.awt.headless=true</argLine>
+          <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>

@@ -97,7 +97,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <argLine>${garrison.test.modules} -XX:MaxVectorSize=32</argLine>
+              <argLine>${garrison.test.jvm} -XX:MaxVectorSize=32</argLine>
               <reportNameSuffix>vector-256</reportNameSuffix>
               <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,*Test#givesTheSameBits*</test>
               <systemPropertyVariables>
@@ -111,7 +111,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <argLine>${garrison.test.modules} -XX:MaxVectorSize=16</argLine>
+              <argLine>${garrison.test.jvm} -XX:MaxVectorSize=16</argLine>
               <reportNameSuffix>vector-128</reportNameSuffix>
               <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,*Test#givesTheSameBits*</test>
               <systemPropertyVariables>

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +53,16 @@ class LaunchEnvironmentTest {
   @ValueSource(strings = {"", "-XX:+UseGCOverheadLimit", "-XX:-UseG1GC", "@missing"})
   void otherOptionsLeaveTheUsualOne(String options) throws Exception {
     assertTrue(called(Map.of("JAVA_TOOL_OPTIONS", options)).contains(SERIAL));
+  }
+
+  /** The tests of allocation hold for the programs only if both compile the kernels alike. */
+  @Test
+  void programsGetTheTrapLimitOfTheTests() throws Exception {
+    String limit =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+            .getVMOption("PerMethodTrapLimit")
+            .getValue();
+    assertTrue(called(Map.of()).contains(" -XX:PerMethodTrapLimit=" + limit + " "), limit);
   }
 
   @Test
