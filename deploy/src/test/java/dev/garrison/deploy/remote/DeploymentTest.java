@@ -1,97 +1,26 @@
 package dev.garrison.deploy.remote;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.dial.AddressBook;
-import dev.garrison.cluster.tls.CertificateAuthority;
-import dev.garrison.cluster.tls.Enrolment;
-import dev.garrison.cluster.tls.TaskId;
-import dev.garrison.deploy.launchers.SshLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Deployments on this machine: instead of SSH a script that runs the command here, instead of a JVM
- * one that says its version, and a distribution whose nodes are shell scripts.
- */
-class DeploymentTest {
-  private static final int SECONDS = 60;
-  private static final TaskId FIRST = new TaskId("workers", 0);
-  private static final TaskId SECOND = new TaskId("workers", 1);
-  // What the deployer expects of a node, without any network
-  private static final String NODE =
-      """
-      #!/bin/sh
-      echo "$$" >"$GARRISON_TEST/pid-$4"
-      echo "$JAVA_HOME" >"$GARRISON_TEST/home-$4"
-      echo "${id:-}" >"$GARRISON_TEST/id-$4"
-      echo @garrison credentials $GARRISON_KEY
-      read -r header
-      printf '%s\\n' "$header" "$@" >"$GARRISON_TEST/told-$4"
-      echo '@garrison up 7000'
-      cat >/dev/null
-      echo ended >"$GARRISON_TEST/ended-$4"
-      """;
-
-  @TempDir private Path folder;
-  private final LineQueue lines = new LineQueue();
-  private final CertificateAuthority authority = CertificateAuthority.create("ab12");
-  private final Enrolment key = new Enrolment();
-  private Optional<AddressBook> book = Optional.empty();
-  private Duration patience = Duration.ZERO;
-  private Path ssh;
-  private Path java;
-  private Path base;
-  private Optional<Distribution> distribution = Optional.empty();
-  private Optional<Deployment> deployment = Optional.empty();
-  private final Map<String, String> environment = new LinkedHashMap<>();
-
-  @BeforeEach
-  void write() throws IOException {
-    ssh = script("ssh", "#!/bin/sh\nwhile [ $# -gt 2 ]; do shift; done\nexec sh -c \"$2\"\n");
-    java = script("jdk/bin/java", "#!/bin/sh\necho 'openjdk version \"21.0.1\" 2023' >&2\n");
-    script("bin/launch", NODE);
-    Files.write(folder.resolve("a.jar"), new byte[1000]);
-    base = folder.resolve("installed");
-    environment.put("GARRISON_TEST", folder.toString());
-    environment.put("GARRISON_KEY", key.request());
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    deployment.ifPresent(Deployment::close);
-    if (distribution.isPresent()) {
-      distribution.get().close();
-    }
-  }
-
+/** How nodes are reached, started, heard and ended. */
+class DeploymentTest extends ScriptedHosts {
   @ParameterizedTest
   @ValueSource(strings = {"credentials AAAA", "credentials", "up elsewhere:22", "up 70000"})
   void aNodeThatSaysNoKeyOrNoPortFails(String words) throws Exception {
@@ -115,36 +44,6 @@ class DeploymentTest {
     assertTrue(Files.exists(folder.resolve("ended-workers:1")), lines.all().toString());
     assertNoProcessIsLeft();
     assertNothingElseIsInstalled();
-  }
-
-  @Test
-  void theDistributionIsSentOncePerHost() throws Exception {
-    Node[] nodes = {node(FIRST, "a"), node(SECOND, "a")};
-    assertEquals(2, start(nodes).size());
-    assertEquals(1, count("sending the distribution"));
-    close();
-    int before = lines.all().size();
-    assertEquals(2, start(nodes).size());
-    assertEquals(1, count("sending the distribution"));
-    assertEquals(
-        List.of("workers:0 on a:7000: connecting", "workers:0 on a:7000: starting"),
-        lines.all().stream()
-            .skip(before)
-            .filter(line -> line.startsWith("workers:0"))
-            .limit(2)
-            .toList());
-  }
-
-  @Test
-  void anotherDistributionIsAnotherFolder() throws Exception {
-    assertEquals(1, start(node(FIRST, "a")).size());
-    close();
-    Files.write(folder.resolve("a.jar"), new byte[1001]);
-    assertEquals(1, start(node(FIRST, "a")).size());
-    assertEquals(2, count("sending the distribution"));
-    try (Stream<Path> installed = Files.list(base)) {
-      assertEquals(2, installed.count());
-    }
   }
 
   @Test
@@ -320,175 +219,6 @@ class DeploymentTest {
   }
 
   @Test
-  void aHostWithoutAFittingJvmSaysWhichItHas() throws Exception {
-    java = script("old/bin/java", "#!/bin/sh\necho 'openjdk version \"11.0.2\" 2019' >&2\n");
-    assertFailed(
-        "--java " + java + ": version 11 at " + java + "; Garrison needs Java 17 or newer");
-    java = folder.resolve("nowhere");
-    assertFailed("--java " + java + ": no program bin/java there; Garrison needs Java 17 or newer");
-    java = folder.resolve("nowhere/bin/java");
-    assertFailed("--java " + java + ": no such program; Garrison needs Java 17 or newer");
-  }
-
-  @Test
-  void aFolderOfAJdkWillDo() throws Exception {
-    java = folder.resolve("jdk");
-    assertEquals(1, start(node(FIRST, "a")).size());
-  }
-
-  @Test
-  void anInstallFolderThatCannotBeSaysSo() throws Exception {
-    base = Files.createFile(folder.resolve("file"));
-    assertFailed("--install-dir " + base + ": cannot be written");
-  }
-
-  @Test
-  void anInstallFolderThatOthersCanWriteToIsRefused() throws Exception {
-    Files.createDirectory(base);
-    for (String permissions : List.of("rwxrwx---", "rwx----w-")) {
-      Files.setPosixFilePermissions(base, PosixFilePermissions.fromString(permissions));
-      assertFailed(notOwn(base, permissions, uid()));
-    }
-    Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwxr-x---"));
-    assertEquals(1, start(node(FIRST, "a")).size());
-    close();
-    Path dir = base.resolve(distribution.get().id());
-    Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx-wx---"));
-    assertFailed(notOwn(dir, "rwx-wx---", uid()));
-  }
-
-  @Test
-  void anInstallFolderOfAnotherUserIsRefused() throws Exception {
-    Files.createDirectory(base);
-    Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwx------"));
-    Files.createSymbolicLink(folder.resolve("link"), base);
-    // Whose folder it is cannot be changed here, but who asks can
-    onThePath("id", "#!/bin/sh\necho 4711\n");
-    assertFailed(notOwn(base, "rwx------", uid()));
-    Path real = base;
-    base = folder.resolve("link");
-    assertFailed(notOwn(real, "rwx------", uid()));
-  }
-
-  @Test
-  void anInstallFolderThatEverybodyMayRenameIsRefused() throws Exception {
-    Path open = Files.createDirectory(folder.resolve("open"));
-    base = open.resolve("mine");
-    Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxrwxrwx"));
-    assertFailed(
-        "--install-dir " + base + ": everybody may rename what is in " + open + "; choose another");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"lib/a.jar", "SHA256SUMS", "bin/launch"})
-  void aDamagedInstallationIsReplaced(String damaged) throws Exception {
-    assertEquals(1, start(node(FIRST, "a")).size());
-    close();
-    Path installed = base.resolve(distribution.get().id());
-    byte[] whole = Files.readAllBytes(installed.resolve(damaged));
-    Files.write(installed.resolve(damaged), new byte[0]);
-    assertEquals(1, start(node(FIRST, "a")).size());
-    assertArrayEquals(whole, Files.readAllBytes(installed.resolve(damaged)));
-    assertEquals(2, count("sending the distribution"));
-    assertNothingElseIsInstalled();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"lib/another.jar", "plugins/0/Average.class", ".hidden"})
-  void anInstallationWithAFileMoreIsReplaced(String extra) throws Exception {
-    assertEquals(1, start(node(FIRST, "a")).size());
-    close();
-    Path more = base.resolve(distribution.get().id()).resolve(extra);
-    Files.createDirectories(more.getParent());
-    Files.write(more, new byte[10]);
-    assertEquals(1, start(node(FIRST, "a")).size());
-    assertFalse(Files.exists(more));
-    assertEquals(2, count("sending the distribution"));
-  }
-
-  @Test
-  void anInstallFolderNamedAfterAnIpv6AddressHasNoColon() throws Exception {
-    Path parent = base;
-    base = parent.resolve("%h");
-    assertEquals(1, start(node(FIRST, "::1")).size());
-    assertTrue(Files.isDirectory(parent.resolve("--1")));
-  }
-
-  @Test
-  void anInstallationWithoutItsListOfFilesIsReplacedWhereMoveKnowsNoTargetToo() throws Exception {
-    onThePath("mv", "#!/bin/sh\n[ \"$1\" != -T ] || exit 1\nexec /bin/mv \"$@\"\n");
-    assertEquals(1, start(node(FIRST, "a")).size());
-    close();
-    Files.delete(base.resolve(distribution.get().id()).resolve("SHA256SUMS"));
-    assertEquals(1, start(node(FIRST, "a")).size());
-    assertNothingElseIsInstalled();
-  }
-
-  @Test
-  void anInterruptedInstallationLeavesNothingBehind() throws Exception {
-    // Takes the distribution for longer than it is
-    onThePath("head", "#!/bin/sh\nexec cat\n");
-    Deployment started =
-        deployment(Bootstrap.thisPlatform(), distribution().id(), true, node(FIRST, "a"));
-    started.start();
-    lines.await("sending the distribution");
-    started.close();
-    try (Stream<Path> installed = Files.list(base)) {
-      assertEquals(List.of(), installed.toList());
-    }
-  }
-
-  @Test
-  void oldRestsOfInstallationsAreRemoved() throws Exception {
-    Path old = Files.createDirectories(base.resolve("new-AbCdEf/lib")).getParent();
-    Path young = Files.createDirectories(base.resolve("new-abcdef"));
-    Files.setPosixFilePermissions(base, PosixFilePermissions.fromString("rwx------"));
-    Files.setLastModifiedTime(old, FileTime.from(Instant.now().minus(Duration.ofDays(3))));
-    assertEquals(1, start(node(FIRST, "a")).size());
-    assertFalse(Files.exists(old));
-    assertTrue(Files.exists(young));
-  }
-
-  @Test
-  void theProgramOfAVersionManagerStandsForItsJvm() throws Exception {
-    Path home = java.getParent().getParent();
-    String text =
-        "#!/bin/sh\n[ \"$1\" = -version ] || echo '    java.home = " + home + "'\nexec " + java;
-    Path shim = script("shims/java", text + "\n");
-    java = shim;
-    assertEquals(1, start(node(FIRST, "a")).size());
-    assertEquals(home.toString(), Files.readString(folder.resolve("home-workers:0")).strip());
-  }
-
-  @Test
-  void variablesOfANodeDoNotReachTheScript() throws Exception {
-    for (String name : List.of("platform", "id", "base", "java", "nice", "main", "host", "dir")) {
-      environment.put(name, "x y");
-    }
-    assertEquals(1, start(node(FIRST, "a")).size());
-    assertEquals("x y", Files.readString(folder.resolve("id-workers:0")).strip());
-  }
-
-  @Test
-  void anotherPlatformSaysSo() throws Exception {
-    assertFailed(
-        "this host is "
-            + Bootstrap.thisPlatform()
-            + ", the distribution for Plan9 mips; deploy from such a machine",
-        "Plan9 mips",
-        distribution().id());
-  }
-
-  @Test
-  void damageOnTheWayIsNotInstalled() throws Exception {
-    assertFailed(
-        "the distribution arrived damaged in " + base, Bootstrap.thisPlatform(), "0".repeat(64));
-    try (Stream<Path> installed = Files.list(base)) {
-      assertEquals(List.of(), installed.toList());
-    }
-  }
-
-  @Test
   void aNodeThatCannotStartSaysWhy() throws Exception {
     script("bin/launch", "#!/bin/sh\necho '@garrison failed port 7000 is taken on this host'\n");
     assertFailed("port 7000 is taken on this host");
@@ -548,130 +278,5 @@ class DeploymentTest {
     started.close();
     assertEquals(ImmutableSet.of(), up.get(SECONDS, TimeUnit.SECONDS));
     assertNoProcessIsLeft();
-  }
-
-  private ImmutableSet<TaskId> start(Node... nodes) throws Exception {
-    return start(true, nodes);
-  }
-
-  private ImmutableSet<TaskId> start(boolean restarts, Node... nodes) throws Exception {
-    return deployment(Bootstrap.thisPlatform(), distribution().id(), restarts, nodes)
-        .start()
-        .get(SECONDS, TimeUnit.SECONDS);
-  }
-
-  private Deployment deployment(String platform, String id, boolean restarts, Node... nodes)
-      throws IOException {
-    Bootstrap bootstrap =
-        new Bootstrap(
-            platform, id, base.toString(), java.toString(), ImmutableMap.copyOf(environment));
-    Deployment made =
-        new Deployment(
-            List.of(nodes),
-            new SshLauncher(ssh.toString()),
-            bootstrap,
-            distribution(),
-            new Progress(lines.stream()),
-            patience,
-            restarts,
-            Duration.ofSeconds(15));
-    deployment = Optional.of(made);
-    return made;
-  }
-
-  private Distribution distribution() throws IOException {
-    Distribution made =
-        Distribution.of(folder.resolve("bin"), List.of(folder.resolve("a.jar")), List.of());
-    if (distribution.isPresent()) {
-      distribution.get().close();
-    }
-    distribution = Optional.of(made);
-    return made;
-  }
-
-  private void assertFailed(String reason) throws Exception {
-    assertFailed(reason, Bootstrap.thisPlatform(), distribution().id());
-  }
-
-  private void assertFailed(String reason, String platform, String id) throws Exception {
-    Deployment failing = deployment(platform, id, true, node(FIRST, "a"));
-    assertEquals(ImmutableSet.of(), failing.start().get(SECONDS, TimeUnit.SECONDS));
-    assertEquals("workers:0 on a:7000: failed: " + reason, lines.await("failed"));
-    failing.gone().get(SECONDS, TimeUnit.SECONDS);
-    failing.close();
-  }
-
-  private Node node(TaskId slot, String host) {
-
-    return new Node(
-        slot,
-        HostAndPort.fromParts(host, 7000),
-        false,
-        "some.Main",
-        ImmutableList.of("--slot", slot.toString(), "it's a word"),
-        Optional.of(authority),
-        book);
-  }
-
-  private long count(String part) {
-    return lines.all().stream().filter(line -> line.contains(part)).count();
-  }
-
-  private void kill(TaskId slot) throws IOException {
-    String pid = Files.readString(folder.resolve("pid-" + slot)).strip();
-    assertTrue(ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly());
-  }
-
-  private void assertNoProcessIsLeft() throws Exception {
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(f -> f.getFileName().toString().startsWith("pid-")).toList()) {
-        Optional<ProcessHandle> process =
-            ProcessHandle.of(Long.parseLong(Files.readString(file).strip()));
-        if (process.isPresent()) {
-          process.get().onExit().get(SECONDS, TimeUnit.SECONDS);
-        }
-      }
-    }
-  }
-
-  private void assertNothingElseIsInstalled() throws IOException {
-    try (Stream<Path> installed = Files.list(base)) {
-      assertEquals(
-          List.of(distribution.get().id()),
-          installed.map(file -> file.getFileName().toString()).toList());
-    }
-    try (Stream<Path> inside = Files.list(base.resolve(distribution.get().id()))) {
-      assertEquals(
-          List.of("SHA256SUMS", "bin", "lib"),
-          inside.map(file -> file.getFileName().toString()).sorted().toList());
-    }
-  }
-
-  /** What a host's shell finds before the program of that name. */
-  private void onThePath(String name, String text) throws IOException {
-    script("path/" + name, text);
-    environment.put("PATH", folder.resolve("path") + ":" + System.getenv("PATH"));
-  }
-
-  private Object uid() throws IOException {
-    return Files.getAttribute(base, "unix:uid");
-  }
-
-  private static String notOwn(Path place, String permissions, Object owner) {
-    return "--install-dir "
-        + place
-        + ": others than you can write to it (d"
-        + permissions
-        + ", owner "
-        + owner
-        + "); chmod go-w it if it is yours, or choose another";
-  }
-
-  private Path script(String name, String text) throws IOException {
-    Path file = folder.resolve(name);
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
-    return file;
   }
 }
