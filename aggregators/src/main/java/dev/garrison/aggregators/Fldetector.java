@@ -6,7 +6,7 @@ import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Floats;
 import dev.garrison.aggregators.algorithms.GapStatistic;
 import dev.garrison.aggregators.algorithms.HessianEstimate;
-import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.PredictionErrors;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -56,6 +56,7 @@ public final class Fldetector implements Aggregator, Stateful {
   private final int pairs;
   private final int warmup;
   private final HessianEstimate hessian = new HessianEstimate();
+  private final PredictionErrors predictions = new PredictionErrors();
   private final WorkerRows sent = new WorkerRows();
   private final WorkerRows errors = new WorkerRows();
 
@@ -168,24 +169,9 @@ public final class Fldetector implements Aggregator, Stateful {
       known[i] = sent.has(worker);
       before[i] = sent.of(worker, change.length);
     }
-    double[] finite = new double[known.length];
-    ColumnBlocks.forEach(
-        known.length,
-        1,
-        (i, next, block) -> {
-          finite[i] = known[i] ? error(rows.row(i), before[i], change) : 0;
-          System.arraycopy(rows.row(i), 0, before[i], 0, change.length);
-        });
+    double[] finite = predictions.measureAndKeep(rows.all(), before, change);
+    Arrays.setAll(finite, i -> known[i] ? finite[i] : 0);
     return finite;
-  }
-
-  private static double error(float[] row, float[] before, float[] change) {
-    double squares = 0;
-    for (int c = 0; c < row.length; c++) {
-      double off = (double) row[c] - before[c] - change[c];
-      squares += off * off;
-    }
-    return Math.sqrt(squares);
   }
 
   private float[] difference(float[] a, float[] b) {

@@ -4,18 +4,16 @@ import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.algorithms.Shuffles;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.PieceDistances;
 import dev.garrison.aggregators.kernels.RowMeans;
+import dev.garrison.aggregators.kernels.Spares;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +28,8 @@ import java.util.stream.IntStream;
  * NotEnoughProposalsException}.
  *
  * <p>Inputs are not modified. One call at a time. Cost: that of the other rule, and n·d scattered
- * readings, in parallel over the rows.
+ * readings, in parallel over the rows. Up to p = 4,096, a median or a trimmed mean needs no pieces,
+ * so it runs once and the rows are read in order.
  *
  * <p>Paper: Liu et al. 2023, Byzantine-Robust Learning on Heterogeneous Data via Gradient
  * Splitting, ICML.
@@ -45,11 +44,7 @@ public final class Gas implements Aggregator {
   /** Columns that are gathered at a time, so that a row stays in a cache for many pieces. */
   private static final int GATHERED = 1 << 16;
 
-  /**
-   * Shared, since each node of a graph has a rule of its own and only a few run at a time. Long
-   * pieces are freed when memory is short.
-   */
-  private static final Queue<SoftReference<Scratch>> IDLE = new ConcurrentLinkedQueue<>();
+  private static final Spares<Scratch> SPARES = new Spares<>(Scratch::new);
 
   private final FiniteRows rows;
   private final List<Aggregator> rules;
@@ -82,20 +77,29 @@ public final class Gas implements Aggregator {
     Shuffles.shuffle(order, 0, order.length, seed.derive("gas", proposals.step()).random());
     int[] kept =
         KrumScores.least(
-            scores(proposals.only(IntStream.range(0, rows.count()).map(rows::index).toArray())),
+            scores(
+                proposals.only(IntStream.range(0, rows.count()).map(rows::index).toArray()), out),
             rows.count() - rows.f());
     rows.excludeAllBut(kept);
     RowMeans.mean(rows.select(kept), out);
   }
 
-  private double[] scores(Proposals finite) {
+  /** The vector is scratch. */
+  private double[] scores(Proposals finite, float[] centre) {
     Aggregator rule = rules.get(rules.size() - 1 - rows.f());
-    double[] scores = new double[finite.count()];
     int length = Math.max(0, order.length - 1) / pieces + 1;
+    if (rule instanceof SortingRule && pieces <= PieceDistances.MAXIMUM_PIECES) {
+      rule.aggregate(finite, centre);
+      return SPARES.lend(scratch -> scratch.inPieces.sums(finite.rows(), centre, order, length));
+    }
+    return SPARES.lend(scratch -> scoresOfGathered(finite, rule, length, scratch));
+  }
+
+  private double[] scoresOfGathered(
+      Proposals finite, Aggregator rule, int length, Scratch scratch) {
+    double[] scores = new double[finite.count()];
     int whole = order.length / length;
     int count = Math.max(1, Math.min(whole, GATHERED / length));
-    SoftReference<Scratch> idle = IDLE.poll();
-    Scratch scratch = Optional.ofNullable(idle).map(SoftReference::get).orElseGet(Scratch::new);
     scratch.whole = scratch.whole.shaped(count, scores.length, length);
     for (int first = 0; first < whole; first += count) {
       addScores(finite, rule, first * length, scratch.whole.first(whole - first), scores);
@@ -104,11 +108,11 @@ public final class Gas implements Aggregator {
       scratch.rest = scratch.rest.shaped(1, scores.length, order.length - whole * length);
       addScores(finite, rule, whole * length, scratch.rest, scores);
     }
-    IDLE.offer(new SoftReference<>(scratch));
     return scores;
   }
 
   private static final class Scratch {
+    private final PieceDistances inPieces = new PieceDistances();
     private Pieces whole = Pieces.NONE;
 
     /** The last, shorter piece. */

@@ -3,8 +3,9 @@ package dev.garrison.aggregators;
 import com.google.common.math.Quantiles;
 import com.google.common.math.Stats;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
-import dev.garrison.aggregators.kernels.LargestValues;
 import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.SparseLayers;
+import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Plugin;
@@ -25,8 +26,8 @@ import java.util.stream.IntStream;
  * <p>Requirement: n ≥ 2f + 1. Ties between entries: the lower index stays. A row that is not finite
  * is excluded and spends one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
- * <p>Inputs are not modified. One call at a time. Cost: about ten readings of the rows; memory for
- * n rows.
+ * <p>Inputs are not modified. One call at a time. Cost: four readings of the rows, or seven if many
+ * entries have one size; memory for n rows only if the copies are averaged.
  *
  * <p>Paper: Xu et al. 2025, Achieving Byzantine-Resilient Federated Learning via Layer-Adaptive
  * Sparsified Model Aggregation, WACV.
@@ -94,60 +95,41 @@ public final class Lasa implements Aggregator {
     double[] factors =
         Arrays.stream(lengths).map(length -> length > limit ? limit / length : 1).toArray();
     List<ParameterRanges.Span> spans = ranges.of(out.length);
-    if (copies.length < n || copies[0].length != out.length) {
+    boolean sparse = averaged == Averaged.SPARSE;
+    if (sparse && (copies.length < n || copies[0].length != out.length)) {
       copies = new float[n][out.length];
     }
-    ColumnBlocks.forEach(n, 1, (i, next, block) -> sparsify(rows.row(i), spans, copies[i]));
-    float[][] terms = averaged == Averaged.SPARSE ? copies : rows.all();
+    SparseLayers.Layer[][] layers = new SparseLayers.Layer[n][];
+    ColumnBlocks.forEach(
+        n,
+        1,
+        (i, next, block) ->
+            layers[i] =
+                new SparseLayers()
+                    .measure(rows.row(i), spans, sparsity, sparse ? copies[i] : null));
+    float[][] terms = sparse ? Arrays.copyOf(copies, n) : rows.all();
     BitSet used = new BitSet();
-    for (ParameterRanges.Span span : spans) {
-      int[] kept = kept(span, factors);
-      IntStream.of(kept).forEach(used::set);
-      ColumnBlocks.forEach(
-          span.to() - span.from(),
-          (from, to, block) -> {
-            for (int c = span.from() + from; c < span.from() + to; c++) {
-              double sum = 0;
-              for (int i : kept) {
-                sum += factors[i] * terms[i][c];
-              }
-              out[c] = (float) (sum / kept.length);
-            }
-          });
+    for (int s = 0; s < spans.size(); s++) {
+      int[] kept = kept(layers, s, factors);
+      double[] weights = new double[n];
+      for (int i : kept) {
+        used.set(i);
+        weights[i] = factors[i] / kept.length;
+      }
+      WeightedSums.sum(weights, terms, spans.get(s).from(), spans.get(s).to(), out);
     }
     rows.excludeAllBut(used.stream().toArray());
   }
 
-  private void sparsify(float[] row, List<ParameterRanges.Span> spans, float[] copy) {
-    List<ParameterRanges.Span> others = spans.stream().filter(span -> !span.matrix()).toList();
-    int entries = row.length - others.stream().mapToInt(span -> span.to() - span.from()).sum();
-    System.arraycopy(row, 0, copy, 0, row.length);
-    others.forEach(span -> Arrays.fill(copy, span.from(), span.to(), 0));
-    LargestValues.keep(copy, entries - (int) (sparsity * entries));
-    others.forEach(
-        span -> System.arraycopy(row, span.from(), copy, span.from(), span.to() - span.from()));
-  }
-
-  private int[] kept(ParameterRanges.Span span, double[] factors) {
+  private int[] kept(SparseLayers.Layer[][] layers, int span, double[] factors) {
     int n = factors.length;
     double[] lengths = new double[n];
     double[] purities = new double[n];
-    ColumnBlocks.forEach(
-        n,
-        1,
-        (i, next, block) -> {
-          double squares = 0;
-          int positive = 0;
-          int signed = 0;
-          for (int c = span.from(); c < span.to(); c++) {
-            double value = copies[i][c];
-            squares += value * value;
-            positive += value > 0 ? 1 : 0;
-            signed += value != 0 ? 1 : 0;
-          }
-          lengths[i] = factors[i] * Math.sqrt(squares);
-          purities[i] = signed == 0 ? 0.5 : (double) positive / signed;
-        });
+    for (int i = 0; i < n; i++) {
+      SparseLayers.Layer layer = layers[i][span];
+      lengths[i] = factors[i] * Math.sqrt(layer.squared());
+      purities[i] = layer.signed() == 0 ? 0.5 : (double) layer.positive() / layer.signed();
+    }
     int[] kept =
         IntStream.range(0, n)
             .filter(usual(lengths, ofNorms).and(usual(purities, ofSigns)))

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.Lists;
+import com.google.common.math.Stats;
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.algorithms.Shuffles;
 import dev.garrison.core.PluginRegistry;
@@ -14,6 +15,8 @@ import dev.garrison.core.UserException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -32,21 +35,27 @@ class GasTest extends AggregatorContract {
 
   @Override
   protected double[] oracle(double[][] rows, int f) {
+    return oracle(rows, f, Rows::median);
+  }
+
+  private static double[] oracle(double[][] rows, int f, ToDoubleFunction<double[]> ofSorted) {
     int n = rows.length;
     int d = rows[0].length;
     int[] order = IntStream.range(0, d).toArray();
     Shuffles.shuffle(order, 0, d, new Seed(1).derive("gas", 0).random());
     double[] scores = new double[n];
     for (List<Integer> piece : Lists.partition(Ints.asList(order), (d + 6) / 7)) {
-      double[] median =
-          piece.stream().mapToDouble(c -> Rows.median(Rows.sortedColumn(rows, c))).toArray();
+      double[] centre =
+          piece.stream()
+              .mapToDouble(c -> ofSorted.applyAsDouble(Rows.sortedColumn(rows, c)))
+              .toArray();
       Arrays.setAll(
           scores,
           i ->
               scores[i]
                   + Math.sqrt(
                       Rows.squaredDistance(
-                          median, piece.stream().mapToDouble(c -> rows[i][c]).toArray())));
+                          centre, piece.stream().mapToDouble(c -> rows[i][c]).toArray())));
     }
     return Rows.mean(
         IntStream.range(0, n)
@@ -71,21 +80,48 @@ class GasTest extends AggregatorContract {
         assertThrows(UserException.class, () -> Rules.of("gas,rule:cclip", 5, 1)).getMessage());
   }
 
-  /** Seven pieces are gathered in three turns, or six in two and then a shorter one. */
+  /**
+   * For the average, seven pieces are gathered in three turns, or six in two and then a shorter
+   * one. The other two rules run once.
+   */
   @Test
   void longRowsGiveWhatTheOracleGives() {
+    Map<String, ToDoubleFunction<double[]>> rules =
+        Map.of(
+            "median", Rows::median,
+            "trimmed-mean", sorted -> Stats.meanOf(Arrays.copyOfRange(sorted, 3, 6)),
+            "average", sorted -> Stats.meanOf(sorted));
     for (int d : new int[] {140_000, 140_003}) {
       float[][] rows = Rows.random(d, 9, d);
-      float[] out = new float[d];
-      new Gas(new Cohort(9, 4), new Seed(1), REGISTRY, PluginSpec.of("median"), 7)
-          .aggregate(Proposals.of(rows), out);
-      assertArrayEquals(
-          oracle(Rows.wide(rows), 4), Rows.wide(new float[][] {out})[0], 1e-5, "seed and d " + d);
+      rules.forEach(
+          (name, ofSorted) -> {
+            float[] out = new float[d];
+            new Gas(new Cohort(9, 3), new Seed(1), REGISTRY, PluginSpec.of(name), 7)
+                .aggregate(Proposals.of(rows), out);
+            assertArrayEquals(
+                oracle(Rows.wide(rows), 3, ofSorted),
+                Rows.wide(new float[][] {out})[0],
+                1e-5,
+                name + ", seed and d " + d);
+          });
     }
   }
 
   @Test
   void takesRowsWithoutColumns() {
     assertEquals(0, Rules.of("gas,p:1", 3, 1).aggregate(new float[3][0]).length);
+    assertEquals(0, Rules.of("gas,p:1,rule:average", 3, 1).aggregate(new float[3][0]).length);
+  }
+
+  /** Both numbers of pieces give pieces of three columns, but only the greater one is gathered. */
+  @Test
+  void gatheredPiecesGiveTheSame() {
+    float[][] rows = Rows.random(5, 9, 10_000);
+    rows[1][7] = Float.NaN;
+    Arrays.fill(rows[2], -Float.MAX_VALUE);
+    assertArrayEquals(
+        Rules.of("gas,p:4096", 9, 4).aggregate(rows),
+        Rules.of("gas,p:4097", 9, 4).aggregate(rows),
+        "seed 5");
   }
 }

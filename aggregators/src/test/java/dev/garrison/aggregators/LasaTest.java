@@ -18,7 +18,7 @@ class LasaTest extends AggregatorContract {
         "lasa",
         "n >= 2f + 1",
         cohort -> new Lasa(cohort, ParameterRanges.whole(), 0.3, 1, 1, Lasa.Averaged.CLIPPED),
-        0xf6ca005e);
+        0xbe1dd1ea);
   }
 
   @Override

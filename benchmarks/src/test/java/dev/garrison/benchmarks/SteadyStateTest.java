@@ -23,9 +23,6 @@ import org.junit.jupiter.api.Test;
 class SteadyStateTest {
   private static final int D = 100_000;
 
-  /** Bytes of small objects for the 1000 calls of its inner rule, whatever d is. */
-  private static final int GAS_PIECES = 1_800_000;
-
   @Test
   void noRuleAllocatesARowPerStep() {
     Map<String, Long> bytes = new TreeMap<>();
@@ -36,12 +33,7 @@ class SteadyStateTest {
           .forEach(
               Rows.random(12, D),
               1,
-              (name, call) ->
-                  bytes.put(
-                      name,
-                      oneThread
-                          .submit(() -> minimumBytes(call, name.equals("gas") ? GAS_PIECES : 0))
-                          .join()),
+              (name, call) -> bytes.put(name, oneThread.submit(() -> minimumBytes(call)).join()),
               refusal -> assertTrue(refusal.contains("decode"), refusal));
     } finally {
       oneThread.shutdown();
@@ -51,13 +43,13 @@ class SteadyStateTest {
   }
 
   /** Histories fill up first, and vectors are objects until the JIT has compiled a kernel. */
-  private static long minimumBytes(Runnable call, int allowed) {
+  private static long minimumBytes(Runnable call) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long minimum = Long.MAX_VALUE;
     for (int step = 0; step < 1000 && minimum >= Float.BYTES * D; step++) {
       long before = threads.getCurrentThreadAllocatedBytes();
       call.run();
-      minimum = Math.min(minimum, threads.getCurrentThreadAllocatedBytes() - before - allowed);
+      minimum = Math.min(minimum, threads.getCurrentThreadAllocatedBytes() - before);
     }
     return minimum;
   }
@@ -67,8 +59,8 @@ class SteadyStateTest {
   void gasKeepsItsLongPieces() {
     float[][] rows = Rows.random(12, 210_001);
     float[] out = new float[rows[0].length];
-    Aggregator gas = Rules.of("gas,p:3", 12, 1);
-    long bytes = minimumBytes(() -> gas.aggregate(Proposals.of(rows), out), 0);
+    Aggregator gas = Rules.of("gas,p:3,rule:average", 12, 1);
+    long bytes = minimumBytes(() -> gas.aggregate(Proposals.of(rows), out));
     assertTrue(bytes < Float.BYTES * D, bytes + " bytes");
   }
 
@@ -79,7 +71,7 @@ class SteadyStateTest {
   void nnmOfManyRowsAllocatesNoRow() {
     float[][] rows = Rows.random(48, D);
     Nnm nnm = new Nnm(new Cohort(rows.length, 16));
-    long bytes = minimumBytes(() -> nnm.apply(Proposals.of(rows)), 0);
+    long bytes = minimumBytes(() -> nnm.apply(Proposals.of(rows)));
     assertTrue(bytes < Float.BYTES * D, bytes + " bytes");
   }
 }

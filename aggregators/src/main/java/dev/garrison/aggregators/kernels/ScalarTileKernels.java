@@ -116,6 +116,39 @@ final class ScalarTileKernels implements TileKernels {
   }
 
   @Override
+  public int mark(float[] values, int from, int low, int high, int[] marks) {
+    int above = 0;
+    for (int lane = 0; lane < Kernels.LANES; lane++) {
+      int word = 0;
+      for (int k = lane; k < MARKED; k += Kernels.LANES) {
+        int size = Float.floatToRawIntBits(values[from + k]) & Integer.MAX_VALUE;
+        word = (word >>> 1) | (((low - size) ^ (high - size)) & Integer.MIN_VALUE);
+        above += (high - size) >>> 31;
+      }
+      marks[lane] = word;
+    }
+    return above;
+  }
+
+  @Override
+  public void keepAbove(float[] values, int size, int[] counts) {
+    int kept = 0;
+    int negative = 0;
+    int equal = 0;
+    for (int k = 0; k < values.length; k++) {
+      int bits = Float.floatToRawIntBits(values[k]);
+      int gap = size - (bits & Integer.MAX_VALUE);
+      values[k] = Float.intBitsToFloat(bits & (gap >> 31));
+      kept += gap >>> 31;
+      negative += (bits & gap) >>> 31;
+      equal += ((gap - 1) & ~gap) >>> 31;
+    }
+    counts[0] = kept;
+    counts[1] = negative;
+    counts[2] = equal;
+  }
+
+  @Override
   public void widen(float[] row, int from, double[] wide, int length) {
     for (int k = 0; k < length; k++) {
       wide[k] = row[from + k];

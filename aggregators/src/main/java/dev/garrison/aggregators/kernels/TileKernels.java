@@ -7,6 +7,9 @@ import java.util.Optional;
  * them.
  */
 interface TileKernels {
+  /** Elements that {@link #mark} looks at. */
+  int MARKED = Integer.SIZE * Kernels.LANES;
+
   /** Empty where the machine has too few registers for them. */
   Optional<PanelKernels> panels();
 
@@ -54,6 +57,23 @@ interface TileKernels {
    */
   void project(
       float[] row, int from, double[] centre, double[] reference, int length, double[] scratch);
+
+  /**
+   * Finds the elements with low &lt; size ≤ high, a size being the bits without the sign.
+   *
+   * @param marks one word for each of the {@link Kernels#LANES}; bit j is for the lane's element j
+   * @return how many sizes are above high
+   */
+  int mark(float[] values, int from, int low, int high, int[] marks);
+
+  /**
+   * Sets the elements to 0 whose absolute value has no greater bits than {@code size}.
+   *
+   * @param values finite, a multiple of {@link Kernels#LANES}
+   * @param counts receives how many stay, how many of those are negative, and how many had just
+   *     that size
+   */
+  void keepAbove(float[] values, int size, int[] counts);
 
   /** Copies floats to the front of {@code wide}. */
   void widen(float[] row, int from, double[] wide, int length);

@@ -205,6 +205,55 @@ final class VectorTileKernels implements TileKernels {
   }
 
   @Override
+  public int mark(float[] values, int from, int low, int high, int[] marks) {
+    IntVector zero = IntVector.zero(INTS);
+    IntVector lows = IntVector.broadcast(INTS, low);
+    IntVector highs = IntVector.broadcast(INTS, high);
+    IntVector unsigned = IntVector.broadcast(INTS, Integer.MAX_VALUE);
+    int count = 0;
+    for (int lane = 0; lane < Kernels.LANES; lane += WIDTH) {
+      IntVector above = zero;
+      IntVector words = zero;
+      // From the last element down, so that adding a word to itself moves its bits up
+      for (int k = from + MARKED - Kernels.LANES + lane; k >= from; k -= Kernels.LANES) {
+        IntVector size = FloatVector.fromArray(FLOATS, values, k).reinterpretAsInts().and(unsigned);
+        IntVector overHigh = highs.sub(size).lanewise(VectorOperators.LSHR, 31);
+        words =
+            lows.sub(size).lanewise(VectorOperators.LSHR, 31).sub(overHigh).add(words).add(words);
+        above = overHigh.add(above);
+      }
+      zero.add(words).intoArray(marks, lane);
+      count += zero.add(above).reduceLanes(VectorOperators.ADD);
+    }
+    return count;
+  }
+
+  @Override
+  public void keepAbove(float[] values, int size, int[] counts) {
+    IntVector zero = IntVector.zero(INTS);
+    IntVector sizes = IntVector.broadcast(INTS, size);
+    IntVector less = IntVector.broadcast(INTS, size - 1);
+    IntVector unsigned = IntVector.broadcast(INTS, Integer.MAX_VALUE);
+    // Each counts downwards
+    IntVector kept = zero;
+    IntVector negative = zero;
+    IntVector notBelow = zero;
+    for (int k = 0; k < values.length; k += WIDTH) {
+      IntVector bits = FloatVector.fromArray(FLOATS, values, k).reinterpretAsInts();
+      IntVector own = bits.and(unsigned);
+      IntVector above = sizes.sub(own).lanewise(VectorOperators.ASHR, 31);
+      IntVector stays = bits.and(above);
+      stays.reinterpretAsFloats().intoArray(values, k);
+      kept = above.add(kept);
+      negative = stays.lanewise(VectorOperators.ASHR, 31).add(negative);
+      notBelow = less.sub(own).lanewise(VectorOperators.ASHR, 31).add(notBelow);
+    }
+    counts[0] = zero.sub(kept).reduceLanes(VectorOperators.ADD);
+    counts[1] = zero.sub(negative).reduceLanes(VectorOperators.ADD);
+    counts[2] = zero.sub(notBelow).reduceLanes(VectorOperators.ADD) - counts[0];
+  }
+
+  @Override
   public void widen(float[] row, int from, double[] wide, int length) {
     int k = 0;
     // Half of each vector is used: a second species of floats would spoil the JIT's type profiles

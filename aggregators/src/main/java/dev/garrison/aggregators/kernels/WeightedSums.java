@@ -21,7 +21,14 @@ public final class WeightedSums {
    * @param out not a row
    */
   public static void sum(double[] weights, float[][] rows, float[] out) {
-    ColumnBlocks.forEach(out.length, byBlock(weights, rows, out));
+    sum(weights, rows, 0, out.length, out);
+  }
+
+  /** The same over the columns [from, to). The others stay as they are. */
+  public static void sum(double[] weights, float[][] rows, int from, int to, float[] out) {
+    ColumnBlocks.Body body = byBlock(weights, rows, out);
+    ColumnBlocks.forEach(
+        to - from, (start, end, block) -> body.accept(from + start, from + end, block));
   }
 
   /** The work of {@link #sum} on one block of {@link ColumnBlocks#COLUMNS}. */
