@@ -1,12 +1,20 @@
 package dev.garrison.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
 import org.junit.jupiter.api.Test;
@@ -64,6 +72,17 @@ class BenchmarkOptionsTest {
     assertTrue(
         outcome.out().matches("(?s).*1 sizes: this takes about .*n=5 f=1 d=99:.*"), outcome.out());
     assertTrue(Files.exists(folder.resolve("figure.png")));
+  }
+
+  @Test
+  void aRuleThatRefusesTheSizesIsNamedOnce() {
+    List<String> refusals = new ArrayList<>();
+    try (PluginRegistry registry =
+        PluginRegistry.load(List.of(Aggregator.KIND, PreAggregator.KIND), List.of())) {
+      new RuleTimer(registry, Optional.of(List.of("bulyan", "in-parts")))
+          .forEach(Rows.random(12, 1), 4, (name, call) -> fail(name), refusals::add);
+    }
+    assertLinesMatch(List.of("bulyan: needs .*", "in-parts: multi-krum: needs .*"), refusals);
   }
 
   private static void assertRefused(BenchmarkProgram program, String... words) {
