@@ -35,7 +35,7 @@ class GradientComputerTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 4, 7})
   void gradientsHaveTheSameBitsHoweverManyThreadsCompute(int threads) throws Exception {
-    for (Model model : List.of(new Mlp("100"), new Cnn(20, 50, 500), new Torchnet())) {
+    for (Model model : List.of(new Mlp("100"), new Cnn(20, 50, 500, Cnn.Init.HE), new Torchnet())) {
       try (Replica replica = replica(model);
           Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
         List<Batch> batches =
@@ -59,7 +59,7 @@ class GradientComputerTest {
     Samples samples = new Samples(IMAGES, 64, SEED);
     List<Batch> batches = List.of(new Samples(IMAGES, SIZE, SEED).batch());
     ExecutorService beside = Executors.newSingleThreadExecutor();
-    try (Replica replica = replica(new Cnn(20, 50, 500));
+    try (Replica replica = replica(new Cnn(20, 50, 500, Cnn.Init.HE));
         Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
       Evaluation expected = replica.evaluate(parameters, samples, 16);
       float[][] alone = compute(replica, parameters, batches, 1);
@@ -80,7 +80,7 @@ class GradientComputerTest {
     List<Batch> batches = List.of(new Samples(IMAGES, SIZE, SEED).batch());
     float[][][] gradients = new float[2][][];
     for (int i = 0; i < 2; i++) {
-      try (Replica replica = replica(new Cnn(20, 50, 500));
+      try (Replica replica = replica(new Cnn(20, 50, 500, Cnn.Init.HE));
           Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
         gradients[i] = compute(replica, parameters, batches, 1);
       }
@@ -91,7 +91,7 @@ class GradientComputerTest {
   @Test
   void leavesNoNativeMemoryBehind() {
     Batch batch = new Samples(IMAGES, SIZE, SEED).batch();
-    try (Replica replica = replica(new Cnn(20, 50, 500));
+    try (Replica replica = replica(new Cnn(20, 50, 500, Cnn.Init.HE));
         GradientComputer lane = replica.lane(SIZE)) {
       float[] values = replica.initialParameters(new Seed(SEED));
       float[] out = new float[values.length];

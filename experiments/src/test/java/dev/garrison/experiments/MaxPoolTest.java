@@ -16,7 +16,7 @@ class MaxPoolTest {
   @Test
   void graphsHaveTheOperationsThatOneDnnComputes() {
     DataShape data = new DataShape(ImmutableList.of(28, 28, 1), 10);
-    try (ModelGraph model = new ModelGraph(new Cnn(2, 3, 4), data, 0, 0)) {
+    try (ModelGraph model = new ModelGraph(new Cnn(2, 3, 4, Cnn.Init.HE), data, 0, 0)) {
       assertEquals(
           Set.of("MaxPool", "MaxPoolGrad"),
           Streams.stream(model.graph().operations())
@@ -30,7 +30,7 @@ class MaxPoolTest {
   @Test
   void imagesArePooledBeforeTheyAreRectified() {
     DataShape data = new DataShape(ImmutableList.of(28, 28, 1), 10);
-    try (ModelGraph model = new ModelGraph(new Cnn(2, 3, 4), data, 0, 0)) {
+    try (ModelGraph model = new ModelGraph(new Cnn(2, 3, 4, Cnn.Init.HE), data, 0, 0)) {
       assertEquals(
           Set.of("MaxPool"),
           Streams.stream(model.graph().operations())

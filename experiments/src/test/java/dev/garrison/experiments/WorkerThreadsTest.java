@@ -38,7 +38,7 @@ class WorkerThreadsTest {
           IntStream.range(0, 8)
               .mapToObj(i -> new Samples(images, GradientComputerTest.SIZE, SEED + i).batch())
               .toList();
-      try (Replica replica = new Replica(new Cnn(20, 50, 500), images, options);
+      try (Replica replica = new Replica(new Cnn(20, 50, 500, Cnn.Init.HE), images, options);
           Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
         float[][] alone = GradientComputerTest.compute(replica, parameters, batches, 1);
         for (int round = 0; round < 5; round++) {

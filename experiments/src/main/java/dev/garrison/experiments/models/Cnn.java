@@ -13,6 +13,15 @@ import dev.garrison.core.Plugin;
     name = "cnn",
     summary = "Two 5x5 convolutions (20, 50), each rectified then pooled, dense 500")
 public final class Cnn extends LayeredModel {
+  /** How the weights begin. */
+  public enum Init {
+    /** Kernels by He, the last by Glorot; biases at zero. */
+    HE,
+    /** Kernels and biases uniform on ±1/√fanIn, which is PyTorch's default. */
+    PYTORCH
+  }
+
+  private final Init init;
   private final int conv1;
   private final int conv2;
   private final int dense1;
@@ -21,6 +30,7 @@ public final class Cnn extends LayeredModel {
    * @param conv1 filters of the first convolution, at least 1
    * @param conv2 filters of the second, at least 1
    * @param dense1 units of the hidden dense layer, at least 1
+   * @param init how the weights begin
    */
   public Cnn(
       @Arg(name = "conv1", value = "20", min = 1, help = "filters of the first convolution")
@@ -28,7 +38,13 @@ public final class Cnn extends LayeredModel {
       @Arg(name = "conv2", value = "50", min = 1, help = "filters of the second convolution")
           int conv2,
       @Arg(name = "dense1", value = "500", min = 1, help = "units of the hidden dense layer")
-          int dense1) {
+          int dense1,
+      @Arg(
+              name = "init",
+              value = "he",
+              help = "first weights; pytorch has smaller ones, as in ByzFL")
+          Init init) {
+    this.init = init;
     this.conv1 = conv1;
     this.conv2 = conv2;
     this.dense1 = dense1;
@@ -36,7 +52,7 @@ public final class Cnn extends LayeredModel {
 
   @Override
   protected Layers layers(DataShape data) {
-    return Layers.none()
+    return Layers.none(init == Init.HE ? WeightInit.ZERO_BIAS : WeightInit.FAN_IN_UNIFORM)
         .conv("conv1", 5, conv1)
         .relu()
         .maxPool()

@@ -9,13 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Weight;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class CnnTest extends ModelContract {
   CnnTest() {
-    super(() -> new Cnn(20, 50, 500), IMAGES, 431_080);
+    super(() -> new Cnn(20, 50, 500, Cnn.Init.HE), IMAGES, 431_080);
   }
 
   @Override
@@ -41,7 +43,7 @@ class CnnTest extends ModelContract {
             ImmutableList.of(120),
             ImmutableList.of(120, 10),
             ImmutableList.of(10)),
-        new Cnn(5, 12, 120)
+        new Cnn(5, 12, 120, Cnn.Init.HE)
             .weights(IMAGES).stream().map(Weight::shape).collect(ImmutableList.toImmutableList()));
   }
 
@@ -52,5 +54,17 @@ class CnnTest extends ModelContract {
     assertFalse(model().fits(new DataShape(ImmutableList.of(28, 28), 10)));
     assertFalse(model().fits(new DataShape(ImmutableList.of(28, 28, 1), 0)));
     assertFalse(model().fits(POINTS));
+  }
+
+  @Test
+  void canStartAsPyTorchDoes() {
+    int fanIn = 0;
+    for (Weight weight : new Cnn(20, 50, 500, Cnn.Init.PYTORCH).weights(IMAGES)) {
+      float[] values = new float[weight.size()];
+      weight.initializer().fill(new SplittableRandom(3), values, 0, values.length);
+      // A bias follows its kernel
+      fanIn = weight.shape().size() > 1 ? values.length / Iterables.getLast(weight.shape()) : fanIn;
+      checkFanInUniform(weight.name(), values, fanIn);
+    }
   }
 }

@@ -51,7 +51,7 @@ Gaussian random,mean:<mu=0>,std:<sigma=1>
 LabelFlipping label-flip
 NoAttack none
 fc_mnist mlp
-cnn_mnist cnn
+cnn_mnist cnn,init:pytorch
 logreg_mnist logistic
 ResNet18 cifar-resnet,depth:18
 ResNet34 cifar-resnet,depth:34
@@ -77,6 +77,8 @@ dirichlet_niid dirichlet,alpha:<distribution_parameter=1>
           "The optimal attacks search on both sides of the honest mean here, so they can do more harm.",
           "logreg_mnist",
           "logreg_mnist has a softmax here, and sigmoids in ByzFL.",
+          "fc_mnist|logreg_mnist",
+          "fc_mnist and logreg_mnist start with greater weights here than in ByzFL.",
           "MoNNA",
           "MoNNA trusts worker 0.");
 
