@@ -15,6 +15,7 @@ class PredictionErrorsTest {
       float[][] last = {LongRows.NORMAL.row(3, d), LongRows.SIGNS.row(4, d)};
       float[] change = LongRows.NORMAL.row(5, d);
       double[] expected = {error(rows[0], last[0], change), error(rows[1], last[1], change)};
+      // The errors are up to 2e5, where a double has steps of 3e-11
       assertArrayEquals(expected, errors.measureAndKeep(rows, last, change), 1e-9, "d " + d);
       assertArrayEquals(rows, last);
     }

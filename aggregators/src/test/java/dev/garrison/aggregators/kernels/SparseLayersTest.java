@@ -46,6 +46,7 @@ class SparseLayersTest {
         double[] left =
             IntStream.range(span.from(), span.to()).mapToDouble(c -> expected[c]).toArray();
         double squared = Arrays.stream(left).map(x -> x * x).sum();
+        // Two orders of a sum in double; a sum in float would be off by about 1e-7
         assertEquals(squared, layers[s].squared(), 1e-13 * squared, what);
         assertEquals(Arrays.stream(left).filter(x -> x > 0).count(), layers[s].positive(), what);
         assertEquals(Arrays.stream(left).filter(x -> x != 0).count(), layers[s].signed(), what);
