@@ -41,6 +41,7 @@
     <batik.version>1.19</batik.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-cli.version>1.10.0</commons-cli.version>
+    <hipparchus.version>4.1</hipparchus.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <errorprone.version>2.42.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
@@ -188,6 +189,12 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <!-- For its Mersenne Twister, which can be seeded both as PyTorch's and as Python's -->
+        <groupId>org.hipparchus</groupId>
+        <artifactId>hipparchus-core</artifactId>
+        <version>${hipparchus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tensorflow</groupId>

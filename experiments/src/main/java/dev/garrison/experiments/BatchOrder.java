@@ -6,6 +6,8 @@ public enum BatchOrder {
   SHUFFLED,
   /** Each epoch has the same random order. */
   REPLAYED,
+  /** Each epoch has the order of the shard, without the examples after its last whole batch. */
+  GIVEN,
   /**
    * A batch begins at a random example and goes on in the dataset's order. Neighbours in a file are
    * often alike, so the gradients are noisier.

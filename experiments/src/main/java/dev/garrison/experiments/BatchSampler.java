@@ -41,9 +41,11 @@ public final class BatchSampler implements AutoCloseable {
     }
     this.stream =
         data.stream(
-            order == BatchOrder.CONSECUTIVE
-                ? new Stretches(shard, seed)
-                : new Epochs(shard, seed, order == BatchOrder.SHUFFLED));
+            switch (order) {
+              case SHUFFLED, REPLAYED -> new Epochs(shard, seed, order == BatchOrder.SHUFFLED);
+              case GIVEN -> new WholeBatches(shard, seed);
+              case CONSECUTIVE -> new Stretches(shard, seed);
+            });
   }
 
   /**

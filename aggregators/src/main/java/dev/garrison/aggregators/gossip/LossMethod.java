@@ -18,4 +18,16 @@ public non-sealed interface LossMethod extends PeerAlgorithm {
    * @param out the node's next model but for its own step, length d; none of the rows seen
    */
   void mix(Neighbourhood seen, double ownLoss, int[] candidates, double[] losses, float[] out);
+
+  /** Whether a node also makes its step before it sends its model. */
+  default boolean stepsTwice() {
+    return false;
+  }
+
+  /**
+   * Rate of a further step, along the gradient of the node's model on the trial batch; 0 for none.
+   */
+  default float trialRate() {
+    return 0;
+  }
 }

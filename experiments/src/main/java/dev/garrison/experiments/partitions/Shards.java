@@ -67,4 +67,11 @@ final class Shards {
     }
     return members;
   }
+
+  /** Every {@code hands}-th of the examples, from the one at index {@code hand} on. */
+  static int[] dealt(int[] examples, int hands, int hand) {
+    return IntStream.rangeClosed(0, (examples.length - 1 - hand) / hands)
+        .map(turn -> examples[hand + turn * hands])
+        .toArray();
+  }
 }

@@ -97,7 +97,7 @@ class DatasetExperimentTest {
   void anUnknownPartitionListsThePartitions() {
     assertEquals(
         "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: class-groups, classes,"
-            + " consecutive, dirichlet, holdout, iid, overlapping-classes, replayed, similarity, sorted",
+            + " consecutive, dirichlet, holdout, iid, overlapping-classes, pytorch-halves, pytorch-iid, replayed, similarity, sorted",
         failure("linreg,model:for-tables,partition:dirichlett"));
   }
 

@@ -16,7 +16,7 @@ class GossipnetTest extends ModelContract {
   private static final int MASKS = 7;
 
   GossipnetTest() {
-    super(() -> new Gossipnet(OptionalInt.of(MASKS)), IMAGES, 1_199_882);
+    super(() -> new Gossipnet(OptionalInt.of(MASKS), OptionalInt.empty()), IMAGES, 1_199_882);
   }
 
   @Override

@@ -18,12 +18,26 @@ import java.util.stream.IntStream;
     summary = "near models that are as good on the node's own data",
     paper = "Guo et al. 2020, Towards Byzantine-resilient Learning in Decentralized Systems")
 public final class Mozi implements LossMethod {
+  /** Which candidate counts if none is as good as the node's own model. */
+  public enum Fallback {
+    /** The one with the minimum loss, as in the paper. */
+    BEST,
+    /** The nearest one. */
+    NEAREST
+  }
+
   private final double share;
   private final double own;
+  private final Fallback fallback;
+  private final boolean stepsTwice;
+  private final float trialRate;
 
   /**
    * @param share ρ, the share of the neighbours that may be honest
    * @param own α
+   * @param fallback this and the next two give the variants that He, Karimireddy and Jaggi 2022 ran
+   * @param stepsTwice see {@link #stepsTwice}
+   * @param trialRate see {@link #trialRate}
    */
   public Mozi(
       @Arg(
@@ -39,9 +53,27 @@ public final class Mozi implements LossMethod {
               min = 0,
               max = 1,
               help = "how much a node keeps of its own model")
-          double own) {
+          double own,
+      @Arg(name = "fallback", value = "best", help = "which model counts if none is good enough")
+          Fallback fallback,
+      @Arg(
+              name = "step-twice",
+              value = "false",
+              help = "whether a node makes its step both before and after mixing")
+          boolean stepsTwice,
+      @Arg(
+              name = "trial-rate",
+              value = "0",
+              min = 0,
+              max = 1,
+              help =
+                  "learning rate of a further step on the trial batch, which replay does not repeat")
+          double trialRate) {
     this.share = share;
     this.own = own;
+    this.fallback = fallback;
+    this.stepsTwice = stepsTwice;
+    this.trialRate = (float) trialRate;
   }
 
   @Override
@@ -56,7 +88,7 @@ public final class Mozi implements LossMethod {
     int[] good = IntStream.range(0, losses.length).filter(k -> losses[k] <= ownLoss).toArray();
     if (good.length == 0 && losses.length > 0) {
       int best = 0;
-      for (int k = 1; k < losses.length; k++) {
+      for (int k = 1; fallback == Fallback.BEST && k < losses.length; k++) {
         best = losses[k] < losses[best] || Double.isNaN(losses[best]) ? k : best;
       }
       good = new int[] {best};
@@ -66,5 +98,15 @@ public final class Mozi implements LossMethod {
       shares[candidates[k]] = (1 - own) / good.length;
     }
     Shares.add(seen, shares, out);
+  }
+
+  @Override
+  public boolean stepsTwice() {
+    return stepsTwice;
+  }
+
+  @Override
+  public float trialRate() {
+    return trialRate;
   }
 }

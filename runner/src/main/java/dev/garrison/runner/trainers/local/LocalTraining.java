@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,14 +73,21 @@ public final class LocalTraining implements Stateful, AutoCloseable {
   private final ExecutorService threads;
   private final int parallelism;
   private final int dimension;
+  private final OptionalInt replay;
 
   /**
    * @param nodes those that have a model
    * @param replica closed by the caller, after this
    * @param parallelism number of gradients computed at a time, at least 1
+   * @param replay number of steps after which the nodes start again with step 0; empty for never
    */
   public LocalTraining(
-      ImmutableList<LogicalWorker> nodes, Experiment experiment, Replica replica, int parallelism) {
+      ImmutableList<LogicalWorker> nodes,
+      Experiment experiment,
+      Replica replica,
+      int parallelism,
+      OptionalInt replay) {
+    this.replay = replay;
     this.nodes = nodes;
     this.parallelism = parallelism;
     this.dimension = replica.dimension();
@@ -112,19 +120,28 @@ public final class LocalTraining implements Stateful, AutoCloseable {
 
   /**
    * Each node's loss at its model on its batch of a step, by id. Only for nodes without a momentum
-   * or an attack.
+   * or an attack. A node whose model is null is left out.
    */
   public ImmutableSortedMap<Integer, Done> losses(long step, float[][] models) {
     Payload none = new Payload.Floats(new float[0]);
     return each(
-        node -> new Done(1, compute(node, step, models[node.id()], none).loss(), false, false));
+        node ->
+            models[node.id()] == null
+                ? null
+                : new Done(1, compute(node, step, models[node.id()], none).loss(), false, false));
+  }
+
+  /** Makes one local step of every node, on its batch of that number. */
+  public ImmutableSortedMap<Integer, Done> step(long number, float[][] models, Step step) {
+    return each(node -> steps(node, number, 1, models[node.id()], step));
   }
 
   private WorkerOutcome compute(LogicalWorker node, long step, float[] model, Payload gradient) {
     try (ParameterBuffers.Filling filling = buffers.take()) {
       filling.write(0, model, dimension);
       try (Parameters now = filling.finish()) {
-        return slots.compute(node, step, LocalWork.GRADIENT, now, gradient);
+        long number = replay.isPresent() ? step % replay.getAsInt() : step;
+        return slots.compute(node, number, LocalWork.GRADIENT, now, gradient);
       }
     }
   }

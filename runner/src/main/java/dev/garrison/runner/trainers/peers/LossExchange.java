@@ -2,7 +2,8 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.LossMethod;
 import dev.garrison.aggregators.gossip.Neighbourhood;
-import java.util.Arrays;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.runner.trainers.local.LocalTraining;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -12,24 +13,14 @@ import java.util.stream.IntStream;
  * step that they had found at their own model.
  */
 final class LossExchange implements Exchange {
-  /** Tells how good models are. */
-  @FunctionalInterface
-  interface Judge {
-    /**
-     * Losses on the nodes' batches of a round, by id.
-     *
-     * @param models one for each node
-     */
-    double[] losses(long round, float[][] models);
-  }
 
   private final Network network;
   private final LossMethod method;
-  private final Judge judge;
+  private final LocalTraining judge;
   private final float[][] steps;
   private final float[][] next;
 
-  LossExchange(Network network, LossMethod method, Judge judge, int dimension) {
+  LossExchange(Network network, LossMethod method, LocalTraining judge, int dimension) {
     this.network = network;
     this.method = method;
     this.judge = judge;
@@ -47,8 +38,9 @@ final class LossExchange implements Exchange {
   /** Keeps the step for later. */
   @Override
   public void descend(int node, float[] model, float[] gradient, float rate) {
-    for (int k = 0; k < gradient.length; k++) {
-      steps[node][k] = rate * gradient[k];
+    Vectors.scale(rate, gradient, steps[node], 0, gradient.length);
+    if (method.stepsTwice()) {
+      Vectors.axpy(-1, steps[node], model);
     }
   }
 
@@ -69,11 +61,19 @@ final class LossExchange implements Exchange {
               seen[node] = hearing.at(node, neighbours, models[node], lies.to(node));
               candidates[node] = method.candidates(seen[node]);
             });
-    double[] own = judge.losses(round, models);
+    float extra = method.trialRate();
+    double[] own =
+        byId(
+            extra == 0
+                ? judge.losses(round, models)
+                : judge.step(
+                    round,
+                    models,
+                    (node, model, gradient) -> Vectors.axpy(extra, gradient, steps[node])));
     int most = network.computing().map(node -> candidates[node].length).max().orElse(0);
     double[][] losses = new double[most][];
     for (int k = 0; k < most; k++) {
-      losses[k] = judge.losses(round, candidate(k, models, seen, candidates));
+      losses[k] = byId(judge.losses(round, candidate(k, seen, candidates)));
     }
     network
         .computing()
@@ -87,9 +87,7 @@ final class LossExchange implements Exchange {
                       .mapToDouble(k -> losses[k][node])
                       .toArray(),
                   next[node]);
-              for (int k = 0; k < next[node].length; k++) {
-                next[node][k] -= steps[node][k];
-              }
+              Vectors.axpy(-1, steps[node], next[node]);
             });
     network
         .computing()
@@ -101,9 +99,15 @@ final class LossExchange implements Exchange {
             });
   }
 
-  /** The k-th model that each node tries out; its own where it has fewer. */
-  private float[][] candidate(int k, float[][] models, Neighbourhood[] seen, int[][] candidates) {
-    float[][] some = Arrays.copyOf(models, models.length);
+  private double[] byId(Map<Integer, LocalTraining.Done> trials) {
+    double[] losses = new double[network.nodes()];
+    trials.forEach((node, done) -> losses[node] = done.loss());
+    return losses;
+  }
+
+  /** The k-th model that each node tries out; null where it has fewer. */
+  private float[][] candidate(int k, Neighbourhood[] seen, int[][] candidates) {
+    float[][] some = new float[network.nodes()][];
     network
         .computing()
         .filter(node -> k < candidates[node].length)

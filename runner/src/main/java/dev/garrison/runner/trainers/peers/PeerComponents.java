@@ -157,7 +157,7 @@ final class PeerComponents implements AutoCloseable {
     }
     codec = PeerCodec.of(registry, config.codec(), options.algorithm(), algorithm, network);
     // Last, since they have threads
-    training = training(settings, only);
+    training = training(settings, only, options.replay());
     exchange =
         codec instanceof SparseCodec sparse
             ? new SparseExchange(exchange(algorithm), network, sparse, seed, replica.dimension())
@@ -176,7 +176,7 @@ final class PeerComponents implements AutoCloseable {
                 codec);
   }
 
-  private LocalTraining training(WorkerSettings how, OptionalInt only) {
+  private LocalTraining training(WorkerSettings how, OptionalInt only, OptionalInt replay) {
     return new LocalTraining(
         LogicalWorkers.build(
             registry,
@@ -186,8 +186,8 @@ final class PeerComponents implements AutoCloseable {
             id -> only.isEmpty() || only.getAsInt() == id),
         experiment,
         replica,
-        Math.max(
-            1, Runtime.getRuntime().availableProcessors() / config.numerics().workerThreads()));
+        Math.max(1, Runtime.getRuntime().availableProcessors() / config.numerics().workerThreads()),
+        replay);
   }
 
   private Exchange exchange(PeerAlgorithm algorithm) {
@@ -205,7 +205,7 @@ final class PeerComponents implements AutoCloseable {
   }
 
   /** Tries out models on the nodes' batches, without a momentum or an attack that would notice. */
-  private LossExchange.Judge judge() {
+  private LocalTraining judge() {
     LocalTraining trial =
         training(
             new WorkerSettings(
@@ -215,13 +215,10 @@ final class PeerComponents implements AutoCloseable {
                 Optional.empty(),
                 0,
                 settings.seed()),
+            OptionalInt.empty(),
             OptionalInt.empty());
     judges.add(trial);
-    return (round, models) -> {
-      double[] losses = new double[models.length];
-      trial.losses(round, models).forEach((node, done) -> losses[node] = done.loss());
-      return losses;
-    };
+    return trial;
   }
 
   /** The course of the one node in this process. */

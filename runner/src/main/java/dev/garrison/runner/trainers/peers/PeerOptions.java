@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.peers;
 import dev.garrison.aggregators.gossip.EdgeWeights;
 import dev.garrison.core.Arg;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
 import java.util.OptionalInt;
 
 /**
@@ -19,6 +20,9 @@ import java.util.OptionalInt;
  * @param pace how many times as long as the others some nodes take for a local step
  * @param weightDecay λ in x ← (1 − rate·λ)x at each local step
  * @param spread standard deviation of what is added to each node's first model
+ * @param torchSeed makes node i start at PyTorch's normal numbers of this seed plus i, times the
+ *     spread
+ * @param replay local steps after which a node starts again with its first batch; empty for never
  */
 public record PeerOptions(
     @Arg(name = "graph", value = "ring", help = "who talks to whom") PluginSpec graph,
@@ -77,4 +81,23 @@ public record PeerOptions(
             value = "0",
             min = 0,
             help = "how far apart the nodes' first models are: a standard deviation")
-        double spread) {}
+        double spread,
+    @Arg(
+            name = "pytorch-seed",
+            min = 0,
+            help =
+                "with spread: node i starts at spread times PyTorch's normal numbers of this seed plus i; unset: our own")
+        OptionalInt torchSeed,
+    @Arg(
+            name = "replay",
+            min = 1,
+            help =
+                "local steps after which a node repeats its batches and random draws; unset: never")
+        OptionalInt replay) {
+  /** Refuses a seed for a spread of zero. */
+  public PeerOptions {
+    if (torchSeed.isPresent() && spread == 0) {
+      throw new UserException("pytorch-seed: goes with a spread above 0, like spread:6");
+    }
+  }
+}

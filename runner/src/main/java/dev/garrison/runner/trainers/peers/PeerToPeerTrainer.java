@@ -11,6 +11,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.Weight;
 import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.state.Checkpoint;
@@ -27,10 +28,10 @@ import dev.garrison.runner.trainers.local.MeanModel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SplittableRandom;
 
 /**
  * Trains without a server: every node has a model and data of its own, makes local steps, and then
@@ -72,16 +73,13 @@ public final class PeerToPeerTrainer implements Trainer {
   public void initialize(float[] parameters) {
     double spread = options.spread();
     Seed seed = run.config().numerics().seed();
-    network
-        .computing()
-        .forEach(
-            node -> {
-              models[node] = parameters.clone();
-              SplittableRandom random = seed.derive("spread", node).random();
-              for (int k = 0; spread > 0 && k < parameters.length; k++) {
-                models[node][k] += (float) (spread * random.nextGaussian());
-              }
-            });
+    List<Weight> weights = parts.experiment.model().weights(parts.experiment.train().shape());
+    for (int node : network.computing().toArray()) {
+      models[node] =
+          options.torchSeed().isPresent()
+              ? FirstModels.byTorch(weights, spread, options.torchSeed().getAsInt() + node)
+              : FirstModels.around(parameters, spread, seed.derive("spread", node));
+    }
     renewMean();
   }
 

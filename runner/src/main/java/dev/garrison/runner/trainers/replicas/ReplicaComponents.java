@@ -29,6 +29,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
@@ -158,7 +159,8 @@ final class ReplicaComponents implements AutoCloseable {
                 registry, parts.experiment(), settings, replica.dimension(), id -> true),
             parts.experiment(),
             replica,
-            Math.max(1, Runtime.getRuntime().availableProcessors() / threads));
+            Math.max(1, Runtime.getRuntime().availableProcessors() / threads),
+            OptionalInt.empty());
   }
 
   private Aggregator rule(Cohort heard, int server) {

@@ -1,0 +1,75 @@
+package dev.garrison.runner;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.common.base.Splitter;
+import dev.garrison.testing.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What it takes to repeat the runs of He, Karimireddy and Jaggi 2022. */
+class PublishedGossipTest {
+  private static final String SMALL =
+      " --experiment digits,model:logistic --nb-workers 3 --max-step 6 --learning-rate ";
+
+  @TempDir private Path folder;
+
+  private double[] losses(String options) throws IOException {
+    Path dir = Files.createTempDirectory(folder, "run");
+    List<String> words = new ArrayList<>(List.of("--checkpoint-dir", dir.toString()));
+    Splitter.on(' ')
+        .split(
+            "--seed 4 --no-progress --evaluation-delta -1 --evaluation-period -1 --trainer peer-to-peer,"
+                + options)
+        .forEach(words::add);
+    Outcome outcome = Runs.run(words);
+    assertEquals(0, outcome.status(), outcome.err());
+    return Files.readAllLines(dir.resolve("metrics.csv")).stream()
+        .skip(1)
+        .mapToDouble(line -> Double.parseDouble(Splitter.on(',').splitToList(line).get(2)))
+        .toArray();
+  }
+
+  /**
+   * The authors' log has four decimals. Processors round differently, and ten steps enlarge that.
+   */
+  @Test
+  @Tag("extras")
+  void theDumbbellHasTheLossesOfTheAuthorsLog() throws IOException {
+    String data = System.getenv("GARRISON_DATA_DIR");
+    assumeTrue(
+        data != null && Files.isDirectory(Path.of(data, "mnist")),
+        "GARRISON_DATA_DIR has no MNIST");
+    double[] losses =
+        losses(
+            "graph:dumbbell,weights:constant --experiment mnist,mean:0.1307,std:0.3081"
+                + " --model gossipnet,pytorch-seed:0 --partition pytorch-halves --batch-size 32"
+                + " --nb-workers 20 --learning-rate 0.1 --worker-momentum 0.9 --max-step 11");
+    assertEquals(2.3007, losses[0], 1e-4);
+    assertEquals(1.0214, losses[10], 5e-4);
+  }
+
+  @Test
+  void replayRepeatsTheFirstBatches() throws IOException {
+    assertEquals(2, DoubleStream.of(losses("replay:2" + SMALL + "1e-30")).distinct().count());
+  }
+
+  /** Two steps round differently than one of twice the length. */
+  @Test
+  void withoutMixingEachFurtherStepOfMoziDoublesTheRate() throws IOException {
+    double[] doubled = losses("algorithm:(mozi,alpha:1)" + SMALL + "0.2");
+    assertArrayEquals(
+        doubled, losses("algorithm:(mozi,alpha:1,step-twice:true)" + SMALL + "0.1"), 1e-5);
+    assertArrayEquals(
+        doubled, losses("algorithm:(mozi,alpha:1,trial-rate:0.1)" + SMALL + "0.1"), 1e-5);
+  }
+}
