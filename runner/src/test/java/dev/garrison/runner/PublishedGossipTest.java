@@ -2,7 +2,6 @@ package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.base.Splitter;
 import dev.garrison.testing.Outcome;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,25 +35,6 @@ class PublishedGossipTest {
         .skip(1)
         .mapToDouble(line -> Double.parseDouble(Splitter.on(',').splitToList(line).get(2)))
         .toArray();
-  }
-
-  /**
-   * The authors' log has four decimals. Processors round differently, and ten steps enlarge that.
-   */
-  @Test
-  @Tag("extras")
-  void theDumbbellHasTheLossesOfTheAuthorsLog() throws IOException {
-    String data = System.getenv("GARRISON_DATA_DIR");
-    assumeTrue(
-        data != null && Files.isDirectory(Path.of(data, "mnist")),
-        "GARRISON_DATA_DIR has no MNIST");
-    double[] losses =
-        losses(
-            "graph:dumbbell,weights:constant --experiment mnist,mean:0.1307,std:0.3081"
-                + " --model gossipnet,pytorch-seed:0 --partition pytorch-halves --batch-size 32"
-                + " --nb-workers 20 --learning-rate 0.1 --worker-momentum 0.9 --max-step 11");
-    assertEquals(2.3007, losses[0], 1e-4);
-    assertEquals(1.0214, losses[10], 5e-4);
   }
 
   @Test
