@@ -8,9 +8,7 @@ import dev.garrison.experiments.internal.Draws;
  * the next epoch, so within an epoch every example comes exactly once. A shard may be smaller than
  * a batch. Allocates nothing but a seed when the epoch changes.
  */
-final class Epochs implements BatchPlan {
-  private final int[] shard;
-  private final Seed seed;
+final class Epochs extends ShardPlan {
   private final boolean reshuffles;
   private final int[] order;
   private long epoch = -1;
@@ -19,15 +17,9 @@ final class Epochs implements BatchPlan {
    * @param shard indices of examples, at least one; copied
    */
   Epochs(int[] shard, Seed seed, boolean reshuffles) {
+    super(shard, seed);
     this.reshuffles = reshuffles;
-    this.shard = shard.clone();
-    this.seed = seed;
     this.order = new int[shard.length];
-  }
-
-  @Override
-  public long count() {
-    return Long.MAX_VALUE;
   }
 
   @Override
@@ -38,11 +30,6 @@ final class Epochs implements BatchPlan {
       enter(reshuffles ? position / shard.length : 0);
       indices[slot] = order[(int) (position % shard.length)];
     }
-  }
-
-  @Override
-  public Seed seed(long number) {
-    return seed.derive("batch", number);
   }
 
   private void enter(long wanted) {

@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 /**
  * The very batches of the published dumbbell of clipped gossip. The first half of the workers has
  * the lower half of the classes, and the other workers have the rest. All shards have the same
- * size, so some examples stay unused. The run's seed plays no part. Immutable, any thread.
+ * size, so some examples stay unused. A single worker gets all. The run's seed plays no part.
+ * Immutable, any thread.
  */
 @Plugin(
     name = "pytorch-halves",
@@ -42,6 +43,9 @@ public final class PytorchHalves implements Partition {
     int middle = members.length / 2;
     int[] lower = random.shuffled(Ints.concat(Arrays.copyOf(members, middle)));
     int[] upper = random.shuffled(Ints.concat(Arrays.copyOfRange(members, middle, members.length)));
+    if (workers == 1) {
+      return new int[][] {random.shuffled(Ints.concat(lower, upper))};
+    }
     int hands = (workers + 1) / 2;
     int size = Math.min(lower.length, upper.length) / hands;
     if (size == 0) {

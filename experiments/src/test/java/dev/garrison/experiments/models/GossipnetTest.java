@@ -5,18 +5,26 @@ import static dev.garrison.experiments.models.Oracle.dense;
 import static dev.garrison.experiments.models.Oracle.maxPool;
 import static dev.garrison.experiments.models.Oracle.relu;
 import static dev.garrison.experiments.models.Oracle.times;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
 
 class GossipnetTest extends ModelContract {
   private static final int MASKS = 7;
 
   GossipnetTest() {
     super(() -> new Gossipnet(OptionalInt.of(MASKS), OptionalInt.empty()), IMAGES, 1_199_882);
+  }
+
+  @Test
+  void twoSourcesOfMasksAreRefused() {
+    assertThrows(
+        IllegalArgumentException.class, () -> new Gossipnet(OptionalInt.of(1), OptionalInt.of(0)));
   }
 
   @Override

@@ -5,10 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.NumberedDataset;
+import dev.garrison.experiments.Partition;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PytorchHalvesTest {
+class PytorchHalvesTest extends PartitionContract {
+  @Override
+  Partition partition() {
+    return new PytorchHalves(0);
+  }
+
+  @Override
+  boolean ignoresTheSeed() {
+    return true;
+  }
+
+  @Override
+  boolean mayLeaveExamplesOver() {
+    return true;
+  }
+
   private static int[][] shards(int workers) {
     return new PytorchHalves(0).assign(NumberedDataset.cyclic(30, 3), workers, new Seed(1));
   }

@@ -5,10 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.NumberedDataset;
+import dev.garrison.experiments.Partition;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-class PytorchIidTest {
+class PytorchIidTest extends PartitionContract {
+  @Override
+  Partition partition() {
+    return new PytorchIid(0, OptionalInt.empty());
+  }
+
+  @Override
+  boolean ignoresTheSeed() {
+    return true;
+  }
+
   private static int[][] shards(int workers) {
     return new PytorchIid(0, OptionalInt.of(3))
         .assign(NumberedDataset.cyclic(10, 2), workers, new Seed(1));
