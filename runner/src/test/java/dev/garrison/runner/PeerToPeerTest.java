@@ -59,8 +59,33 @@ class PeerToPeerTest {
         "gossip,exchange:random,pace:3=5"
       })
   void goesOnToTheBit(String algorithm) throws IOException {
+    assertResumesToTheBit(
+        algorithm, EIGHT + " --local-steps 2 --local-learning-rate fixed,initial-rate:0.1");
+  }
+
+  /** Node 3 finds no step in the first round after the resume. */
+  @ParameterizedTest
+  @ValueSource(strings = {"mozi", "(mozi,trial-rate:0.1)", "learn"})
+  void aSlowNodeKeepsNoStepThatACheckpointLacks(String algorithm) throws IOException {
+    assertResumesToTheBit(algorithm + ",pace:3=3", EIGHT);
+  }
+
+  /** With α = 1 nobody mixes, so only its own step can move a node. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "0.1"})
+  void aSlowNodeMakesEachStepOnce(String trialRate) throws IOException {
+    String trainer = "pace:3=3,algorithm:(mozi,alpha:1,trial-rate:" + trialRate + ")";
+    List<float[]> after = new ArrayList<>();
+    for (int rounds : new int[] {3, 5, 6}) {
+      run("run" + rounds, trainer, EIGHT + " --max-step " + rounds);
+      after.add(vectors("run" + rounds).get("nodes/model3"));
+    }
+    assertArrayEquals(after.get(0), after.get(1));
+    assertFalse(Arrays.equals(after.get(1), after.get(2)));
+  }
+
+  private void assertResumesToTheBit(String algorithm, String eight) throws IOException {
     String trainer = "graph:double-ring,algorithm:" + algorithm;
-    String eight = EIGHT + " --local-steps 2 --local-learning-rate fixed,initial-rate:0.1";
     Outcome whole = run("whole", trainer, eight + " --max-step 9");
     assertEquals(0, whole.status(), whole.err());
     run("parts", trainer, eight + " --until-step 4");
@@ -192,6 +217,7 @@ class PeerToPeerTest {
     assertError("graph:ring", EIGHT + " --step-timeout 1", "--step-timeout: has no meaning");
     assertError("graph:ring,algorithm:pdmm-isvr", EIGHT, "--local-steps: with this algorithm");
     assertError("graph:double-ring,algorithm:nna,exchange:random", EIGHT, "nna compares a node's");
+    assertError("pytorch-seed:1", EIGHT, "pytorch-seed: goes with a spread above 0");
     assertError("graph:ring,interval:3", EIGHT, "interval: goes with exchange:random");
     assertError("graph:ring,pace:8=2", EIGHT, "pace: expected nodes from 0 to 7");
     assertError("graph:ring,algorithm:ss-clip,tua:1", EIGHT, "write algorithm:(ss-clip,tua:1)");

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
+import com.google.common.primitives.Doubles;
+import dev.garrison.experiments.TorchRandom;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +24,7 @@ class PublishedGossipTest {
 
   @TempDir private Path folder;
 
-  private double[] losses(String options) throws IOException {
+  private Path run(String options) throws IOException {
     Path dir = Files.createTempDirectory(folder, "run");
     List<String> words = new ArrayList<>(List.of("--checkpoint-dir", dir.toString()));
     Splitter.on(' ')
@@ -31,7 +34,11 @@ class PublishedGossipTest {
         .forEach(words::add);
     Outcome outcome = Runs.run(words);
     assertEquals(0, outcome.status(), outcome.err());
-    return Files.readAllLines(dir.resolve("metrics.csv")).stream()
+    return dir;
+  }
+
+  private double[] losses(String options) throws IOException {
+    return Files.readAllLines(run(options).resolve("metrics.csv")).stream()
         .skip(1)
         .mapToDouble(line -> Double.parseDouble(Splitter.on(',').splitToList(line).get(2)))
         .toArray();
@@ -40,6 +47,23 @@ class PublishedGossipTest {
   @Test
   void replayRepeatsTheFirstBatches() throws IOException {
     assertEquals(2, DoubleStream.of(losses("replay:2" + SMALL + "1e-30")).distinct().count());
+  }
+
+  /** Nobody mixes, and the rate is too small to change a bit. */
+  @Test
+  void eachNodeStartsFromPyTorchsSeedPlusItsId() throws IOException {
+    Map<String, float[]> saved =
+        RunFiles.vectors(
+            run("spread:6,pytorch-seed:100,algorithm:(mozi,alpha:1)" + SMALL + "1e-30"));
+    for (int node = 0; node < 3; node++) {
+      float[] model = saved.get("nodes/model" + node);
+      TorchRandom random = new TorchRandom(100 + node);
+      double[] kernelAndBias =
+          Doubles.concat(random.normals(model.length - 10), random.normals(10));
+      for (int k = 0; k < model.length; k++) {
+        assertEquals((float) (6 * kernelAndBias[k]), model[k]);
+      }
+    }
   }
 
   /** Two steps round differently than one of twice the length. */

@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.AgreementMethod;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.UserException;
 import java.util.Map;
 import java.util.Optional;
@@ -9,31 +10,29 @@ import java.util.Optional;
 final class AgreementExchange implements Exchange {
   private final AgreementMethod method;
   private final ModelExchange exchange;
-  private final float[][] steps;
+  private final KeptSteps kept;
 
   AgreementExchange(Network network, AgreementMethod method, int dimension) {
     this.method = method;
     this.exchange = new ModelExchange(network, method.rule());
-    this.steps = new float[network.nodes()][];
-    network.computing().forEach(node -> steps[node] = new float[dimension]);
+    this.kept = new KeptSteps(network, dimension);
   }
 
   /** Keeps the step for later. */
   @Override
   public void descend(int node, float[] model, float[] gradient, float rate) {
-    for (int k = 0; k < gradient.length; k++) {
-      steps[node][k] = rate * gradient[k];
-    }
+    kept.keep(node, rate, gradient);
   }
 
   @Override
   public void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
+    float[][] steps = kept.take();
     for (int k = 0; k <= method.agreements(round); k++) {
       exchange.exchange(round, steps, of(steps, sent), liars);
     }
     for (int node = 0; node < models.length; node++) {
-      for (int k = 0; steps[node] != null && k < steps[node].length; k++) {
-        models[node][k] -= steps[node][k];
+      if (steps[node] != null) {
+        Vectors.axpy(-1, steps[node], models[node]);
       }
     }
     exchange.exchange(round, models, of(models, sent), liars);

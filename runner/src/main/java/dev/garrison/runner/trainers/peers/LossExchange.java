@@ -17,30 +17,24 @@ final class LossExchange implements Exchange {
   private final Network network;
   private final LossMethod method;
   private final LocalTraining judge;
-  private final float[][] steps;
+  private final KeptSteps kept;
   private final float[][] next;
 
   LossExchange(Network network, LossMethod method, LocalTraining judge, int dimension) {
     this.network = network;
     this.method = method;
     this.judge = judge;
-    this.steps = new float[network.nodes()][];
+    this.kept = new KeptSteps(network, dimension);
     this.next = new float[network.nodes()][];
-    network
-        .computing()
-        .forEach(
-            node -> {
-              steps[node] = new float[dimension];
-              next[node] = new float[dimension];
-            });
+    network.computing().forEach(node -> next[node] = new float[dimension]);
   }
 
   /** Keeps the step for later. */
   @Override
   public void descend(int node, float[] model, float[] gradient, float rate) {
-    Vectors.scale(rate, gradient, steps[node], 0, gradient.length);
+    float[] step = kept.keep(node, rate, gradient);
     if (method.stepsTwice()) {
-      Vectors.axpy(-1, steps[node], model);
+      Vectors.axpy(-1, step, model);
     }
   }
 
@@ -61,15 +55,8 @@ final class LossExchange implements Exchange {
               seen[node] = hearing.at(node, neighbours, models[node], lies.to(node));
               candidates[node] = method.candidates(seen[node]);
             });
-    float extra = method.trialRate();
-    double[] own =
-        byId(
-            extra == 0
-                ? judge.losses(round, models)
-                : judge.step(
-                    round,
-                    models,
-                    (node, model, gradient) -> Vectors.axpy(extra, gradient, steps[node])));
+    double[] own = byId(tryOwn(round, models));
+    float[][] steps = kept.take();
     int most = network.computing().map(node -> candidates[node].length).max().orElse(0);
     double[][] losses = new double[most][];
     for (int k = 0; k < most; k++) {
@@ -97,6 +84,14 @@ final class LossExchange implements Exchange {
               models[node] = next[node];
               next[node] = old;
             });
+  }
+
+  /** Each node tries out its own model. A node that has a step may lengthen it by that trial. */
+  private Map<Integer, LocalTraining.Done> tryOwn(long round, float[][] models) {
+    float rate = method.trialRate();
+    return rate == 0
+        ? judge.losses(round, models)
+        : judge.step(round, models, (node, model, gradient) -> kept.extend(node, rate, gradient));
   }
 
   private double[] byId(Map<Integer, LocalTraining.Done> trials) {
