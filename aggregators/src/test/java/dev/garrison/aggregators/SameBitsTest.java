@@ -41,6 +41,7 @@ class SameBitsTest {
   @CsvSource({
     // What a JVM is started with, the kernels it then has
     "-Dgarrison.kernels=scalar, scalar",
+    "-XX:TieredStopAtLevel=1, scalar",
     "-XX:MaxVectorSize=16, vector-128",
     "-XX:MaxVectorSize=32, vector-(128|256)"
   })

@@ -4,8 +4,8 @@ import java.lang.reflect.InvocationTargetException;
 
 /**
  * Chooses the implementation, once: vectors if the JVM was started with {@code --add-modules
- * jdk.incubator.vector}, else the scalar twin. The system property {@code garrison.kernels}, {@code
- * scalar} or {@code vector}, overrides.
+ * jdk.incubator.vector} and has its optimizing compiler, else the scalar twin. The system property
+ * {@code garrison.kernels=scalar} forces the twin.
  */
 final class KernelChoice {
   static final String PROPERTY = "garrison.kernels";
@@ -34,6 +34,8 @@ final class KernelChoice {
             System.Logger.Level.INFO,
             "Garrison computes without vectors; java --add-modules {0} makes its rules faster",
             MODULE);
+      } else if (emulatesVectors()) {
+        reason = "this JVM has no optimizing compiler";
       } else {
         try {
           kernels = vectorized();
@@ -45,6 +47,15 @@ final class KernelChoice {
     }
     log.log(System.Logger.Level.DEBUG, "vector kernels: {0} ({1})", kernels.name(), reason);
     return kernels;
+  }
+
+  /**
+   * Whether HotSpot runs with {@code -XX:TieredStopAtLevel=1} or {@code -Xint}. Every vector is
+   * then an object, and plain loops are several times faster.
+   */
+  private static boolean emulatesVectors() {
+    String mode = System.getProperty("java.vm.info", "");
+    return mode.contains("emulated-client") || mode.contains("interpreted mode");
   }
 
   /** By name: the class must not be linked where the module is absent. */
