@@ -67,8 +67,10 @@
     <sshd.version>2.20.1</sshd.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 
-    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same limit, and says why -->
-    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000</garrison.test.jvm>
+    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same, and says why -->
+    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC</garrison.test.jvm>
+    <!-- More options of Error Prone; .ci/run turns its checks off in the first of two builds -->
+    <garrison.errorprone/>
     <!-- The TensorFlow native library: chosen by the profiles below -->
     <tensorflow.native>linux-x86_64</tensorflow.native>
   </properties>
@@ -362,7 +364,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <!-- JMH generates code in benchmarks -->
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${garrison.errorprone}</arg>
               <arg>-Xlint:all,-processing,-serial,-options</arg>
               <arg>-Xdoclint:all,-missing</arg>
             </compilerArgs>

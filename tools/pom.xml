@@ -92,6 +92,14 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- The many brief processes of sweeps inherit these options; OwnJvm.BRIEF says why -->
+          <argLine>${garrison.test.jvm} -Djava.awt.headless=true -XX:TieredStopAtLevel=1</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- Beside the runner's distribution -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

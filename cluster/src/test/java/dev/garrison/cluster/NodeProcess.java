@@ -7,7 +7,6 @@ import dev.garrison.testing.OwnJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** A worker node in a process of its own, on a loopback port. */
@@ -36,11 +35,8 @@ public final class NodeProcess implements AutoCloseable {
   public static NodeProcess start(int port, Optional<Credentials> credentials, Path folder)
       throws IOException {
     Process process =
-        OwnJvm.with(
-                List.of(OwnJvm.VECTORS),
-                WorkerNode.class,
-                Integer.toString(port),
-                credentials.isPresent() ? "tls" : "plain")
+        OwnJvm.brief(
+                WorkerNode.class, Integer.toString(port), credentials.isPresent() ? "tls" : "plain")
             .directory(folder.toAbsolutePath().toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();

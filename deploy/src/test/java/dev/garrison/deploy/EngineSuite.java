@@ -11,6 +11,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.testing.Engines;
+import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.RunningProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,9 +46,10 @@ public abstract class EngineSuite {
       "--aggregator multi-krum --nb-workers 11 --nb-decl-byz-workers 2 --nb-real-byz-workers 2"
           + " --attack reverse --learning-rate-args initial-rate:0.1 --evaluation-delta -1";
 
-  /** Without a timeout, so that a busy machine changes no bit. */
+  /** A narrow convolutional net. Without a timeout, so that a busy machine changes no bit. */
   protected static final String THIRTY =
-      RUN + " --experiment digits --step-timeout none --max-step 30 --checkpoint-dir run";
+      RUN
+          + " --experiment digits --model cnn,conv1:4,conv2:8 --step-timeout none --max-step 30 --checkpoint-dir run";
 
   /** Without its length and its folder. */
   protected static final String LIGHT =
@@ -88,7 +90,8 @@ public abstract class EngineSuite {
             "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM",
             "1",
             "GARRISON_JAVA_OPTS",
-            "-Djava.io.tmpdir="
+            OwnJvm.BRIEF
+                + " -Djava.io.tmpdir="
                 + folder
                 + " -Dorg.bytedeco.javacpp.cachedir="
                 + System.getProperty("user.home")

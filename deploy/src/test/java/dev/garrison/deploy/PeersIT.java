@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -51,6 +52,8 @@ class PeersIT {
                 "local",
                 "--install-dir",
                 folder.resolve("installed").toString(),
+                "--env",
+                "GARRISON_JAVA_OPTS=" + OwnJvm.BRIEF,
                 "--runner",
                 "--experiment digits,model:logistic --learning-rate-args initial-rate:0.1"
                     + " --max-step 700 --checkpoint-delta 100 --checkpoint-dir run --swap-timeout 1"),

@@ -126,8 +126,7 @@ class ResumeAfterKillTest {
     List<String> all = with(List.of(text), words.toArray(String[]::new));
     all.addAll(List.of("--max-step", "1000000"));
     try (RunningProgram program =
-        new RunningProgram(
-            OwnJvm.with(List.of(OwnJvm.VECTORS), Child.class, all.toArray(String[]::new)))) {
+        new RunningProgram(OwnJvm.brief(Child.class, all.toArray(String[]::new)))) {
       assertTrue(program.await(text).startsWith(text), program.text());
       program.close();
       assertNotEquals(0, program.status());

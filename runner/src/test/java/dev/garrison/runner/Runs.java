@@ -35,8 +35,7 @@ final class Runs {
    * @param starter a command that becomes the one behind it, like nohup
    */
   static RunningProgram start(List<String> starter, List<String> words) throws IOException {
-    ProcessBuilder builder =
-        OwnJvm.with(List.of(OwnJvm.VECTORS), Main.class, words.toArray(String[]::new));
+    ProcessBuilder builder = OwnJvm.brief(Main.class, words.toArray(String[]::new));
     builder.command().addAll(0, starter);
     return new RunningProgram(builder);
   }

@@ -9,7 +9,18 @@ public final class OwnJvm {
   /** The option without which there are scalar kernels only. */
   public static final String VECTORS = "--add-modules=jdk.incubator.vector";
 
+  /**
+   * The option that halves the processor time of a JVM that lives for seconds. It turns off the
+   * optimizing compiler, and so the vector kernels. The bits stay the same.
+   */
+  public static final String BRIEF = "-XX:TieredStopAtLevel=1";
+
   private OwnJvm() {}
+
+  /** A program that computes little; see {@link #BRIEF}. */
+  public static ProcessBuilder brief(Class<?> main, String... words) {
+    return with(List.of(VECTORS, BRIEF), main, words);
+  }
 
   /** A program with a JVM's usual options. */
   public static ProcessBuilder of(Class<?> main, String... words) {

@@ -43,8 +43,7 @@ class RedTeamProcessesTest {
   @BeforeEach
   void startAndWaitForBothProcesses() throws IOException {
     program =
-        OwnJvm.with(
-                List.of(OwnJvm.VECTORS),
+        OwnJvm.brief(
                 RedTeam.class,
                 "--experiment=logreg",
                 "--aggregator=average",

@@ -233,7 +233,7 @@ class StudyResumeTest {
   void goesOnAfterSigkill() throws Exception {
     Path killed = folder.resolve("killed");
     Process process =
-        OwnJvm.with(List.of(OwnJvm.VECTORS), Child.class, words(killed, WORDS))
+        OwnJvm.brief(Child.class, words(killed, WORDS))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     try (BufferedReader out = process.inputReader(UTF_8)) {

@@ -129,7 +129,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   @Test
   void twoSweepsMakeEachRunOnce() throws Exception {
     String[] words = words("'max-step': 5, aggregator: median, seeds: 8", "--processes", "1");
-    try (RunningProgram one = new RunningProgram(OwnJvm.of(Sweep.class, words))) {
+    try (RunningProgram one = new RunningProgram(OwnJvm.brief(Sweep.class, words))) {
       one.await("8 runs");
       sweep(0, words);
       assertEquals(0, one.status(), one::text);
@@ -150,7 +150,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
                 "if (step == 3) new java.io.FileOutputStream(java.io.FileDescriptor.err).write(\"under way\\n\".getBytes());")
             + "'max-step': 99999999, aggregator: median, attack: mine";
     try (RunningProgram sweep =
-        new RunningProgram(OwnJvm.of(Sweep.class, words(grid, "--serve", "127.0.0.1:0")))) {
+        new RunningProgram(OwnJvm.brief(Sweep.class, words(grid, "--serve", "127.0.0.1:0")))) {
       URI page = URI.create(sweep.await("live: ").substring("live: ".length()));
       sweep.await("under way");
       assertTrue(Resources.toString(page.toURL(), UTF_8).contains("1 (begun)"));
