@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All that can be tried without a cluster. */
@@ -62,6 +63,7 @@ class KubernetesIT extends EngineSuite {
    * pods' names.
    */
   @Test
+  @Tag("long")
   void theImageTrainsAsThePodsWouldAndNodesEndWithTheirLease() throws Exception {
     Engines.assume("buildah");
     Path base = Engines.installed("base.tar");

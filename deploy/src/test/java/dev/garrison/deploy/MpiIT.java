@@ -7,6 +7,7 @@ import dev.garrison.testing.Engines;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class MpiIT extends EngineSuite {
 
   /** With the options of AggregaThor's README. */
   @Test
+  @Tag("long")
   void aJobOutlivesARankAndEndsWithItsDeployer() throws Exception {
     mpirun("openmpi");
     Files.write(
@@ -58,6 +60,7 @@ class MpiIT extends EngineSuite {
 
   @ParameterizedTest
   @CsvSource({"openmpi, ''", "mpich, ''", "openmpi, --MPI", "mpich, --MPI"})
+  @Tag("long")
   void theRunIsSavedWhenMpirunAborts(String kind, String transport) throws Exception {
     RunningProgram job =
         start(mpirun(kind) + " -np 3 BIN/garrison-task " + transport + " " + ENDLESS);
@@ -70,6 +73,7 @@ class MpiIT extends EngineSuite {
 
   @ParameterizedTest
   @ValueSource(strings = {"openmpi", "mpich"})
+  @Tag("long")
   void aNodeWithAnMpirunOfItsOwnComesBack(String kind) throws Throwable {
     mpirun(kind);
     RunningProgram job =

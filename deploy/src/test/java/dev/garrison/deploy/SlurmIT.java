@@ -11,6 +11,7 @@ import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real Slurm of four nodes, whose names are loopback addresses. */
@@ -63,6 +64,7 @@ class SlurmIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void aHeterogeneousJobGivesTheSameBits() throws Exception {
     assertSameBits(
         "salloc -N 1 : -N 1 -n 2 -c 1 BIN/deploy --cluster slurm:0 --deploy --id ps:0 --omit --runner '"
@@ -71,6 +73,7 @@ class SlurmIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void theExampleOutlivesAStepAndItsTimeAndSavesWhenItIsCancelled() throws Throwable {
     String job =
         run("sbatch --parsable $GARRISON_HOME/examples/slurm/train.sbatch 10000000 " + LIGHT);

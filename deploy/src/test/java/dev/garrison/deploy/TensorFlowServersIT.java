@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.RunningProgram;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TensorFlowServersIT extends EngineSuite {
@@ -22,6 +23,7 @@ class TensorFlowServersIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void aKilledServerIsMissingAndComesBack() throws Throwable {
     RunningProgram job = start(servers(3, ENDLESS));
     job.await("cluster is up");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Gives the commands of every page, and compares their output with what the page shows. */
 @Tag("process")
+@Tag("long")
 @NeedsFonts
 class PagesAsWrittenIT {
   private static final Pattern SOURCE =

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +85,7 @@ class SparkIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void theNodeOfAKilledExecutorComesBackAndSigtermSaves() throws Throwable {
     startSpark("4");
     RunningProgram job = start(submit(3, "", ENDLESS));
@@ -97,6 +99,7 @@ class SparkIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void aSweepTriesAKilledRunAgain() throws Exception {
     startSpark("3.5");
     RunningProgram job =
