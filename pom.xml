@@ -67,8 +67,8 @@
     <sshd.version>2.20.1</sshd.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 
-    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same, and says why -->
-    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC</garrison.test.jvm>
+    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same limit, and says why -->
+    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000</garrison.test.jvm>
     <!-- More options of Error Prone; .ci/run turns its checks off in the first of two builds -->
     <garrison.errorprone/>
     <!-- The TensorFlow native library: chosen by the profiles below -->
