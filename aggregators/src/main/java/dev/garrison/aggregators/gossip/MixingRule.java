@@ -13,6 +13,14 @@ public non-sealed interface MixingRule extends PeerAlgorithm {
    */
   void mix(Neighbourhood seen, float[] out);
 
+  /**
+   * Whether {@link #mix} is exactly that of the rule {@code gossip}. A trainer may then mix all
+   * nodes in one pass, without calling it.
+   */
+  default boolean isWeightedMean() {
+    return false;
+  }
+
   /** Whether the rule makes sense where a node hears one neighbour at a time. */
   default boolean hearsOneAtATime() {
     return false;

@@ -21,6 +21,11 @@ public final class Gossip implements MixingRule {
   }
 
   @Override
+  public boolean isWeightedMean() {
+    return true;
+  }
+
+  @Override
   public boolean stands(int degree, int byzantine) {
     return byzantine == 0;
   }

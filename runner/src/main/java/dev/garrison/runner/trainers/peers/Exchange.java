@@ -61,6 +61,11 @@ interface Exchange extends Stateful {
    */
   void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars);
 
+  /** The mean of the honest models, if the last {@link #exchange} found it on the way. */
+  default Optional<float[]> mean() {
+    return Optional.empty();
+  }
+
   /**
    * Two nodes exchange, and nobody else.
    *

@@ -14,11 +14,14 @@ import java.util.stream.IntStream;
 final class ModelExchange implements Exchange {
   private final Network network;
   private final MixingRule rule;
+  private final Optional<TiledGossip> tiled;
   private float[][] next = {};
+  private Optional<float[]> mean = Optional.empty();
 
   ModelExchange(Network network, MixingRule rule) {
     this.network = network;
     this.rule = rule;
+    this.tiled = rule.isWeightedMean() ? Optional.of(new TiledGossip(network)) : Optional.empty();
   }
 
   @Override
@@ -29,6 +32,19 @@ final class ModelExchange implements Exchange {
   @Override
   public void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
     prepare(models);
+    mean = tiled.flatMap(all -> all.mix(models, sent, next));
+    if (mean.isEmpty()) {
+      mixOneByOne(round, models, sent, liars);
+    }
+    network.computing().forEach(node -> take(node, models));
+  }
+
+  @Override
+  public Optional<float[]> mean() {
+    return mean;
+  }
+
+  private void mixOneByOne(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
     Hearing hearing = new Hearing(network, round, sent);
     Liars.Lies lies =
         liars
@@ -52,7 +68,6 @@ final class ModelExchange implements Exchange {
         .parallel()
         .forEach(
             node -> mix(hearing, node, neighbours(node), models[node], lies.to(node), next[node]));
-    network.computing().forEach(node -> take(node, models));
   }
 
   @Override

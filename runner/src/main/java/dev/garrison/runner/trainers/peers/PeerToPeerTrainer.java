@@ -128,7 +128,7 @@ public final class PeerToPeerTrainer implements Trainer {
               parts.exchange.descend(node, model, gradient, now);
             });
     long over = System.nanoTime();
-    renewMean();
+    parts.exchange.mean().ifPresentOrElse(mean::set, this::renewMean);
     round++;
     phase = StepPhase.BETWEEN_STEPS;
     long end = System.nanoTime();
