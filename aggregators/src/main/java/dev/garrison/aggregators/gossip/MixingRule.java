@@ -1,5 +1,8 @@
 package dev.garrison.aggregators.gossip;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * Nodes send their models, and mix those of their neighbours into their own. Any thread: several
  * nodes mix at a time.
@@ -12,6 +15,16 @@ public non-sealed interface MixingRule extends PeerAlgorithm {
    * @param out the node's next model, length d; none of the rows seen
    */
   void mix(Neighbourhood seen, float[] out);
+
+  /**
+   * Mixes for several nodes in parallel, with the bits that {@link #mix} gives each.
+   *
+   * @param seen what each of them hears; not modified
+   * @param out their next models, in the same order; none of the rows that any of them sees
+   */
+  default void mixAll(List<Neighbourhood> seen, List<float[]> out) {
+    IntStream.range(0, seen.size()).parallel().forEach(k -> mix(seen.get(k), out.get(k)));
+  }
 
   /**
    * Whether {@link #mix} is exactly that of the rule {@code gossip}. A trainer may then mix all

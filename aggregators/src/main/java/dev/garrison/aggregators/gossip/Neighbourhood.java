@@ -1,7 +1,13 @@
 package dev.garrison.aggregators.gossip;
 
+import com.google.common.base.Suppliers;
+import dev.garrison.aggregators.kernels.ListedDistances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
-import dev.garrison.aggregators.kernels.Vectors;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,7 +24,8 @@ public final class Neighbourhood {
   private final float[][] messages;
   private final double[] weights;
   private final int byzantine;
-  private double[] distances;
+  private Supplier<double[]> squared = Suppliers.memoize(() -> measure(List.of(this)));
+  private int firstDistance;
   private Supplier<Optional<PairwiseDistances>> shared = Optional::empty;
 
   /**
@@ -98,13 +105,28 @@ public final class Neighbourhood {
 
   /** Distance of a message from the node's own model. */
   public double distance(int k) {
-    if (distances == null) {
-      distances = new double[messages.length];
-      for (int i = 0; i < messages.length; i++) {
-        distances[i] = Math.sqrt(Vectors.squaredDistance(own, messages[i]));
-      }
+    return Math.sqrt(squared.get()[firstDistance + Objects.checkIndex(k, messages.length)]);
+  }
+
+  /** The first of them that is asked for a {@link #distance} will measure those of all. */
+  static void measureTogether(List<Neighbourhood> all) {
+    Supplier<double[]> together = Suppliers.memoize(() -> measure(all));
+    int first = 0;
+    for (Neighbourhood one : all) {
+      one.squared = together;
+      one.firstDistance = first;
+      first += one.count();
     }
-    return distances[k];
+  }
+
+  private static double[] measure(List<Neighbourhood> all) {
+    List<float[]> owns = new ArrayList<>();
+    List<float[]> heard = new ArrayList<>();
+    for (Neighbourhood one : all) {
+      owns.addAll(Collections.nCopies(one.count(), one.own));
+      heard.addAll(Arrays.asList(one.messages));
+    }
+    return ListedDistances.squared(owns, heard);
   }
 
   /**

@@ -75,7 +75,7 @@ public final class Vectors {
     }
   }
 
-  private static void checkLengths(float[] a, float[] b) {
+  static void checkLengths(float[] a, float[] b) {
     if (a.length != b.length) {
       throw new IllegalArgumentException(
           "expected vectors of equal length, got " + a.length + " and " + b.length);

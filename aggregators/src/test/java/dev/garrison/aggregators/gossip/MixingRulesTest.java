@@ -2,6 +2,7 @@ package dev.garrison.aggregators.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.Doubles;
@@ -15,6 +16,7 @@ import dev.garrison.core.Seed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against numbers from an independent simulation in double precision, and hand-made ones. */
 class MixingRulesTest {
@@ -52,6 +55,59 @@ class MixingRulesTest {
     double[] weights = new double[count];
     Arrays.fill(weights, 1.0 / (count + 1));
     return weights;
+  }
+
+  /** Nodes of different degree, with a common lie and a value whose offsets overflow a float. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "gossip",
+        "gts",
+        "cs-plus",
+        "ss-clip",
+        "ss-clip,tau:3",
+        "nna",
+        "monna",
+        "ios",
+        "faba",
+        "rfa"
+      })
+  void allNodesTogetherGetTheBitsOfEachAlone(String spec) {
+    int d = 5003;
+    SplittableRandom random = new SplittableRandom(7);
+    float[][] rows = new float[9][d];
+    for (int i = 0; i < rows.length; i++) {
+      for (int k = 0; k < d; k++) {
+        rows[i][k] = (float) ((1 + i % 4) * random.nextDouble());
+      }
+    }
+    rows[2][3000] = -3e38f;
+    rows[6][3000] = 3e38f;
+    rows[8] = rows[7];
+    IntFunction<Neighbourhood> heard =
+        node -> {
+          int[] ids = IntStream.range(node / 2, rows.length).filter(id -> id != node).toArray();
+          float[][] messages = IntStream.of(ids).mapToObj(id -> rows[id]).toArray(float[][]::new);
+          return new Neighbourhood(node, 4, rows[node], ids, messages, equal(ids.length), 2);
+        };
+    float[][] alone = new float[7][d];
+    for (int node = 0; node < alone.length; node++) {
+      rule(spec).mix(heard.apply(node), alone[node]);
+    }
+    float[][] together = new float[alone.length][d];
+
+    rule(spec).mixAll(IntStream.range(0, alone.length).mapToObj(heard).toList(), List.of(together));
+
+    assertArrayEquals(alone, together);
+    rule(spec).mixAll(List.of(), List.of());
+  }
+
+  @Test
+  void aRuleThatGivesTooFewSharesIsRefused() {
+    WeightingRule rule = seen -> new double[0];
+    Neighbourhood seen =
+        new Neighbourhood(0, 0, new float[1], new int[] {1}, new float[1][1], equal(1), 0);
+    assertThrows(IllegalArgumentException.class, () -> rule.mix(seen, new float[1]));
   }
 
   /** Own value 0, neighbours 1, 2, 4 and 10, all of weight 1/5. */

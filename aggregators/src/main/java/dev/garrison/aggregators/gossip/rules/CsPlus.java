@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
 
 /**
@@ -13,13 +13,13 @@ import dev.garrison.core.Plugin;
     name = "cs-plus",
     summary = "gossip clipped to the distance of the nearest messages",
     paper = "Gaucher, Dieuleveut, Hendrikx 2025, Byzantine-Robust Gossip, ICML")
-public final class CsPlus implements MixingRule {
+public final class CsPlus implements WeightingRule {
   /** Sums of weights that are equal but for rounding count as equal. */
   private static final double ROUNDING = 1e-9;
 
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
-    Shares.add(seen, SsClip.clipped(seen, radius(seen)), out);
+  public double[] shares(Neighbourhood seen) {
+    return SsClip.clipped(seen, radius(seen));
   }
 
   private static double radius(Neighbourhood seen) {

@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
 
@@ -13,9 +13,9 @@ import java.util.Arrays;
     name = "faba",
     summary = "without the b messages that are farthest from the neighbours' mean",
     paper = "Xia, Tao, Hao, Li 2019, FABA, IJCAI")
-public final class Faba implements MixingRule {
+public final class Faba implements WeightingRule {
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
+  public double[] shares(Neighbourhood seen) {
     double[] weights = new double[seen.count() + 1];
     Arrays.fill(weights, 1, weights.length, 1);
     double[] shares = Scissor.cut(seen, weights, seen.byzantine());
@@ -24,7 +24,7 @@ public final class Faba implements MixingRule {
     for (int k = 0; k < shares.length; k++) {
       shares[k] *= kept / (kept + 1.0);
     }
-    Shares.add(seen, shares, out);
+    return shares;
   }
 
   @Override

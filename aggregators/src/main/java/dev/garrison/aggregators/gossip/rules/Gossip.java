@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
 import java.util.stream.IntStream;
 
@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
     aliases = {"dsgd", "d-sgd"},
     summary = "the weighted mean of a node's own model and its neighbours'",
     paper = "Lian et al. 2017, Can Decentralized Algorithms Outperform Centralized Algorithms?")
-public final class Gossip implements MixingRule {
+public final class Gossip implements WeightingRule {
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
-    Shares.add(seen, IntStream.range(0, seen.count()).mapToDouble(seen::weight).toArray(), out);
+  public double[] shares(Neighbourhood seen) {
+    return IntStream.range(0, seen.count()).mapToDouble(seen::weight).toArray();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
 import java.util.stream.IntStream;
 
@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
     name = "gts",
     summary = "gossip without the farthest messages; their weight stays at the node",
     paper = "Gaucher, Dieuleveut, Hendrikx 2025, Byzantine-Robust Gossip, ICML")
-public final class Gts implements MixingRule {
+public final class Gts implements WeightingRule {
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
+  public double[] shares(Neighbourhood seen) {
     double[] shares = IntStream.range(0, seen.count()).mapToDouble(seen::weight).toArray();
     int[] order = Shares.nearestFirst(seen);
     double left = seen.byzantineWeight();
@@ -24,7 +24,7 @@ public final class Gts implements MixingRule {
       shares[order[k]] -= taken;
       left -= taken;
     }
-    Shares.add(seen, shares, out);
+    return shares;
   }
 
   @Override

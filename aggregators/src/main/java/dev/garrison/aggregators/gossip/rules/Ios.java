@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
 
@@ -13,12 +13,12 @@ import java.util.Arrays;
     name = "ios",
     summary = "without the b messages that are one after the other farthest from the mean",
     paper = "Wu, Chen, Ling 2023, IOS, IEEE Transactions on Signal Processing")
-public final class Ios implements MixingRule {
+public final class Ios implements WeightingRule {
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
+  public double[] shares(Neighbourhood seen) {
     double[] weights = new double[seen.count() + 1];
     Arrays.setAll(weights, k -> k == 0 ? Shares.own(seen) : seen.weight(k - 1));
-    Shares.add(seen, Scissor.cut(seen, weights, seen.byzantine()), out);
+    return Scissor.cut(seen, weights, seen.byzantine());
   }
 
   @Override

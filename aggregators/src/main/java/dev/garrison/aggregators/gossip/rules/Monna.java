@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
     name = "monna",
     summary = "nna over the messages that come first, which are drawn",
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning with Linear Gradient Overhead")
-public final class Monna implements MixingRule {
+public final class Monna implements WeightingRule {
   private final Seed seed;
 
   /**
@@ -27,7 +27,7 @@ public final class Monna implements MixingRule {
   }
 
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
+  public double[] shares(Neighbourhood seen) {
     int heard = seen.count() - seen.byzantine();
     boolean[] first = first(seen, heard);
     int kept = heard - seen.byzantine();
@@ -36,7 +36,7 @@ public final class Monna implements MixingRule {
         .filter(k -> first[k])
         .limit(kept)
         .forEach(k -> shares[k] = 1.0 / (kept + 1));
-    Shares.add(seen, shares, out);
+    return shares;
   }
 
   private boolean[] first(Neighbourhood seen, int heard) {

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
 import dev.garrison.aggregators.gossip.LossMethod;
+import dev.garrison.aggregators.gossip.Mixture;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -97,7 +98,7 @@ public final class Mozi implements LossMethod {
     for (int k : good) {
       shares[candidates[k]] = (1 - own) / good.length;
     }
-    Shares.add(seen, shares, out);
+    new Mixture(seen, shares).write(out);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
 
@@ -12,12 +12,12 @@ import java.util.Arrays;
     name = "nna",
     summary = "the mean of the node's own model and the messages nearest to it",
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning with Linear Gradient Overhead")
-public final class Nna implements MixingRule {
+public final class Nna implements WeightingRule {
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
+  public double[] shares(Neighbourhood seen) {
     int kept = seen.count() - seen.byzantine();
     double[] shares = new double[seen.count()];
     Arrays.stream(Shares.nearestFirst(seen), 0, kept).forEach(k -> shares[k] = 1.0 / (kept + 1));
-    Shares.add(seen, shares, out);
+    return shares;
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.aggregators.gossip.rules;
 
 import dev.garrison.aggregators.algorithms.MeanDistances;
 import dev.garrison.aggregators.gossip.MixingRule;
+import dev.garrison.aggregators.gossip.Mixture;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.Vectors;
@@ -63,7 +64,7 @@ public final class Rfa implements MixingRule {
   }
 
   private static void write(Neighbourhood seen, double[] weights, float[] out) {
-    Shares.add(seen, Arrays.copyOfRange(weights, 1, weights.length), out);
+    new Mixture(seen, Arrays.copyOfRange(weights, 1, weights.length)).write(out);
   }
 
   private static double[] measured(float[][] rows, float[] centre) {

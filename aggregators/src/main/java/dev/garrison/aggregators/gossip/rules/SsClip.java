@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
-import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
+import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.OptionalDouble;
@@ -18,7 +18,7 @@ import java.util.OptionalDouble;
     summary = "gossip in which no neighbour moves the model by more than a radius",
     paper =
         "He, Karimireddy, Jaggi 2022, Byzantine-Robust Decentralized Learning via ClippedGossip")
-public final class SsClip implements MixingRule {
+public final class SsClip implements WeightingRule {
   private final OptionalDouble radius;
 
   /**
@@ -34,9 +34,9 @@ public final class SsClip implements MixingRule {
   }
 
   @Override
-  public void mix(Neighbourhood seen, float[] out) {
+  public double[] shares(Neighbourhood seen) {
     double longest = radius.orElseGet(() -> adaptive(seen));
-    Shares.add(seen, clipped(seen, longest), out);
+    return clipped(seen, longest);
   }
 
   /** Weights times min(1, τ/D). */

@@ -28,11 +28,25 @@ public final class MeanModel implements AutoCloseable {
    * @param models at least one, length d
    */
   public void set(float[]... models) {
+    RowMeans.mean(models, renew());
+  }
+
+  /**
+   * Copies a mean that is known already.
+   *
+   * @param known length d
+   */
+  public void copy(float[] known) {
+    System.arraycopy(known, 0, renew(), 0, known.length);
+  }
+
+  /** Makes the present mean the one before; returns the array for the next. */
+  private float[] renew() {
     float[] free = before;
     before = mean;
     mean = free;
-    RowMeans.mean(models, mean);
     close();
+    return mean;
   }
 
   /** The mean itself: not to be written to, and valid until the next but one. */

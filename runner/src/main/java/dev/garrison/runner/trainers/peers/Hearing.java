@@ -6,6 +6,7 @@ import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,11 +46,15 @@ final class Hearing {
   Neighbourhood at(int node, int[] neighbours, float[] own, IntFunction<float[]> lie) {
     List<Integer> heard = new ArrayList<>();
     int spent = 0;
+    // Colluding neighbours mostly send one and the same array
+    IdentityHashMap<float[], Boolean> finiteLies = new IdentityHashMap<>();
     for (int other : neighbours) {
       float[] message = network.hasModel(other) ? sent[other] : lie.apply(other);
       boolean good =
           message != null
-              && (network.hasModel(other) ? isFinite(other) : Vectors.allFinite(message));
+              && (network.hasModel(other)
+                  ? isFinite(other)
+                  : finiteLies.computeIfAbsent(message, Vectors::allFinite));
       if (good) {
         heard.add(other);
       }

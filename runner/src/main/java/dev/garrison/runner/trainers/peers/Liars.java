@@ -54,31 +54,33 @@ final class Liars {
   }
 
   /**
-   * What all colluding nodes send their neighbours; valid until they say something else.
+   * What all colluding nodes send their neighbours; valid until they say something else. Several
+   * victims may get the same array.
    *
    * @param models of all nodes; null for colluding ones
    * @param answers for each victim, works out its next model from such a message
    */
   Lies sayToAll(long round, float[][] models, IntFunction<BiConsumer<float[], float[]>> answers) {
     Map<BitSet, float[]> forged = new HashMap<>();
+    Table<Integer, Integer, float[]> said = HashBasedTable.create();
     for (int victim : network.computing().toArray()) {
       int[] speakers =
           network.graph().neighbours().get(victim).stream()
               .filter(id -> !network.hasModel(id))
               .toArray();
       for (int speaker : speakers) {
-        float[] same = dependsOnRowsAlone() ? forged.get(circle(victim)) : null;
-        if (same != null) {
-          System.arraycopy(same, 0, message(victim, speaker, same.length), 0, same.length);
-        } else {
-          forged.put(circle(victim), say(round, victim, speaker, models, answers.apply(victim)));
+        float[] lie = dependsOnRowsAlone() ? forged.get(circle(victim)) : null;
+        if (lie == null) {
+          lie = say(round, victim, speaker, models, answers.apply(victim));
+          forged.put(circle(victim), lie);
         }
+        said.put(victim, voice(speaker), lie);
         if (voice(speaker) == ALL) {
           break;
         }
       }
     }
-    return (victim, speaker) -> messages.get(victim, voice(speaker));
+    return (victim, speaker) -> said.get(victim, voice(speaker));
   }
 
   /** Whether victims with the same {@link #circle} get the same lie, as in a complete graph. */

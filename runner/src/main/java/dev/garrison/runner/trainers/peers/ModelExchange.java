@@ -4,10 +4,10 @@ import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Stateful;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Nodes send their models, and each mixes what it hears into its own. */
@@ -34,7 +34,7 @@ final class ModelExchange implements Exchange {
     prepare(models);
     mean = tiled.flatMap(all -> all.mix(models, sent, next));
     if (mean.isEmpty()) {
-      mixOneByOne(round, models, sent, liars);
+      mixHeard(round, models, sent, liars);
     }
     network.computing().forEach(node -> take(node, models));
   }
@@ -44,7 +44,7 @@ final class ModelExchange implements Exchange {
     return mean;
   }
 
-  private void mixOneByOne(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
+  private void mixHeard(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
     Hearing hearing = new Hearing(network, round, sent);
     Liars.Lies lies =
         liars
@@ -63,11 +63,12 @@ final class ModelExchange implements Exchange {
                                     message,
                                     out)))
             .orElse(Liars.Lies.NONE);
-    network
-        .computing()
-        .parallel()
-        .forEach(
-            node -> mix(hearing, node, neighbours(node), models[node], lies.to(node), next[node]));
+    mixAll(
+        network
+            .computing()
+            .parallel()
+            .mapToObj(node -> hearing.at(node, neighbours(node), models[node], lies.to(node)))
+            .toList());
   }
 
   @Override
@@ -88,13 +89,8 @@ final class ModelExchange implements Exchange {
   @Override
   public void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
     prepare(models);
-    mix(
-        new Hearing(network, round, said),
-        node,
-        expected,
-        models[node],
-        id -> said[id],
-        next[node]);
+    Hearing hearing = new Hearing(network, round, said);
+    mix(hearing.at(node, expected, models[node], id -> said[id]), next[node]);
     take(node, models);
   }
 
@@ -139,7 +135,7 @@ final class ModelExchange implements Exchange {
                     speaker,
                     models,
                     (message, out) -> rehearse(hearing, node, only, models[node], message, out));
-    mix(hearing, node, only, models[node], id -> lie, next[node]);
+    mix(hearing.at(node, only, models[node], id -> lie), next[node]);
   }
 
   @Override
@@ -153,7 +149,7 @@ final class ModelExchange implements Exchange {
   private void rehearse(
       Hearing hearing, int node, int[] neighbours, float[] own, float[] lie, float[] out) {
     Map<String, float[]> before = state();
-    mix(hearing, node, neighbours, own, id -> lie, out);
+    mix(hearing.at(node, neighbours, own, id -> lie), out);
     restore(before);
   }
 
@@ -161,23 +157,24 @@ final class ModelExchange implements Exchange {
     return network.graph().neighbours().get(node).toArray();
   }
 
-  /**
-   * A node's next model, given what the colluding ones among those it hears send. It stays as it is
-   * if too few are heard for the rule.
-   */
-  private void mix(
-      Hearing hearing,
-      int node,
-      int[] neighbours,
-      float[] own,
-      IntFunction<float[]> lie,
-      float[] out) {
-    Neighbourhood seen = hearing.at(node, neighbours, own, lie);
-    if (rule.stands(seen.count(), seen.byzantine())) {
+  /** A node's next model. It stays as it is if too few are heard for the rule. */
+  private void mix(Neighbourhood seen, float[] out) {
+    if (hearsEnough(seen)) {
       rule.mix(seen, out);
     } else {
-      System.arraycopy(own, 0, out, 0, out.length);
+      System.arraycopy(seen.own(), 0, out, 0, out.length);
     }
+  }
+
+  /** The same for several nodes at once, into {@link #next}. */
+  private void mixAll(List<Neighbourhood> all) {
+    List<Neighbourhood> mixing = all.stream().filter(this::hearsEnough).toList();
+    rule.mixAll(mixing, mixing.stream().map(seen -> next[seen.node()]).toList());
+    all.stream().filter(seen -> !hearsEnough(seen)).forEach(seen -> mix(seen, next[seen.node()]));
+  }
+
+  private boolean hearsEnough(Neighbourhood seen) {
+    return rule.stands(seen.count(), seen.byzantine());
   }
 
   @Override

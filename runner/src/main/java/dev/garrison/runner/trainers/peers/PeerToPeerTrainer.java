@@ -128,7 +128,7 @@ public final class PeerToPeerTrainer implements Trainer {
               parts.exchange.descend(node, model, gradient, now);
             });
     long over = System.nanoTime();
-    parts.exchange.mean().ifPresentOrElse(mean::set, this::renewMean);
+    parts.exchange.mean().ifPresentOrElse(mean::copy, this::renewMean);
     round++;
     phase = StepPhase.BETWEEN_STEPS;
     long end = System.nanoTime();
@@ -207,7 +207,6 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public Optional<PeerModels> peers() {
-
     ImmutableSortedMap.Builder<Integer, Parameters> all = ImmutableSortedMap.naturalOrder();
     network.counted().forEach(node -> all.put(node, Parameters.copyOf(models[node])));
     Paces paces = parts.paces;

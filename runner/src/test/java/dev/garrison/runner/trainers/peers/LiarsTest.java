@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
@@ -67,6 +68,14 @@ class LiarsTest {
     assertEquals(3, attack.calls);
     models[0][0] = 17;
     assertArrayEquals(new double[] {23, 23, 31, 12}, lies(liars, 1));
+  }
+
+  /** So its distance from each of them is measured in one pass, and it takes room once. */
+  @Test
+  void suchVictimsGetTheSameArray() {
+    Liars.Lies lies =
+        new Liars(new Sum(), NETWORK).sayToAll(0, models, victim -> (message, out) -> {});
+    assertSame(lies.of(0, 4), lies.of(1, 4));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.aggregators.gossip.EdgeWeights;
+import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.graphs.Star;
 import dev.garrison.aggregators.gossip.rules.Gossip;
@@ -49,7 +50,8 @@ class TiledGossipTest {
             OptionalInt.empty(),
             new int[NODES]);
     float[][] expected = Arrays.stream(models).map(float[]::clone).toArray(float[][]::new);
-    new ModelExchange(network, new Gossip()::mix).exchange(0, expected, sent, Optional.empty());
+    MixingRule oneByOne = (seen, out) -> new Gossip().mix(seen, out);
+    new ModelExchange(network, oneByOne).exchange(0, expected, sent, Optional.empty());
     ModelExchange exchange = new ModelExchange(network, new Gossip());
     // An earlier round must leave no mean behind
     exchange.exchange(0, rows(3), rows(4), Optional.empty());
