@@ -15,6 +15,9 @@ public final class Mixture {
   /** An overflow in one of so many columns sends all of them to double. */
   private static final int BLOCK = 1024;
 
+  /** One thread mixes a block of columns for so many nodes. */
+  private static final int NODES = 32;
+
   private final float[] own;
   private final float[][] rows;
   private final double[] shares;
@@ -51,14 +54,12 @@ public final class Mixture {
 
   /** Writes at least one mixture in one pass: all read a block of columns while it is cached. */
   static void writeAll(List<Mixture> mixtures, List<float[]> out) {
-    ColumnBlocks.forEach(
+    ColumnBlocks.forEachTile(
         out.get(0).length,
         2 * BLOCK,
-        (from, to, block) -> {
-          for (int node = 0; node < mixtures.size(); node++) {
-            mixtures.get(node).write(from, to, out.get(node));
-          }
-        });
+        mixtures.size(),
+        NODES,
+        (from, to, node) -> mixtures.get(node).write(from, to, out.get(node)));
   }
 
   private void write(int start, int end, float[] out) {

@@ -3,6 +3,7 @@ package dev.garrison.aggregators.gossip;
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.kernels.ListedDistances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.aggregators.kernels.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,7 +25,7 @@ public final class Neighbourhood {
   private final float[][] messages;
   private final double[] weights;
   private final int byzantine;
-  private Supplier<double[]> squared = Suppliers.memoize(() -> measure(List.of(this)));
+  private Supplier<double[]> squared = Suppliers.memoize(this::measureAlone);
   private int firstDistance;
   private Supplier<Optional<PairwiseDistances>> shared = Optional::empty;
 
@@ -117,6 +118,10 @@ public final class Neighbourhood {
       one.firstDistance = first;
       first += one.count();
     }
+  }
+
+  private double[] measureAlone() {
+    return Arrays.stream(messages).mapToDouble(row -> Vectors.squaredDistance(own, row)).toArray();
   }
 
   private static double[] measure(List<Neighbourhood> all) {

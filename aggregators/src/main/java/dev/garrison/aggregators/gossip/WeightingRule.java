@@ -1,6 +1,8 @@
 package dev.garrison.aggregators.gossip;
 
-import java.util.ArrayList;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -23,17 +25,19 @@ public interface WeightingRule extends MixingRule {
 
   @Override
   default void mixAll(List<Neighbourhood> seen, List<float[]> out) {
-    if (seen.isEmpty()) {
+    // Short models stay in the cache anyway, and finding their pairs costs more than it saves
+    if (seen.isEmpty() || seen.get(0).own().length < ColumnBlocks.COLUMNS) {
+      MixingRule.super.mixAll(seen, out);
       return;
     }
     Neighbourhood.measureTogether(seen);
-    List<Mixture> mixtures = new ArrayList<>();
-    // The first goes alone: it measures what all share, and needs the other threads for that
-    mixtures.add(new Mixture(seen.get(0), shares(seen.get(0))));
-    mixtures.addAll(
-        seen.subList(1, seen.size()).parallelStream()
-            .map(one -> new Mixture(one, shares(one)))
-            .toList());
-    Mixture.writeAll(mixtures, out);
+    // One node goes ahead: it measures what all share, and needs the other threads for that
+    Neighbourhood ahead = Collections.max(seen, Comparator.comparingInt(Neighbourhood::count));
+    Mixture first = new Mixture(ahead, shares(ahead));
+    Mixture.writeAll(
+        seen.parallelStream()
+            .map(one -> one.equals(ahead) ? first : new Mixture(one, shares(one)))
+            .toList(),
+        out);
   }
 }

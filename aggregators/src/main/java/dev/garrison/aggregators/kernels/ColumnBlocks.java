@@ -82,6 +82,35 @@ public final class ColumnBlocks {
     helpers.forEach(Worker::join);
   }
 
+  /** Work of one item, such as a node or a pair of rows, on the columns [from, to). */
+  @FunctionalInterface
+  public interface ItemBody {
+    /** Called by several threads at a time. */
+    void accept(int from, int to, int item);
+  }
+
+  /**
+   * Has every item work on every block. A thread takes one block and a group of items, so that
+   * there is work for all threads also where the blocks are few.
+   *
+   * @param items their number
+   * @param group so many of them follow each other on a block
+   */
+  public static void forEachTile(int d, int columns, int items, int group, ItemBody body) {
+    int groups = count(items, group);
+    forEach(
+        Math.multiplyExact(count(d, columns), groups),
+        1,
+        (tile, next, block) -> {
+          int from = tile / groups * columns;
+          int to = from + Math.min(columns, d - from);
+          int first = tile % groups * group;
+          for (int k = 0; k < Math.min(group, items - first); k++) {
+            body.accept(from, to, first + k);
+          }
+        });
+  }
+
   /** Blocks that threads take one by one. */
   private record Work(int d, int columns, int blocks, Body body, AtomicInteger next) {
     void run() {

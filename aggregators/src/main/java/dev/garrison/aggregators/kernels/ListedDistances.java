@@ -11,15 +11,15 @@ import java.util.stream.IntStream;
  *
  * <p>All pairs are measured over a segment of columns while it is in the cache. Pairs of the same
  * two arrays are measured once, in whichever order they are listed. Rows are not modified. Any
- * thread; parallel over the columns. Cost: 3·d operations for each distinct pair, and one reading
- * of each distinct row.
+ * thread; parallel over columns and pairs. Cost: 3·d operations for each distinct pair, and one
+ * reading of each distinct row.
  */
 public final class ListedDistances {
   /** So many sums of segments are kept before they are added up, in their order. */
   private static final int PARTIAL_SUMS = 1 << 16;
 
-  /** Segments that threads share out, however many pairs there are. */
-  private static final int MINIMUM_SEGMENTS = 16;
+  /** One thread measures a segment for so many pairs. */
+  private static final int PAIRS = 256;
 
   private ListedDistances() {}
 
@@ -59,19 +59,22 @@ public final class ListedDistances {
     int d = a[0].length;
     int[] starts =
         IntStream.iterate(0, from -> from < d, from -> from + Segments.length(from, d)).toArray();
-    int atOnce = Math.min(starts.length, Math.max(MINIMUM_SEGMENTS, PARTIAL_SUMS / pairs));
+    int atOnce = Math.min(starts.length, Math.max(1, PARTIAL_SUMS / pairs));
     float[][] partial = new float[atOnce][pairs];
     double[] sums = new double[pairs];
     for (int done = 0; done < starts.length; done += atOnce) {
       int first = done;
       int count = Math.min(atOnce, starts.length - done);
-      ColumnBlocks.forEach(
+      ColumnBlocks.forEachTile(
           count,
-          ColumnBlocks.COLUMNS / Segments.LENGTH,
-          (from, to, block) -> {
-            for (int segment = from; segment < to; segment++) {
-              measureSegment(a, b, starts[first + segment], partial[segment]);
-            }
+          1,
+          pairs,
+          PAIRS,
+          (segment, next, k) -> {
+            int from = starts[first + segment];
+            partial[segment][k] =
+                Segments.squaredDistance(
+                    a[k], b[k], from, Segments.length(from, d), Segments.scratch());
           });
       for (int segment = 0; segment < count; segment++) {
         for (int k = 0; k < pairs; k++) {
@@ -80,13 +83,5 @@ public final class ListedDistances {
       }
     }
     return sums;
-  }
-
-  private static void measureSegment(float[][] a, float[][] b, int from, float[] out) {
-    int length = Segments.length(from, a[0].length);
-    float[] scratch = Segments.scratch();
-    for (int k = 0; k < out.length; k++) {
-      out[k] = Segments.squaredDistance(a[k], b[k], from, length, scratch);
-    }
   }
 }

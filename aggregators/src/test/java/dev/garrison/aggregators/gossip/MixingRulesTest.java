@@ -102,6 +102,14 @@ class MixingRulesTest {
     rule(spec).mixAll(List.of(), List.of());
   }
 
+  /** The offset of 6e38 is no float; the mean of the three is. */
+  @Test
+  void anOffsetThatOverflowsIsComputedInDouble() {
+    float[] out =
+        mix("gossip", 0, equal(2), new float[] {-3e38f}, new float[][] {{3e38f}, {3e38f}});
+    assertEquals(1e38f, out[0], Math.ulp(1e38f));
+  }
+
   @Test
   void aRuleThatGivesTooFewSharesIsRefused() {
     WeightingRule rule = seen -> new double[0];

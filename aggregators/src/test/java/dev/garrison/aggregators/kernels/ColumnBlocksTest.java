@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.junit.jupiter.api.Test;
 
 class ColumnBlocksTest {
@@ -93,5 +94,25 @@ class ColumnBlocksTest {
                       }
                     }));
     assertEquals(true, e.getMessage().contains("block 777"));
+  }
+
+  @Test
+  void everyItemGetsEveryColumnOnce() {
+    int d = 10;
+    int items = 7;
+    AtomicIntegerArray visits = new AtomicIntegerArray(items * d);
+    ColumnBlocks.forEachTile(
+        d,
+        4,
+        items,
+        3,
+        (from, to, item) -> {
+          for (int k = from; k < to; k++) {
+            visits.incrementAndGet(item * d + k);
+          }
+        });
+    for (int k = 0; k < visits.length(); k++) {
+      assertEquals(1, visits.get(k));
+    }
   }
 }
