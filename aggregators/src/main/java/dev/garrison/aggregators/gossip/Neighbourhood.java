@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -27,6 +28,7 @@ public final class Neighbourhood {
   private final int byzantine;
   private Supplier<double[]> squared = Suppliers.memoize(this::measureAlone);
   private int firstDistance;
+  private IntPredicate early = id -> false;
   private Supplier<Optional<PairwiseDistances>> shared = Optional::empty;
 
   /**
@@ -156,5 +158,21 @@ public final class Neighbourhood {
     rows[0] = own;
     System.arraycopy(messages, 0, rows, 1, messages.length);
     return rows;
+  }
+
+  /**
+   * Names by id the neighbours whose messages a hostile network would deliver first; returns this.
+   */
+  public Neighbourhood rushing(IntPredicate neighbours) {
+    early = neighbours;
+    return this;
+  }
+
+  /**
+   * Whether a hostile network would deliver this message first. That is for rules that simulate the
+   * order of arrival. A real node cannot know it, so no defence may depend on it.
+   */
+  public boolean isRushed(int k) {
+    return early.test(ids[k]);
   }
 }

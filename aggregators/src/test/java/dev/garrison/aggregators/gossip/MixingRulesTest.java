@@ -14,7 +14,9 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -198,6 +200,24 @@ class MixingRulesTest {
     float out =
         mix("monna", 1, equal(4), new float[] {0}, new float[][] {{1}, {5}, {-.5f}, {-.5f}})[0];
     assertTrue(Math.abs(out - 1 / 6.0) < 1e-6 || Math.abs(out + 1 / 3.0) < 1e-6, "" + out);
+  }
+
+  /** The liar's −1 is nearest. With it a node gets (0 − 1 + 4) / 3, and without (0 + 4 + 4) / 3. */
+  @ParameterizedTest
+  @CsvSource({"all, false", "sampled, true"})
+  void monnaMissesALiarOnlyIfItsReachIsSampled(String reach, boolean misses) {
+    MixingRule monna = rule("monna,reach:" + reach);
+    float[][] heard = {{4}, {4}, {-1}, {4}};
+    Set<Integer> sums = new HashSet<>();
+    float[] out = new float[1];
+    for (int round = 0; round < 50; round++) {
+      monna.mix(
+          new Neighbourhood(0, round, new float[1], new int[] {1, 2, 7, 9}, heard, equal(4), 1)
+              .rushing(id -> id == 7),
+          out);
+      sums.add(Math.round(3 * out[0]));
+    }
+    assertEquals(misses ? Set.of(3, 8) : Set.of(3), sums);
   }
 
   @Test

@@ -2,9 +2,11 @@ package dev.garrison.aggregators.gossip.rules;
 
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
+import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -17,13 +19,30 @@ import java.util.stream.IntStream;
     summary = "nna over the messages that come first, which are drawn",
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning with Linear Gradient Overhead")
 public final class Monna implements WeightingRule {
+  /** Which nodes a Byzantine message reaches in time. */
+  public enum Reach {
+    /** It has the same chance as an honest one. */
+    SAMPLED,
+    /** It comes before all honest ones, as in the paper's experiments. */
+    ALL
+  }
+
   private final Seed seed;
+  private final Reach reach;
 
   /**
    * @param seed of who is first
+   * @param reach whether Byzantine neighbours are always among the first
    */
-  public Monna(Seed seed) {
+  public Monna(
+      Seed seed,
+      @Arg(
+              name = "reach",
+              value = "sampled",
+              help = "all: Byzantine neighbours are always heard first, as in the paper")
+          Reach reach) {
     this.seed = seed;
+    this.reach = reach;
   }
 
   @Override
@@ -43,11 +62,17 @@ public final class Monna implements WeightingRule {
     boolean[] first = new boolean[seen.count()];
     int[] left = IntStream.range(0, seen.count()).toArray();
     var random = seed.derive("first", seen.round()).derive("of", seen.node()).random();
-    for (int k = 0; k < heard; k++) {
+    int[] order = new int[left.length];
+    for (int k = 0; k < order.length; k++) {
       int drawn = k + random.nextInt(left.length - k);
-      first[left[drawn]] = true;
+      order[k] = left[drawn];
       left[drawn] = left[k];
     }
+    IntPredicate rushed = k -> reach == Reach.ALL && seen.isRushed(k);
+    IntStream.concat(
+            IntStream.of(order).filter(rushed), IntStream.of(order).filter(rushed.negate()))
+        .limit(heard)
+        .forEach(k -> first[k] = true);
     return first;
   }
 

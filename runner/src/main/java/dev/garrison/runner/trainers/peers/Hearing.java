@@ -73,6 +73,7 @@ final class Hearing {
                 .toArray(float[][]::new),
             IntStream.of(ids).mapToDouble(id -> network.weights().of(node, id)).toArray(),
             all ? Math.min(ids.length, Math.max(0, network.bounds()[node] - spent)) : 0)
+        .rushing(id -> !network.isHonest(id))
         .sharing(all ? distances : Optional::empty);
   }
 

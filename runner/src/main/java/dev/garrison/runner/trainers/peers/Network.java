@@ -155,7 +155,11 @@ record Network(
 
   /** All nodes that have a model and no attack inside, wherever they are. */
   IntStream honest() {
-    return IntStream.range(0, nodes()).filter(node -> hasModel(node) && !attacked.contains(node));
+    return IntStream.range(0, nodes()).filter(this::isHonest);
+  }
+
+  boolean isHonest(int node) {
+    return hasModel(node) && !attacked.contains(node);
   }
 
   /** The nodes whose mean is the run's model: the honest ones, or the only one in this process. */

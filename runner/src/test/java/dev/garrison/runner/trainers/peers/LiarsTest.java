@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.aggregators.gossip.EdgeWeights;
+import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.ColludingAttack;
@@ -83,5 +84,12 @@ class LiarsTest {
     Sum attack = new SumWithMemory();
     assertArrayEquals(new double[] {7, 7, 15, 12}, lies(new Liars(attack, NETWORK), 0));
     assertEquals(4, attack.calls);
+  }
+
+  @Test
+  void onlyLiesAreRushed() {
+    Neighbourhood seen =
+        new Hearing(NETWORK, 0, models).at(3, new int[] {2, 4}, models[3], id -> new float[1]);
+    assertEquals(List.of(false, true), List.of(seen.isRushed(0), seen.isRushed(1)));
   }
 }
