@@ -28,10 +28,7 @@ final class LocalModel implements AutoCloseable {
 
   /** The current parameters; closed by the caller. */
   Parameters now() {
-    try (ParameterBuffers.Filling filling = buffers.take()) {
-      filling.write(0, values, values.length);
-      return filling.finish();
-    }
+    return buffers.copyOf(values);
   }
 
   /** θ ← θ − rate · gradient, rounded after each of the two operations. */

@@ -27,6 +27,14 @@ public final class ParameterBuffers implements AutoCloseable {
     return new Filling(tensor());
   }
 
+  /** A copy of an array of length d; closed by the caller. */
+  public Parameters copyOf(float[] values) {
+    try (Filling filling = take()) {
+      filling.write(0, values, dimension);
+      return filling.finish();
+    }
+  }
+
   private synchronized TFloat32 tensor() {
     if (closed) {
       throw new IllegalStateException("parameter buffers are closed");

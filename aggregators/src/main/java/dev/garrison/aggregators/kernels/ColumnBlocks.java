@@ -1,11 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
 import dev.garrison.core.Timeline;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinTask;
-import java.util.concurrent.RecursiveAction;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -63,23 +58,7 @@ public final class ColumnBlocks {
   /** Returns when all blocks are done; what a body throws is thrown here. */
   public static void forEach(int d, int columns, Body body) {
     Work work = new Work(d, columns, count(d, columns), body, new AtomicInteger());
-    // A thread outside the pools works beside those of the common pool
-    int threads =
-        ForkJoinTask.inForkJoinPool()
-            ? ForkJoinTask.getPool().getParallelism()
-            : ForkJoinPool.getCommonPoolParallelism() + 1;
-    List<Worker> helpers = new ArrayList<>();
-    for (int i = 1; i < Math.min(threads, work.blocks); i++) {
-      Worker helper = new Worker(work);
-      helper.fork();
-      helpers.add(helper);
-    }
-    try {
-      work.run();
-    } finally {
-      helpers.forEach(Worker::quietlyJoin);
-    }
-    helpers.forEach(Worker::join);
+    Helpers.share(work.blocks, work::run);
   }
 
   /** Work of one item, such as a node or a pair of rows, on the columns [from, to). */
@@ -122,20 +101,6 @@ public final class ColumnBlocks {
       if (blocks > 1) {
         Timeline.note("columns", start);
       }
-    }
-  }
-
-  private static final class Worker extends RecursiveAction {
-    private static final long serialVersionUID = 1L;
-    private final transient Work work;
-
-    Worker(Work work) {
-      this.work = work;
-    }
-
-    @Override
-    protected void compute() {
-      work.run();
     }
   }
 }

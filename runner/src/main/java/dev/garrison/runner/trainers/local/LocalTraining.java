@@ -1,9 +1,10 @@
 package dev.garrison.runner.trainers.local;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.aggregators.kernels.Helpers;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.ComputeSlots;
 import dev.garrison.cluster.LocalWork;
@@ -20,18 +21,15 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.config.Paces;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The nodes' local steps, several nodes at a time. The number of threads affects only the speed.
@@ -70,9 +68,12 @@ public final class LocalTraining implements Stateful, AutoCloseable {
   private final ParameterBuffers buffers;
   private final RowBuffers<Payload.Floats> gradients;
   private final ComputeSlots slots;
-  private final ExecutorService threads;
+
+  /** For a caller whose own pool is too small. It starts no thread until then. */
+  private final ForkJoinPool threads;
+
   private final int parallelism;
-  private final int dimension;
+
   private final OptionalInt replay;
 
   /**
@@ -90,13 +91,11 @@ public final class LocalTraining implements Stateful, AutoCloseable {
     this.replay = replay;
     this.nodes = nodes;
     this.parallelism = parallelism;
-    this.dimension = replica.dimension();
+    int dimension = replica.dimension();
     this.buffers = new ParameterBuffers(dimension);
     this.gradients = new RowBuffers<>(() -> new Payload.Floats(new float[dimension]));
     this.slots = new ComputeSlots(parallelism, replica, experiment, new Float32());
-    this.threads =
-        Executors.newFixedThreadPool(
-            parallelism, new ThreadFactoryBuilder().setNameFormat("node-%d").build());
+    this.threads = new ForkJoinPool(parallelism);
   }
 
   /**
@@ -137,12 +136,9 @@ public final class LocalTraining implements Stateful, AutoCloseable {
   }
 
   private WorkerOutcome compute(LogicalWorker node, long step, float[] model, Payload gradient) {
-    try (ParameterBuffers.Filling filling = buffers.take()) {
-      filling.write(0, model, dimension);
-      try (Parameters now = filling.finish()) {
-        long number = replay.isPresent() ? step % replay.getAsInt() : step;
-        return slots.compute(node, number, LocalWork.GRADIENT, now, gradient);
-      }
+    try (Parameters now = buffers.copyOf(model)) {
+      long number = replay.isPresent() ? step % replay.getAsInt() : step;
+      return slots.compute(node, number, LocalWork.GRADIENT, now, gradient);
     }
   }
 
@@ -156,15 +152,12 @@ public final class LocalTraining implements Stateful, AutoCloseable {
             done[k] = work.apply(nodes.get(k));
           }
         };
-    // To wake a thread may cost as much as a gradient, so each is woken once and this one helps
-    List<Future<?>> helpers =
-        IntStream.range(1, Math.min(parallelism, done.length))
-            .mapToObj(k -> threads.submit(share))
-            .collect(Collectors.toList());
-    try {
-      share.run();
-    } finally {
-      helpers.forEach(LocalTraining::await);
+    int wanted = Math.min(parallelism, done.length);
+    if (Helpers.threads() >= wanted) {
+      // The threads that also mix the models: handing over to others takes time
+      Helpers.share(wanted, share);
+    } else {
+      await(CompletableFuture.runAsync(() -> Helpers.share(wanted, share), threads));
     }
     ImmutableSortedMap.Builder<Integer, Done> all = ImmutableSortedMap.naturalOrder();
     for (int k = 0; k < done.length; k++) {
@@ -175,10 +168,11 @@ public final class LocalTraining implements Stateful, AutoCloseable {
     return all.build();
   }
 
-  private static void await(Future<?> helper) {
+  private static void await(Future<?> work) {
     try {
-      Uninterruptibles.getUninterruptibly(helper);
+      Uninterruptibles.getUninterruptibly(work);
     } catch (ExecutionException e) {
+      Throwables.throwIfUnchecked(e.getCause());
       throw new IllegalStateException("a node failed: " + e.getCause().getMessage(), e.getCause());
     }
   }

@@ -2,10 +2,12 @@ package dev.garrison.runner.trainers.local;
 
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
 
 /** The mean of several models, which is what such a run evaluates and exports. One thread. */
 public final class MeanModel implements AutoCloseable {
+  private final ParameterBuffers buffers;
   private float[] mean;
   private float[] before;
 
@@ -18,6 +20,7 @@ public final class MeanModel implements AutoCloseable {
    * @param dimension d
    */
   public MeanModel(int dimension) {
+    this.buffers = new ParameterBuffers(dimension);
     this.mean = new float[dimension];
     this.before = new float[dimension];
   }
@@ -45,7 +48,7 @@ public final class MeanModel implements AutoCloseable {
     float[] free = before;
     before = mean;
     mean = free;
-    close();
+    release();
     return mean;
   }
 
@@ -62,13 +65,18 @@ public final class MeanModel implements AutoCloseable {
   /** The same for TensorFlow; a caller that keeps it retains it. */
   public Parameters parameters() {
     if (parameters == null) {
-      parameters = Parameters.copyOf(mean);
+      parameters = buffers.copyOf(mean);
     }
     return parameters;
   }
 
   @Override
   public void close() {
+    release();
+    buffers.close();
+  }
+
+  private void release() {
     if (parameters != null) {
       parameters.close();
       parameters = null;

@@ -7,6 +7,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The weighted means of all neighbourhoods, and the mean of those, in one pass over the models. All
@@ -51,6 +52,7 @@ final class TiledGossip {
         Arrays.stream(neighbours)
             .map(ids -> Arrays.stream(ids).mapToObj(id -> sent[id]).toArray(float[][]::new))
             .toArray(float[][][]::new);
+    AtomicBoolean finite = new AtomicBoolean(true);
     ColumnBlocks.forEach(
         mean.length,
         (from, to, block) -> {
@@ -58,8 +60,11 @@ final class TiledGossip {
             Offsets.add(models[node], heard[node], weights[node], 1, from, to, next[node]);
           }
           RowMeans.mean(next, from, to, mean);
+          // A non-finite message or an overflow shows in some next model, and so in the mean
+          if (!Vectors.allFinite(mean, from, to)) {
+            finite.set(false);
+          }
         });
-    // A non-finite message or an overflow shows in some next model, and so in the mean
-    return Vectors.allFinite(mean) ? Optional.of(mean) : Optional.empty();
+    return finite.get() ? Optional.of(mean) : Optional.empty();
   }
 }

@@ -1,0 +1,81 @@
+package dev.garrison.aggregators.kernels;
+
+import com.google.common.base.Throwables;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.RecursiveAction;
+
+/**
+ * Lets other threads help the caller: those of its fork-join pool, or else those of the common
+ * pool. Any thread.
+ */
+public final class Helpers {
+  private Helpers() {}
+
+  /** Number of threads that can work together, with the caller. */
+  public static int threads() {
+    return ForkJoinTask.inForkJoinPool()
+        ? ForkJoinTask.getPool().getParallelism()
+        : ForkJoinPool.getCommonPoolParallelism() + 1;
+  }
+
+  /**
+   * Runs a job in the calling thread, and in helpers that are free in time. Returns when none of
+   * them runs it any more. What it throws in any of them is thrown here.
+   *
+   * @param maximum number of threads that may run it
+   * @param job takes pieces of work until none is left
+   */
+  public static void share(int maximum, Runnable job) {
+    Deque<Helper> helpers = new ArrayDeque<>();
+    try {
+      for (int i = 1; i < Math.min(maximum, threads()); i++) {
+        Helper helper = new Helper(job);
+        helper.fork();
+        // The last one first, since only that one can be taken back
+        helpers.push(helper);
+      }
+      job.run();
+    } finally {
+      helpers.forEach(Helper::await);
+    }
+    helpers.forEach(Helper::report);
+  }
+
+  private static final class Helper extends RecursiveAction {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Runnable job;
+
+    /** Kept here, since a join would throw a copy with another message. */
+    private Throwable failure;
+
+    Helper(Runnable job) {
+      this.job = job;
+    }
+
+    @Override
+    protected void compute() {
+      try {
+        job.run();
+      } catch (Throwable e) {
+        failure = e;
+      }
+    }
+
+    void await() {
+      if (!tryUnfork()) {
+        quietlyJoin();
+      }
+    }
+
+    void report() {
+      if (failure != null) {
+        Throwables.throwIfUnchecked(failure);
+        throw new IllegalStateException(failure);
+      }
+    }
+  }
+}
