@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.objectives.Objective;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.tensorflow.Graph;
@@ -58,9 +57,13 @@ final class ModelGraph implements AutoCloseable {
     stateSize = averages.stream().mapToInt(Weight::size).reduce(0, Math::addExact);
     state = stateSize == 0 ? null : placeholder(tf, "state", Shape.of(stateSize));
 
-    List<Operand<TFloat32>> pieces = cut(tf, parameters, weights);
+    WeightSlices slices = new WeightSlices(tf, parameters, weights);
+    List<Operand<TFloat32>> pieces = slices.weights();
     Pass evaluation =
-        Pass.evaluation(tf, pieces, stateSize == 0 ? List.of() : cut(tf, state, averages));
+        Pass.evaluation(
+            tf,
+            pieces,
+            stateSize == 0 ? List.of() : new WeightSlices(tf, state, averages).weights());
     Operand<TFloat32> mean;
     Operand<TFloat32> slope;
     if (model instanceof ModelWithGradient own) {
@@ -109,7 +112,7 @@ final class ModelGraph implements AutoCloseable {
                 : mean(tf, data, answers, targets, objective);
         statistics = null;
       }
-      slope = tf.gradients(mean, List.of(parameters)).dy(0);
+      slope = slices.gradient(mean);
     }
     Penalty penalty = penalty(tf, parameters, (float) l1, (float) l2, mean, slope);
     loss = penalty.loss().asOutput();
@@ -264,21 +267,6 @@ final class ModelGraph implements AutoCloseable {
 
   private static Placeholder<TFloat32> placeholder(Ops tf, String name, Shape shape) {
     return tf.withName(name).placeholder(TFloat32.class, Placeholder.shape(shape));
-  }
-
-  private static List<Operand<TFloat32>> cut(
-      Ops tf, Operand<TFloat32> flat, ImmutableList<Weight> weights) {
-    int[] sizes = weights.stream().mapToInt(Weight::size).toArray();
-    List<Output<TFloat32>> pieces =
-        sizes.length == 1
-            ? List.of(flat.asOutput())
-            : tf.splitV(flat, tf.constant(sizes), tf.constant(0), (long) sizes.length).output();
-    List<Operand<TFloat32>> tensors = new ArrayList<>();
-    for (int i = 0; i < sizes.length; i++) {
-      int[] shape = weights.get(i).shape().stream().mapToInt(Integer::intValue).toArray();
-      tensors.add(tf.reshape(pieces.get(i), tf.constant(shape)));
-    }
-    return tensors;
   }
 
   /** One loss per target. */

@@ -41,7 +41,7 @@ public final class Replica implements AutoCloseable {
     this.data = data;
     this.options = options;
     graph = new ModelGraph(model, data, options.l1(), options.l2());
-    session = new Session(graph.graph(), options.sessionConfig());
+    session = new Session(graph.graph(), InOrderExecutor.config(graph.graph(), options));
   }
 
   /** Gets the model's outputs for every batch of an evaluation. */
