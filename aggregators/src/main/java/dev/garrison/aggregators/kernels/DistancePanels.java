@@ -7,9 +7,6 @@ import static dev.garrison.aggregators.kernels.PanelKernels.ROWS;
  * KB per row. One thread at a time.
  */
 final class DistancePanels {
-  /** With fewer rows, the copies and the pairs that are measured twice cost more than they save. */
-  static final int MINIMUM_ROWS = 40;
-
   /** Panels that stay in the second-level cache while all others pass by. */
   private static final int TILE = 12;
 

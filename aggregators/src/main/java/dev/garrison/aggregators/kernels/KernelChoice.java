@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.kernels;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
 
 /**
@@ -72,6 +74,24 @@ final class KernelChoice {
       throw new LinkageError(VECTOR_CLASS, e);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError(VECTOR_CLASS, e);
+    }
+  }
+
+  /**
+   * Whether HotSpot has an instruction for fused multiply-adds. Some hypervisors hide it, and the
+   * JVM then computes them with decimals.
+   */
+  static boolean fusesMultiplyAdd() {
+    if (ModuleLayer.boot().findModule("jdk.management").isEmpty()) {
+      return false;
+    }
+    try {
+      HotSpotDiagnosticMXBean options =
+          ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      return options != null && Boolean.parseBoolean(options.getVMOption("UseFMA").getValue());
+    } catch (IllegalArgumentException e) {
+      // Another JVM, which does not tell
+      return false;
     }
   }
 }

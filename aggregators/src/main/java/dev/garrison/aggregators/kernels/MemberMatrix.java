@@ -1,6 +1,5 @@
 package dev.garrison.aggregators.kernels;
 
-import static dev.garrison.aggregators.kernels.PanelKernels.COLUMNS;
 import static dev.garrison.aggregators.kernels.PanelKernels.ROWS;
 
 import java.util.Arrays;
@@ -17,9 +16,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class MemberMatrix {
   /** Rows at a time, so that their tiles stay in the second-level cache. */
   private static final int ROUND = 192;
-
-  /** With fewer groups a {@link SumPlan} is faster, since many of them begin alike. */
-  private static final int MINIMUM_GROUPS = 40;
 
   /** The matrix pays if at least one of this many entries is 1. */
   private static final int SPARSEST = 3;
@@ -59,8 +55,8 @@ final class MemberMatrix {
    * @param order all rows; one array may come several times
    */
   static Optional<MemberMatrix> of(float[][] order, float[][][] groups) {
-    Optional<PanelKernels> kernels = Vectors.kernels().tiles().panels();
-    if (kernels.isEmpty() || groups.length < MINIMUM_GROUPS) {
+    Optional<PanelKernels> kernels = PanelKernels.forRows(groups.length);
+    if (kernels.isEmpty() || groups.length < kernels.get().minimumGroups()) {
       return Optional.empty();
     }
     BitSet[] places = new BitSet[groups.length];
@@ -114,7 +110,9 @@ final class MemberMatrix {
     }
     float[][] taken = IDLE.poll();
     float[][] tiles =
-        taken != null ? taken : new float[MixingTiles.PART / COLUMNS][ROUND * COLUMNS];
+        taken != null
+            ? taken
+            : new float[MixingTiles.PART / kernels.columns()][ROUND * kernels.columns()];
     for (int round = 0; round < members.length; round++) {
       for (int i = round * ROUND; i < Math.min(rows.length, (round + 1) * ROUND); i++) {
         kernels.spread(rows[i], from, tiles, i % ROUND);
@@ -137,7 +135,7 @@ final class MemberMatrix {
         sums[slot] = out[group(four, slot)];
       }
       for (int t = 0; t < tiles.length; t++) {
-        kernels.addMembers(tiles[t], fours[four], sums, at + t * COLUMNS);
+        kernels.addMembers(tiles[t], fours[four], sums, at + t * kernels.columns());
       }
     }
   }

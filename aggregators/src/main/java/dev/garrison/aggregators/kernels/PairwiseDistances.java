@@ -16,7 +16,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * <p>Rows are not modified. One call of {@link #compute} at a time, itself parallel over blocks of
  * columns; tables are reused from call to call. Cost: 3·d·n(n−1)/2 operations, one reading of n·d
  * floats, n²·d/{@value ColumnBlocks#COLUMNS} doubles of scratch, and 8 KB per row and thread where
- * {@link DistancePanels} are used; 3·d more in double for each pair that overflows.
+ * {@link DistancePanels} are used; 3·d more in double for each pair that overflows. {@link
+ * EqualRows} count once.
  */
 public final class PairwiseDistances {
   /** Rows whose segments stay in the second-level cache while all others pass by; even. */
@@ -58,12 +59,11 @@ public final class PairwiseDistances {
    * @param rows at least one, of equal length
    */
   public void computeInFloat(float[][] rows) {
-    List<float[]> arrays = Arrays.stream(rows).distinct().toList();
-    distinct = arrays.toArray(float[][]::new);
-    index = Arrays.stream(rows).mapToInt(arrays::indexOf).toArray();
-    n = distinct.length;
-    occasion = null;
-    pairs = n * (n - 1) / 2;
+    checkLengths(rows);
+    measure(known.isPresent() ? rows : EqualRows.share(rows));
+  }
+
+  private static void checkLengths(float[][] rows) {
     int d = rows[0].length;
     for (float[] row : rows) {
       if (row.length != d) {
@@ -71,6 +71,16 @@ public final class PairwiseDistances {
             "rows: expected equal lengths, got " + d + " and " + row.length);
       }
     }
+  }
+
+  private void measure(float[][] rows) {
+    List<float[]> arrays = Arrays.stream(rows).distinct().toList();
+    distinct = arrays.toArray(float[][]::new);
+    index = Arrays.stream(rows).mapToInt(arrays::indexOf).toArray();
+    n = distinct.length;
+    occasion = null;
+    pairs = n * (n - 1) / 2;
+    int d = rows[0].length;
     columns = ColumnBlocks.columnsFor(d, rows.length * (rows.length - 1) / 2);
     int blocks = ColumnBlocks.count(d, columns);
     if (finite.length != n) {
@@ -107,7 +117,9 @@ public final class PairwiseDistances {
       }
     }
     known = Optional.empty();
-    computeInFloat(rows);
+    checkLengths(rows);
+    // The changing array may equal another one now, but not at the next call
+    measure(rows);
     occasion = areUsual() ? same : null;
     measureOverflowed();
   }
@@ -207,8 +219,8 @@ public final class PairwiseDistances {
 
   /** Empty where panels gain nothing. */
   private Optional<DistancePanels> takePanels() {
-    Optional<PanelKernels> kernels = Vectors.kernels().tiles().panels();
-    if (kernels.isEmpty() || n < DistancePanels.MINIMUM_ROWS) {
+    Optional<PanelKernels> kernels = PanelKernels.forRows(n);
+    if (kernels.isEmpty()) {
       return Optional.empty();
     }
     DistancePanels taken = IDLE.poll();

@@ -1,7 +1,9 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Optional;
+
 /**
- * Loops that keep 16 vectors of sums in registers: distances and inner products of four rows with
+ * Loops that keep many vectors of sums in registers: distances and inner products of four rows with
  * four rows, and the sums of four groups. They give the bits of the loops that take one at a time.
  * A panel holds one segment of {@link #ROWS} rows, in the order in which the loop reads them.
  * Stateless, any thread.
@@ -16,8 +18,19 @@ interface PanelKernels {
   /** Length of the array that distances are summed in. */
   int SCRATCH = ROWS * ROWS * Kernels.LANES;
 
+  /** With fewer rows, the copies and the pairs that are measured twice cost more than they save. */
+  int MINIMUM_ROWS = 40;
+
+  /** This machine's loops for copies of n rows; empty if it has none, or the rows are too few. */
+  static Optional<PanelKernels> forRows(int n) {
+    return n < MINIMUM_ROWS ? Optional.empty() : Vectors.kernels().tiles().panels();
+  }
+
   /** Columns that {@link #addMembers} adds at a time. */
-  int COLUMNS = 64;
+  int columns();
+
+  /** From this many groups on, {@link #addMembers} is faster than a {@link SumPlan}. */
+  int minimumGroups();
 
   /**
    * Copies a segment of a row into a panel.
@@ -41,14 +54,14 @@ interface PanelKernels {
    */
   void products(double[][] rows, int first, int second, int length, double[] scratch);
 
-  /** Copies {@link #COLUMNS} columns of a row into each tile, as its row {@code slot}. */
+  /** Copies {@link #columns} columns of a row into each tile, as its row {@code slot}. */
   void spread(float[] row, int from, float[][] tiles, int slot);
 
   /**
    * Adds the rows of a tile to {@link #ROWS} sums, each row times 1 or 0. Those products are exact,
    * so a fused multiply-add rounds as an addition does. But a sum of −0 may become +0.
    *
-   * @param tile rows of {@link #COLUMNS} elements; a non-finite one makes all four sums non-finite
+   * @param tile rows of {@link #columns} elements; a non-finite one makes all four sums non-finite
    * @param members for each row, its factor in each sum
    * @param sums elements from {@code at} on are added to
    */

@@ -1,6 +1,8 @@
 package dev.garrison.aggregators.kernels;
 
+import com.google.common.base.Suppliers;
 import java.util.Optional;
+import java.util.function.Supplier;
 import jdk.incubator.vector.DoubleVector;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
@@ -18,12 +20,12 @@ final class VectorTileKernels implements TileKernels {
   private static final int WIDTH = FLOATS.length();
   private static final int WIDE_WIDTH = DOUBLES.length();
 
-  private final Optional<PanelKernels> panels =
-      WIDTH == VectorPanelKernels.WIDTH ? Optional.of(new VectorPanelKernels()) : Optional.empty();
+  private final Supplier<Optional<PanelKernels>> panels =
+      Suppliers.memoize(VectorPanelKernels::forThisMachine);
 
   @Override
   public Optional<PanelKernels> panels() {
-    return panels;
+    return panels.get();
   }
 
   @Override

@@ -11,10 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Only machines with vectors of 512 bits use the matrix; on others these test the plan. */
+/** Only machines with vectors of 256 bits or more use the matrix; on others these test the plan. */
 class MemberMatrixTest {
   private static final int D = ColumnBlocks.COLUMNS + 2 * PART + 7;
   private static final int SEED = 20261226;
+
+  /** Groups that are enough at every width. */
+  private static final int MANY = 128;
 
   private final SplittableRandom random = new SplittableRandom(SEED);
 
@@ -51,14 +54,17 @@ class MemberMatrixTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"40, 40", "50, 41", "192, 42", "193, 43", "400, 64"})
+  @CsvSource({"40, 40", "50, 129", "192, 130", "193, 131", "400, 128"})
   void givesTheBitsOfEachMeanByItself(int n, int count) {
     float[][] rows = rows(n);
     rows[n - 3] = rows[2];
     rows[7] = rows[2];
     float[][][] groups = groups(rows, count, 0.8);
+    boolean narrow =
+        Vectors.implementation().equals("vector-256") && KernelChoice.fusesMultiplyAdd();
     assertEquals(
-        Vectors.implementation().equals("vector-512"), MemberMatrix.of(rows, groups).isPresent());
+        Vectors.implementation().equals("vector-512") || (narrow && count >= MANY),
+        MemberMatrix.of(rows, groups).isPresent());
     assertMeans(rows, groups);
   }
 
@@ -69,7 +75,7 @@ class MemberMatrixTest {
       rows[i][PART + 511] = -0f;
     }
     rows[0][PART + 511] = 1;
-    assertMeans(rows, groups(rows, 50, 0.7));
+    assertMeans(rows, groups(rows, MANY, 0.7));
   }
 
   @Test
@@ -79,14 +85,14 @@ class MemberMatrixTest {
     rows[4][PART + 5] = Float.POSITIVE_INFINITY;
     rows[5][2 * PART] = Float.MAX_VALUE;
     rows[6][2 * PART] = Float.MAX_VALUE;
-    assertMeans(rows, groups(rows, 50, 0.7));
+    assertMeans(rows, groups(rows, MANY, 0.7));
   }
 
   @Test
   void refusesSmallGroupsAndGroupsInAnotherOrder() {
     float[][] rows = rows(100);
-    assertTrue(MemberMatrix.of(rows, groups(rows, 50, 0.2)).isEmpty());
-    float[][][] groups = groups(rows, 50, 0.8);
+    assertTrue(MemberMatrix.of(rows, groups(rows, MANY, 0.2)).isEmpty());
+    float[][][] groups = groups(rows, MANY, 0.8);
     groups[9] = new float[][] {rows[0], rows[2], rows[1]};
     assertTrue(MemberMatrix.of(rows, groups).isEmpty());
     assertMeans(rows, groups);
@@ -104,7 +110,7 @@ class MemberMatrixTest {
   void leavesColumnsWithTinyValuesToThePlan(float value, boolean fast) {
     float[][] rows = rows(50);
     rows[9][2 * PART - 1] = value;
-    float[][][] groups = groups(rows, 50, 0.7);
+    float[][][] groups = groups(rows, MANY, 0.7);
     MemberMatrix.of(rows, groups)
         .ifPresent(
             matrix -> {

@@ -181,7 +181,9 @@ class PairwiseDistancesTest {
     assertEquals(odd == 1, fresh.squared(0, 4) == reusing.squared(0, 4));
   }
 
-  /** With vectors of 512 bits, this many rows are measured in panels, and two rows are not. */
+  /**
+   * With vectors of 256 bits or more, this many rows are measured in panels, and two rows are not.
+   */
   @ParameterizedTest
   @ValueSource(ints = {103, 40, 41, 42, 49})
   void manyRowsGiveTheBitsOfTwo(int n) {
@@ -201,5 +203,26 @@ class PairwiseDistancesTest {
         }
       }
     }
+  }
+
+  @Test
+  void aChangingRowMayBeginAsTheCopyOfAnother() {
+    float[][] rows = rows(5, 3, 9000);
+    rows[0][7] = 0;
+    rows[2] = rows[0].clone();
+    Object occasion = new Object();
+    for (int value = 0; value < 3; value++) {
+      rows[2][7] = value;
+      distances.compute(rows, occasion, rows[2], 7, 8);
+      assertEquals(value * value, distances.squared(0, 2));
+    }
+  }
+
+  @Test
+  void copiesOfARowThatIsNotFiniteAreNotFinite() {
+    float[] row = rows(6, 1, 9000)[0];
+    row[8999] = Float.NaN;
+    distances.compute(new float[][] {row, row.clone()});
+    assertFalse(distances.isFinite(0) || distances.isFinite(1));
   }
 }
