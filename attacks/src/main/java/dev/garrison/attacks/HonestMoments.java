@@ -44,22 +44,22 @@ final class HonestMoments {
             strip.deviation(rows);
           }
           strip.combine(ofMean, ofDeviation, forged[0]);
-          for (int row = 1; row < forged.length; row++) {
-            System.arraycopy(forged[0], strip.from, forged[row], strip.from, strip.columns);
-          }
+          strip.copyFirst(forged);
         });
   }
 
-  /** The same for one row, from moments that were rounded before. */
-  void combine(double ofMean, float[] mean, double ofDeviation, float[] deviation, float[] row) {
+  /** The same from moments that were rounded before. */
+  void combine(
+      double ofMean, float[] mean, double ofDeviation, float[] deviation, float[]... forged) {
     forEach(
-        row.length,
+        mean.length,
         strip -> {
           Vectors.widen(mean, strip.from, strip.mean, strip.columns);
           if (ofDeviation != 0) {
             Vectors.widen(deviation, strip.from, strip.deviation, strip.columns);
           }
-          strip.combine(ofMean, ofDeviation, row);
+          strip.combine(ofMean, ofDeviation, forged[0]);
+          strip.copyFirst(forged);
         });
   }
 
@@ -102,6 +102,12 @@ final class HonestMoments {
       Vectors.sumWide(honest, from, columns, mean);
       for (int j = 0; j < columns; j++) {
         mean[j] /= h;
+      }
+    }
+
+    void copyFirst(float[][] forged) {
+      for (int i = 1; i < forged.length; i++) {
+        System.arraycopy(forged[0], from, forged[i], from, columns);
       }
     }
 

@@ -69,9 +69,9 @@ final class HonestSpread {
     }
   }
 
-  /** row ← μ + t·direction, in double; the two arrays may be the same. */
-  void move(double t, float[] direction, float[] row) {
-    moments.combine(1, mean, t, direction, row);
+  /** Each row ← μ + t·direction, in double; the direction may be one of them. */
+  void move(double t, float[] direction, float[]... rows) {
+    moments.combine(1, mean, t, direction, rows);
   }
 
   /** Lowers σ to a limit at these coordinates. */

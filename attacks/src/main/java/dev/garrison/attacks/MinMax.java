@@ -51,8 +51,7 @@ public final class MinMax implements ColludingAttack {
           Math.min(
               gamma, HonestProjections.largest(projections.length(), -projections.dot(i), room));
     }
-    spread.move(-gamma, direction, forged[0]);
-    HonestSpread.copyFirst(forged);
+    spread.move(-gamma, direction, forged);
   }
 
   /** Square of the greatest distance between two rows. */

@@ -58,7 +58,6 @@ public final class MinSum implements ColludingAttack {
       most = Math.max(most, sum);
     }
     double gamma = HonestProjections.largest(h * projections.length(), -dots, most - squares);
-    spread.move(-gamma, direction, forged[0]);
-    HonestSpread.copyFirst(forged);
+    spread.move(-gamma, direction, forged);
   }
 }
