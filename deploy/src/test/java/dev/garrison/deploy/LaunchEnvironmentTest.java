@@ -55,6 +55,12 @@ class LaunchEnvironmentTest {
     assertTrue(called(Map.of("JAVA_TOOL_OPTIONS", options)).contains(SERIAL));
   }
 
+  @ParameterizedTest
+  @CsvSource({"-Xmx8g, true", "-XX:NewRatio=2, false", "-XX:+UseG1GC, false"})
+  void mostOfTheHeapIsForRowsUnlessTheUserDecides(String options, boolean ours) throws Exception {
+    assertEquals(ours, called(Map.of("JAVA_TOOL_OPTIONS", options)).contains(" -XX:NewRatio=8 "));
+  }
+
   /** The tests of allocation hold for the programs only if both compile the kernels alike. */
   @Test
   void programsGetTheTrapLimitOfTheTests() throws Exception {
