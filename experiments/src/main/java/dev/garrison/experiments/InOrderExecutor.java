@@ -12,11 +12,12 @@ import org.tensorflow.proto.ConfigProto;
 final class InOrderExecutor {
   /**
    * That executor knows no branches, loops or references. AccumulateNV2 becomes a reference, and a
-   * function may hide anything.
+   * function may hide anything. AddN begins with a term whose memory is free, so another order of
+   * operations could change its bits.
    */
   private static final Pattern UNFIT =
       Pattern.compile(
-          "Switch|Merge|Enter|Ref.*|.*Variable.*|Accumulate.*|.*(Call|If|While|Case)|.*_.*");
+          "Switch|Merge|Enter|Ref.*|.*Variable.*|Accumulate.*|AddN|.*(Call|If|While|Case)|.*_.*");
 
   private InOrderExecutor() {}
 

@@ -63,4 +63,11 @@ class InOrderExecutorTest {
   void aGraphThatAccumulatesStillRuns() {
     assertEquals(6, atThree(tf.math.accumulateN(List.of(x, x), Shape.scalar())));
   }
+
+  @Test
+  void aSumOfManyTermsKeepsTheExecutorOfRemoteSessions() {
+    tf.math.addN(List.of(x, x, x));
+    ReplicaOptions options = ReplicaOptions.defaults();
+    assertEquals(options.sessionConfig(), InOrderExecutor.config(graph, options));
+  }
 }

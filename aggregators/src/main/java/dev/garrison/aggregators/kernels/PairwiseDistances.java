@@ -26,6 +26,9 @@ public final class PairwiseDistances {
   /** Shared, since each node of a graph has a rule of its own and only a few run at a time. */
   private static final Queue<DistancePanels> IDLE = new ConcurrentLinkedQueue<>();
 
+  /** The rows as they were given. */
+  private List<float[]> given = List.of();
+
   /** The different arrays among the rows: n of them. Only they are measured. */
   private float[][] distinct = {};
 
@@ -59,11 +62,12 @@ public final class PairwiseDistances {
    * @param rows at least one, of equal length
    */
   public void computeInFloat(float[][] rows) {
-    checkLengths(rows);
+    accept(rows);
     measure(known.isPresent() ? rows : EqualRows.share(rows));
   }
 
-  private static void checkLengths(float[][] rows) {
+  private void accept(float[][] rows) {
+    given = List.of(rows);
     int d = rows[0].length;
     for (float[] row : rows) {
       if (row.length != d) {
@@ -117,7 +121,7 @@ public final class PairwiseDistances {
       }
     }
     known = Optional.empty();
-    checkLengths(rows);
+    accept(rows);
     // The changing array may equal another one now, but not at the next call
     measure(rows);
     occasion = areUsual() ? same : null;
@@ -327,8 +331,7 @@ public final class PairwiseDistances {
    * distance is not finite.
    */
   private boolean complete(PairwiseDistances other, int d) {
-    int[] there =
-        Arrays.stream(distinct).mapToInt(Arrays.asList(other.distinct)::indexOf).toArray();
+    int[] there = Arrays.stream(distinct).mapToInt(other.given::indexOf).toArray();
     if (2 * Arrays.stream(there).filter(k -> k >= 0).count() <= n) {
       return false;
     }
@@ -337,7 +340,7 @@ public final class PairwiseDistances {
       for (int j = 0; j < i; j++) {
         double sum = 0;
         if (there[i] >= 0 && there[j] >= 0) {
-          sum = other.squared[there[i] * other.n + there[j]];
+          sum = other.squared(there[i], there[j]);
         } else {
           for (int block = 0; block < ColumnBlocks.count(d, columns); block++) {
             sum += inBlock(distinct[i], distinct[j], block * columns, scratch);

@@ -225,4 +225,17 @@ class PairwiseDistancesTest {
     distances.compute(new float[][] {row, row.clone()});
     assertFalse(distances.isFinite(0) || distances.isFinite(1));
   }
+
+  @Test
+  void theDistancesOfACopyAreReusedToo() {
+    float[][] rows = rows(7, 4, 9000);
+    rows[3] = rows[0].clone();
+    PairwiseDistances known = new PairwiseDistances();
+    known.computeInFloat(rows);
+    // A change that breaks the promise shows whether the row is read
+    rows[3][0] += 100;
+    distances.reuse(Optional.of(known));
+    distances.compute(rows);
+    assertEquals(known.squared(0, 1), distances.squared(3, 1));
+  }
 }
