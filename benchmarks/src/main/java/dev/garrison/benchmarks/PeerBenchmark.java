@@ -69,8 +69,8 @@ public final class PeerBenchmark {
     float[] model = new float[d];
     try (PeerNode one = open(0, addresses, d, authority);
         PeerNode other = open(1, addresses, d, authority)) {
-      one.awaitAll(PATIENCE, false, () -> false);
-      other.awaitAll(PATIENCE, false, () -> false);
+      one.awaitAll(1, PATIENCE, false, () -> false);
+      other.awaitAll(1, PATIENCE, false, () -> false);
       Runnable swap =
           () -> {
             one.say(0, false, model, 1);

@@ -25,13 +25,14 @@ public interface Neighbours extends AutoCloseable {
   }
 
   /**
-   * Waits until all neighbours are connected.
+   * Waits until all nodes within some edges are up, or a neighbour with the same radius has begun.
    *
+   * @param radius number of edges, the same at all nodes; 1 waits for the neighbours only
    * @param patience longest time to wait once there is one
    * @param alone whether that is also the longest time to wait while there is none
    * @param stop ends the wait
    */
-  void awaitAll(Duration patience, boolean alone, BooleanSupplier stop);
+  void awaitAll(int radius, Duration patience, boolean alone, BooleanSupplier stop);
 
   /** Whether a neighbour is connected. */
   boolean isThere(int neighbour);

@@ -13,6 +13,7 @@ import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -169,5 +170,22 @@ class PeersTest {
     assertTrue(
         results.get(0).evaluation().accuracy().getAsDouble() > 0.7,
         "" + results.get(0).evaluation().accuracy().getAsDouble());
+  }
+
+  /** Node 3 of the ring is never started. Its edges used to draw all models to zero. */
+  @ParameterizedTest
+  @CsvSource({"round", "schedule"})
+  void aNodeLetsGoOfANeighbourThatIsGone(String exchange) throws IOException {
+    train(
+        "graph:ring,algorithm:admm-isvr,exchange:" + exchange,
+        20,
+        addresses(),
+        node -> node != 3,
+        "swap-timeout",
+        "1");
+    assertEquals(8, RunFiles.vectors(folder.resolve("node0")).get("exchange/missed0")[3]);
+    // Node 2 is no neighbour of node 0
+    List<String> totals = Files.readAllLines(folder.resolve("node0/workers.csv"));
+    assertEquals(List.of("2,0,0,0,0,0,0,0", "3,0,0,20,0,0,0,0"), totals.subList(3, 5));
   }
 }

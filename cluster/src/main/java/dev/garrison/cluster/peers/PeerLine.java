@@ -104,6 +104,8 @@ final class PeerLine implements Outbox.Line<ToPeer> {
       from.add(this, piece);
     } else if (frame instanceof Frame.Control<ToPeer> control && control.message().hasFarewell()) {
       from.done(this);
+    } else if (frame instanceof Frame.Control<ToPeer> control && control.message().hasRadius()) {
+      from.sees(this, control.message().getRadius());
     } else if (frame instanceof Frame.Garbled<ToPeer> garbled) {
       throw new BreachException(garbled.problem());
     } else {
@@ -136,6 +138,11 @@ final class PeerLine implements Outbox.Line<ToPeer> {
   /** Sends bytes that may be no proper message. */
   void sendRaw(byte[] bytes) {
     outbox.sendRaw(bytes);
+  }
+
+  /** Says that all nodes within so many edges are up. */
+  void announce(int radius) {
+    outbox.send(ToPeer.newBuilder().setRadius(radius).build());
   }
 
   /** Says farewell after everything before, and then ends in order. */

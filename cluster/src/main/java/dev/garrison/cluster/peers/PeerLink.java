@@ -29,6 +29,8 @@ final class PeerLink {
   private boolean done;
   private boolean missed;
   private boolean leaving;
+  private int radius;
+  private int announced;
   private long malformed;
   private long connections;
   private long losses;
@@ -46,6 +48,7 @@ final class PeerLink {
   /** Takes a new connection, in the place of the one there may be. */
   void join(PeerLine next) throws BreachException {
     Optional<PeerLine> old;
+    int own;
     synchronized (this) {
       if (System.nanoTime() - closedUntil < 0) {
         throw new BreachException("too soon after a breach of the protocol");
@@ -57,12 +60,17 @@ final class PeerLink {
       mailbox.interrupt();
       paused = false;
       done = false;
+      radius = 0;
+      own = announced;
       if (missed) {
         LOG.info("{} is back", name);
       }
       missed = false;
     }
     old.ifPresent(before -> before.cut(Status.CANCELLED.withDescription("it connected anew")));
+    if (own > 0) {
+      next.announce(own);
+    }
     news.came();
   }
 
@@ -98,6 +106,32 @@ final class PeerLink {
       }
     }
     return next;
+  }
+
+  /** The neighbour says that all nodes within so many edges of it are up. */
+  synchronized void sees(PeerLine from, int edges) {
+    if (isCurrent(from) && edges > radius) {
+      radius = edges;
+      news.came();
+    }
+  }
+
+  /** The greatest such number; −1 if the neighbour itself is still awaited. */
+  synchronized int radius() {
+    return line.isPresent() || done ? radius : -1;
+  }
+
+  /** Tells the neighbour this node's radius if it has grown, and again at each new connection. */
+  void announce(int edges) {
+    Optional<PeerLine> now;
+    synchronized (this) {
+      if (edges <= announced) {
+        return;
+      }
+      announced = edges;
+      now = line;
+    }
+    now.ifPresent(open -> open.announce(edges));
   }
 
   /** The neighbour has made all its rounds. */
@@ -155,6 +189,10 @@ final class PeerLink {
 
   synchronized Optional<PeerLine> line() {
     return line;
+  }
+
+  String name() {
+    return name;
   }
 
   synchronized long connections() {

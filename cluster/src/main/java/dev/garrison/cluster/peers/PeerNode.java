@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.listen.ConnectionLimits;
@@ -42,7 +41,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -241,28 +239,8 @@ public final class PeerNode implements Neighbours {
   }
 
   @Override
-  public void awaitAll(Duration patience, boolean alone, BooleanSupplier stop) {
-    long end = System.nanoTime() + patience.toNanos();
-    long slice = TimeUnit.MILLISECONDS.toNanos(100);
-    Waiting waiting = new Waiting(Optional.empty());
-    while (!links.keySet().stream().allMatch(this::isThere)
-        && !stop.getAsBoolean()
-        && !Thread.currentThread().isInterrupted()) {
-      long left = end - System.nanoTime();
-      if (left <= 0 && (alone || links.keySet().stream().anyMatch(this::isThere))) {
-        LOG.warn("going on without {}", absent());
-        return;
-      }
-      waiting.look(() -> "waiting for " + absent());
-      news.await(left > 0 ? Math.min(left, slice) : slice);
-    }
-  }
-
-  private String absent() {
-    return setup.neighbours().entrySet().stream()
-        .filter(neighbour -> !isThere(neighbour.getKey()))
-        .map(neighbour -> "node %d (%s)".formatted(neighbour.getKey(), neighbour.getValue()))
-        .collect(Collectors.joining(", "));
+  public void awaitAll(int radius, Duration patience, boolean alone, BooleanSupplier stop) {
+    new CommonStart(links.values(), news, radius).await(patience, alone, stop);
   }
 
   @Override

@@ -72,7 +72,7 @@ class PeerFuzzTest {
               ToPeer.newBuilder()
                   .setHello(
                       Hello.newBuilder()
-                          .setProtocol(1)
+                          .setProtocol(PeerMethod.PROTOCOL)
                           .setNode(1)
                           .setAgreement(ByteString.copyFrom(new byte[32])))
                   .build());

@@ -49,7 +49,7 @@ class PeerNodeTest {
     try (PeerNode zero = peers.open(0);
         PeerNode one = peers.open(1);
         PeerNode two = peers.open(2)) {
-      zero.awaitAll(TestPeers.LONG, false, () -> false);
+      zero.awaitAll(1, TestPeers.LONG, false, () -> false);
       assertEquals(2, zero.say(5, true, vector(D, 1), 1, 2));
       assertEquals(1, zero.say(6, false, vector(D, 2), 2));
       try (Neighbours.Message message = TestPeers.hear(one, 0)) {
@@ -81,7 +81,7 @@ class PeerNodeTest {
       for (int node = 0; node < many; node++) {
         nodes.add(peers.open(node));
       }
-      nodes.forEach(node -> node.awaitAll(TestPeers.LONG, false, () -> false));
+      nodes.forEach(node -> node.awaitAll(1, TestPeers.LONG, false, () -> false));
       assertEquals(
           many - 1, nodes.get(0).say(1, false, vector(10, 1), IntStream.range(1, many).toArray()));
     } finally {
@@ -94,7 +94,7 @@ class PeerNodeTest {
     TestPeers peers = new TestPeers(2, 100, new Bfloat16(), Optional.empty());
     try (PeerNode zero = peers.open(0);
         PeerNode one = peers.open(1)) {
-      zero.awaitAll(TestPeers.LONG, false, () -> false);
+      zero.awaitAll(1, TestPeers.LONG, false, () -> false);
       zero.say(0, false, vector(100, 1000), 1);
       try (Neighbours.Message message = TestPeers.hear(one, 0)) {
         assertEquals(1000, message.values()[0]);
@@ -109,7 +109,7 @@ class PeerNodeTest {
     TestPeers peers = new TestPeers(2, D);
     try (PeerNode zero = peers.open(0);
         PeerNode one = peers.open(1)) {
-      zero.awaitAll(TestPeers.LONG, false, () -> false);
+      zero.awaitAll(1, TestPeers.LONG, false, () -> false);
       int sent = 0;
       for (int k = 0; k < 100; k++) {
         sent += zero.say(k, false, vector(D, k), 1);
@@ -131,7 +131,7 @@ class PeerNodeTest {
     TestPeers peers = new TestPeers(2, 10);
     try (PeerNode one = peers.open(1)) {
       try (PeerNode zero = peers.open(0)) {
-        zero.awaitAll(TestPeers.LONG, false, () -> false);
+        zero.awaitAll(1, TestPeers.LONG, false, () -> false);
         zero.say(1, false, vector(10, 1), 1);
       }
       TestPeers.until(one, () -> one.isDone(0) && !one.isThere(0));
@@ -140,7 +140,7 @@ class PeerNodeTest {
       }
       // It comes back, as after a crash: the one that dials finds it
       try (PeerNode again = peers.open(0)) {
-        again.awaitAll(TestPeers.LONG, false, () -> false);
+        again.awaitAll(1, TestPeers.LONG, false, () -> false);
         again.say(2, false, vector(10, 2), 1);
         try (Neighbours.Message message = TestPeers.hear(one, 0)) {
           assertEquals(2, message.step());
@@ -156,9 +156,9 @@ class PeerNodeTest {
     try (PeerNode zero = peers.open(0);
         PeerNode one = peers.open(1);
         PeerNode two = peers.open(2)) {
-      zero.awaitAll(TestPeers.LONG, false, () -> false);
-      one.awaitAll(TestPeers.LONG, false, () -> false);
-      two.awaitAll(TestPeers.LONG, false, () -> false);
+      zero.awaitAll(1, TestPeers.LONG, false, () -> false);
+      one.awaitAll(1, TestPeers.LONG, false, () -> false);
+      two.awaitAll(1, TestPeers.LONG, false, () -> false);
       one.sayGarbage(new byte[] {7, 7, 7}, 0);
       TestPeers.until(zero, () -> zero.malformed(1) == 1);
       two.say(1, false, vector(10, 1), 0);
@@ -177,7 +177,7 @@ class PeerNodeTest {
     TestPeers peers = new TestPeers(2, 10);
     try (PeerNode zero = peers.open(0);
         PeerNode other = PeerNode.open(peers.setup(1, TestPeers.slot(1), "cd".repeat(32)))) {
-      other.awaitAll(TestPeers.LONG, false, soon());
+      other.awaitAll(1, TestPeers.LONG, false, soon());
       assertFalse(other.isThere(0));
       assertFalse(zero.isThere(1));
     }
@@ -190,7 +190,7 @@ class PeerNodeTest {
     // It says that it is node 1, and has the certificate of node 2
     try (PeerNode zero = peers.open(0);
         PeerNode liar = PeerNode.open(peers.setup(1, TestPeers.slot(2), TestPeers.SAME))) {
-      liar.awaitAll(TestPeers.LONG, false, soon());
+      liar.awaitAll(1, TestPeers.LONG, false, soon());
       assertFalse(zero.isThere(1));
     }
   }
@@ -208,5 +208,31 @@ class PeerNodeTest {
             new Float32(),
             TestPeers.SAME);
     assertThrows(UserException.class, () -> PeerNode.open(open));
+  }
+
+  @Test
+  void aNodeWaitsWhileItsNeighbourWaitsForOthersAndThenBeginsWithIt() throws IOException {
+    TestPeers peers = new TestPeers(2, 10);
+    try (PeerNode zero = peers.open(0);
+        PeerNode one = peers.open(1)) {
+      zero.awaitAll(1, TestPeers.LONG, false, () -> false);
+      BooleanSupplier over = soon();
+      zero.awaitAll(5, TestPeers.LONG, false, over);
+      assertTrue(over.getAsBoolean(), "it began before its neighbour");
+      one.awaitAll(5, Duration.ZERO, true, () -> false);
+      zero.awaitAll(5, Duration.ofDays(1), false, () -> false);
+    }
+  }
+
+  @Test
+  void aNeighbourThatCameAndLeftIsNotAwaitedForEver() throws IOException {
+    TestPeers peers = new TestPeers(3, 10);
+    try (PeerNode zero = peers.open(0)) {
+      try (PeerNode one = peers.open(1)) {
+        TestPeers.until(one, () -> one.isThere(0) && zero.isThere(1));
+      }
+      TestPeers.until(zero, () -> !zero.isThere(1));
+      zero.awaitAll(1, Duration.ZERO, false, () -> false);
+    }
   }
 }

@@ -13,6 +13,7 @@ import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A way to train: who has a model, who computes, and what happens in a step. The run around it
@@ -133,6 +134,13 @@ public interface Trainer extends AutoCloseable {
 
   /** The rows that the defence got, if any. Only while the listener of {@link #advance} runs. */
   default Optional<RecordedStep> proposals() {
+    return Optional.empty();
+  }
+
+  /**
+   * Ids of the only workers that this process hears, like a node and its neighbours; empty for all.
+   */
+  default Optional<Set<Integer>> heardWorkers() {
     return Optional.empty();
   }
 }

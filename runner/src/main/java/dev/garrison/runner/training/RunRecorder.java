@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -67,7 +68,7 @@ final class RunRecorder implements AutoCloseable {
     this.restored = restored;
     this.trainer = trainer;
     this.summaryTrigger = new Trigger(config.summary(), firstStep);
-    this.workers = new WorkerSums(config.population().workers(), draws(config));
+    this.workers = new WorkerSums(config.population().workers(), draws(config, trainer));
     try {
       metrics = metrics();
       disagreements = disagreements();
@@ -80,7 +81,11 @@ final class RunRecorder implements AutoCloseable {
   }
 
   /** Tells which workers take part in each step; empty if all do. */
-  private static Optional<WorkerSums.Draw> draws(RunConfig config) {
+  private static Optional<WorkerSums.Draw> draws(RunConfig config, Trainer trainer) {
+    Optional<Set<Integer>> heard = trainer.heardWorkers();
+    if (heard.isPresent()) {
+      return Optional.of(step -> heard.get());
+    }
     Participation participation = Participation.of(config);
     return participation.at(0).map(drawn -> step -> participation.at(step).orElseThrow());
   }

@@ -18,13 +18,16 @@ final class WorkersTable {
       return "";
     }
     boolean datagrams = faulty.stream().anyMatch(worker -> worker.datagrams() > 0);
+    // Workers that were never asked do not count
+    long good =
+        workers.stream().filter(worker -> worker.isPerfect() && worker.onTime() > 0).count();
     StringBuilder text = new StringBuilder();
     text.append(
         String.format(
             Locale.ROOT,
             "workers: %d of %d were always in time and well-formed; the others:%n",
-            workers.size() - faulty.size(),
-            workers.size()));
+            good,
+            good + faulty.size()));
     text.append(
         String.format(
             Locale.ROOT,

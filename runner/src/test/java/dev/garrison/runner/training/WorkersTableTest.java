@@ -20,6 +20,7 @@ class WorkersTableTest {
         List.of(
             new WorkerTotals(0, 300, 0, 0, 0, 2, 0, 0),
             new WorkerTotals(1, 250, 50, 50, 0, 0, 0, 0),
+            new WorkerTotals(2, 0, 0, 0, 0, 0, 0, 0),
             new WorkerTotals(10, 0, 12, 300, 123456, 0, 0, 0));
     assertEquals(
         """

@@ -13,15 +13,20 @@ import java.util.stream.IntStream;
 /** Nodes keep their neighbours' latest models, and mix with them after every local step. */
 final class CopyExchange implements Exchange {
   private final Network network;
+  private final Absences absences;
   private final MixingRule rule;
 
-  /** By node and by the neighbour's id; null until that neighbour has sent a finite model. */
+  /**
+   * By node and by the neighbour's id; null until that neighbour has sent a finite model, and while
+   * it is gone.
+   */
   private final float[][][] copies;
 
   private final float[][] stepped;
 
   CopyExchange(Network network, CopyMethod method, int dimension) {
     this.network = network;
+    this.absences = new Absences(network);
     this.rule = method.rule();
     this.copies = new float[network.nodes()][network.nodes()][];
     this.stepped = new float[network.nodes()][];
@@ -106,10 +111,20 @@ final class CopyExchange implements Exchange {
                     rehearsal(time, node, new int[] {speaker}, models, sent)));
   }
 
+  @Override
+  public void miss(int node, int neighbour) {
+    absences.note(node, neighbour, false);
+    if (absences.isGone(node, neighbour)) {
+      copies[node][neighbour] = null;
+    }
+  }
+
   private void keep(int node, int speaker, float[] message) {
     if (message == null || !Vectors.allFinite(message)) {
+      miss(node, speaker);
       return;
     }
+    absences.note(node, speaker, true);
     if (copies[node][speaker] == null) {
       copies[node][speaker] = new float[message.length];
     }
@@ -118,7 +133,7 @@ final class CopyExchange implements Exchange {
 
   @Override
   public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
+    Map<String, float[]> all = new HashMap<>(absences.state());
     network
         .computing()
         .forEach(
@@ -131,6 +146,7 @@ final class CopyExchange implements Exchange {
     network
         .computing()
         .forEach(node -> neighbours(node).forEach(id -> keep(node, id, state.get(name(node, id)))));
+    absences.restore(state);
   }
 
   private static String name(int node, int neighbour) {

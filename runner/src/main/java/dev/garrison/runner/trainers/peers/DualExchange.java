@@ -11,10 +11,12 @@ import java.util.stream.IntStream;
 
 /**
  * Nodes keep a dual variable for each edge, see {@link DualMethod}. z[i][k] belongs to node i and
- * its k-th neighbour; the sign of an edge is + for the greater id.
+ * its k-th neighbour; the sign of an edge is + for the greater id. An edge does not pull while its
+ * neighbour is gone ({@link Absences}).
  */
 final class DualExchange implements Exchange {
   private final Network network;
+  private final Absences absences;
   private final DualMethod method;
   private final int localSteps;
   private final float[][][] duals;
@@ -34,6 +36,7 @@ final class DualExchange implements Exchange {
    */
   DualExchange(Network network, DualMethod method, int localSteps, int dimension) {
     this.network = network;
+    this.absences = new Absences(network);
     this.method = method;
     this.localSteps = localSteps;
     refuseTooFewSteps();
@@ -73,8 +76,17 @@ final class DualExchange implements Exchange {
     int degree = network.graph().degree(node);
     double pull = method.pull(degree, localSteps);
     double kept = 1 - pull * degree;
+    // The own model stands in for a neighbour that is gone: the loss keeps its weight in the sum
+    int gone =
+        (int)
+            network.graph().neighbours().get(node).stream()
+                .filter(id -> absences.isGone(node, id))
+                .count();
     for (int c = 0; c < model.length; c++) {
-      model[c] = (float) (kept * (model[c] - (double) rate * gradient[c]) + pull * pulls[node][c]);
+      model[c] =
+          (float)
+              (kept * (model[c] - (double) rate * gradient[c])
+                  + pull * (pulls[node][c] + gone * model[c]));
     }
   }
 
@@ -123,6 +135,13 @@ final class DualExchange implements Exchange {
     float[] w = fresh[i][k] ? said(i, j, sent, lies) : null;
     float[] v = fresh[j][back] ? said(j, i, sent, lies) : null;
     swap(duals[i][k], w, duals[j][back], v);
+    // A slow node without news has missed nothing
+    if (fresh[i][k]) {
+      absences.note(j, i, w != null);
+    }
+    if (fresh[j][back]) {
+      absences.note(i, j, v != null);
+    }
     fresh[i][k] &= w == null || !network.hasModel(i);
     fresh[j][back] &= v == null || !network.hasModel(j);
   }
@@ -167,6 +186,9 @@ final class DualExchange implements Exchange {
     int[] neighbours = network.graph().neighbours().get(node).toArray();
     Arrays.fill(pulls[node], 0);
     for (int k = 0; k < neighbours.length; k++) {
+      if (absences.isGone(node, neighbours[k])) {
+        continue;
+      }
       int sign = node > neighbours[k] ? 1 : -1;
       for (int c = 0; c < pulls[node].length; c++) {
         pulls[node][c] += sign * duals[node][k][c];
@@ -202,13 +224,21 @@ final class DualExchange implements Exchange {
     double kept = method.kept();
     for (int neighbour : expected) {
       float[] message = said[neighbour];
-      if (message != null && Vectors.allFinite(message)) {
+      boolean heard = message != null && Vectors.allFinite(message);
+      absences.note(node, neighbour, heard);
+      if (heard) {
         float[] dual = duals[node][number(node, neighbour)];
         for (int c = 0; c < dual.length; c++) {
           dual[c] = (float) (kept * dual[c] + (1 - kept) * message[c]);
         }
       }
     }
+    pull(node);
+  }
+
+  @Override
+  public void miss(int node, int neighbour) {
+    absences.note(node, neighbour, false);
     pull(node);
   }
 
@@ -222,7 +252,7 @@ final class DualExchange implements Exchange {
 
   @Override
   public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
+    Map<String, float[]> all = new HashMap<>(absences.state());
     for (int node : network.here()) {
       for (int k = 0; k < duals[node].length; k++) {
         all.put("dual%d/%d".formatted(node, k), duals[node][k].clone());
@@ -247,6 +277,7 @@ final class DualExchange implements Exchange {
         fresh[node][k] = flags != null && flags[k] != 0;
       }
     }
+    absences.restore(state);
     network.computing().forEach(this::pull);
   }
 

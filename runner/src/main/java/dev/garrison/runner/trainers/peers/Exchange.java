@@ -50,6 +50,9 @@ interface Exchange extends Stateful {
    */
   void hear(long round, int node, int[] expected, float[][] said, float[][] models);
 
+  /** A node has asked a neighbour in another process in vain. */
+  default void miss(int node, int neighbour) {}
+
   /**
    * Exchanges.
    *

@@ -10,6 +10,7 @@ import dev.garrison.runner.trainers.local.LocalTraining;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -37,6 +38,12 @@ final class NodeMeetings implements Course {
 
   /** The local step after which each neighbour was heard last, by id. */
   private final Map<Integer, Long> met = new TreeMap<>();
+
+  /** Each neighbour's own local step when it was heard last, by id. */
+  private final Map<Integer, Long> reached = new TreeMap<>();
+
+  /** Neighbours that have not been heard since they were missing. */
+  private final Set<Integer> overdue = new TreeSet<>();
 
   /** The nodes' models; that of this one changes under the lock of this object alone. */
   private float[][] models = {};
@@ -80,7 +87,9 @@ final class NodeMeetings implements Course {
 
   @Override
   public void awaitReady(boolean alone, BooleanSupplier stop) {
-    talk.neighbours().awaitAll(patience.multipliedBy(NodeRounds.STARTING), alone, stop);
+    // For the whole graph: a node that began early would make its rounds without anybody
+    talk.neighbours()
+        .awaitAll(paces.units().size(), patience.multipliedBy(NodeRounds.STARTING), alone, stop);
     host.start();
   }
 
@@ -145,13 +154,15 @@ final class NodeMeetings implements Course {
       return;
     }
     Long since = asked.get(other);
-    if (since != null && System.nanoTime() - since < patience.toNanos()) {
-      return;
-    }
-    if (since != null || !talk.neighbours().isThere(other)) {
+    boolean waiting = since != null && System.nanoTime() - since < patience.toNanos();
+    if (!waiting && (since != null || !talk.neighbours().isThere(other))) {
       missing.add(other);
+      overdue.add(other);
     }
-    if (talk.neighbours().isThere(other) && exchange.tellsNews(node, other)) {
+    if (overdue.contains(other) && !hasLeftAhead(other)) {
+      exchange.miss(node, other);
+    }
+    if (!waiting && talk.neighbours().isThere(other) && exchange.tellsNews(node, other)) {
       asked.put(other, System.nanoTime());
       talk.say(time, true, latest.orElseThrow(), models[node], other);
     }
@@ -164,6 +175,11 @@ final class NodeMeetings implements Course {
    */
   private boolean rests(int neighbour) {
     return time - met.getOrDefault(neighbour, Long.MIN_VALUE / 2) < Math.max(1, length / 4);
+  }
+
+  /** The last word of a neighbour that ended in order counts until this node has come as far. */
+  private boolean hasLeftAhead(int neighbour) {
+    return talk.neighbours().isDone(neighbour) && reached.getOrDefault(neighbour, -1L) >= time;
   }
 
   private void receive() {
@@ -194,6 +210,8 @@ final class NodeMeetings implements Course {
     }
     met.put(id, time);
     try (Neighbours.Message message = next.get()) {
+      overdue.remove(id);
+      reached.put(id, message.step());
       // Where both have asked, each has the other's answer already
       boolean mine = asked.remove(id) != null;
       if (message.asks() && !mine && exchange.tellsNews(node, id)) {

@@ -75,7 +75,7 @@ final class NodeRounds implements Course {
 
   @Override
   public void awaitReady(boolean alone, BooleanSupplier stopped) {
-    talk.neighbours().awaitAll(patience.multipliedBy(STARTING), alone, stopped);
+    talk.neighbours().awaitAll(1, patience.multipliedBy(STARTING), alone, stopped);
   }
 
   @Override

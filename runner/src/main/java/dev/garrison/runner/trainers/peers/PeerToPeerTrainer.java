@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.peers;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.Assignments;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * Trains without a server: every node has a model and data of its own, makes local steps, and then
@@ -215,6 +217,18 @@ public final class PeerToPeerTrainer implements Trainer {
             ? OptionalInt.empty()
             : OptionalInt.of(paces.units().indexOf(paces.slowest()));
     return Optional.of(new PeerModels(network.graph(), all.build(), slowest));
+  }
+
+  @Override
+  public Optional<Set<Integer>> heardWorkers() {
+    return run.config()
+        .peers()
+        .map(
+            own ->
+                ImmutableSet.<Integer>builder()
+                    .add(own.node())
+                    .addAll(network.graph().neighbours().get(own.node()).asList())
+                    .build());
   }
 
   @Override

@@ -123,6 +123,11 @@ final class SparseExchange implements Exchange {
     whole.hear(round, node, expected, full, models);
   }
 
+  @Override
+  public void miss(int node, int neighbour) {
+    whole.miss(node, neighbour);
+  }
+
   private void overlay(float[] message, float[] vector) {
     System.arraycopy(message, 0, selected, 0, selected.length);
     codec.overlay(SparseCodec.ofStep(seed, (long) message[selected.length]), selected, vector);
@@ -180,7 +185,12 @@ final class SparseExchange implements Exchange {
       }
     }
     for (int node : listeners) {
-      hear(step, node, speakers.apply(node), said[node], models);
+      // A slow node without news has missed nothing
+      int[] expected =
+          IntStream.of(speakers.apply(node))
+              .filter(id -> said[node][id] != null || sent[id] == null)
+              .toArray();
+      hear(step, node, expected, said[node], models);
     }
   }
 

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,13 @@ class ExchangeTest {
   }
 
   private static float[] run(Exchange exchange, int rounds) {
+    return run(exchange, rounds, UnaryOperator.identity());
+  }
+
+  /**
+   * @param last what arrives of the last node's model
+   */
+  private static float[] run(Exchange exchange, int rounds, UnaryOperator<float[]> last) {
     float[][] models = new float[NODES][1];
     for (int round = 0; round < rounds; round++) {
       for (int node = 0; node < NODES; node++) {
@@ -65,7 +74,9 @@ class ExchangeTest {
           exchange.descend(node, models[node], new float[] {gradient}, RATE);
         }
       }
-      exchange.exchange(round, models, models, Optional.empty());
+      float[][] sent = models.clone();
+      sent[NODES - 1] = last.apply(sent[NODES - 1]);
+      exchange.exchange(round, models, sent, Optional.empty());
     }
     float[] all = new float[NODES];
     for (int node = 0; node < NODES; node++) {
@@ -257,5 +268,43 @@ class ExchangeTest {
             .map(lie -> lie[0])
             .distinct()
             .count());
+  }
+
+  /** Without the last node, Σ a·c is 9.3 and Σ a is 9.8. The tolerance is that of the whole sum. */
+  @ParameterizedTest
+  @MethodSource("methods")
+  void theOthersFindTheirMinimumWhileANodeIsGoneAndTheCommonOneWhenItIsBack(DualMethod method) {
+    Exchange exchange = new DualExchange(NETWORK, method, STEPS, 1);
+    for (float[] unusable : new float[][] {null, {Float.NaN}}) {
+      assertEquals(9.3 / 9.8, run(exchange, 4000, model -> unusable)[0], 1e-3);
+      assertEquals(optimum(), run(exchange, 4000)[0], 1e-3);
+    }
+  }
+
+  static Stream<Supplier<Exchange>> withMemory() {
+    return Stream.of(
+        () -> new DualExchange(NETWORK, new PdmmIsvr(OptionalDouble.empty()), STEPS, 1),
+        () -> new CopyExchange(NETWORK, new StaleGossip(), 1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("withMemory")
+  void aNodeWhoseNeighboursAreGoneIsNotPulledAlsoAfterAResume(Supplier<Exchange> fresh) {
+    Exchange exchange = fresh.get();
+    run(exchange, 3);
+    int[] neighbours = GRAPH.neighbours().get(0).toArray();
+    for (int missed = 1; missed <= Absences.LIMIT; missed++) {
+      Exchange resumed = fresh.get();
+      resumed.restore(exchange.state());
+      exchange = resumed;
+      if (missed % 2 == 0) {
+        Arrays.stream(neighbours).forEach(id -> resumed.miss(0, id));
+      } else {
+        resumed.hear(missed, 0, neighbours, new float[NODES][], new float[NODES][1]);
+      }
+      float[] model = {100};
+      resumed.descend(0, model, new float[1], RATE);
+      assertEquals(missed == Absences.LIMIT, model[0] == 100, missed + " missed");
+    }
   }
 }
