@@ -159,7 +159,7 @@ final class NodeMeetings implements Course {
       missing.add(other);
       overdue.add(other);
     }
-    if (overdue.contains(other) && !hasLeftAhead(other)) {
+    if (overdue.contains(other) && !isAhead(other)) {
       exchange.miss(node, other);
     }
     if (!waiting && talk.neighbours().isThere(other) && exchange.tellsNews(node, other)) {
@@ -177,9 +177,9 @@ final class NodeMeetings implements Course {
     return time - met.getOrDefault(neighbour, Long.MIN_VALUE / 2) < Math.max(1, length / 4);
   }
 
-  /** The last word of a neighbour that ended in order counts until this node has come as far. */
-  private boolean hasLeftAhead(int neighbour) {
-    return talk.neighbours().isDone(neighbour) && reached.getOrDefault(neighbour, -1L) >= time;
+  /** A neighbour's last word counts until this node has come as far: it may just be done. */
+  private boolean isAhead(int neighbour) {
+    return reached.getOrDefault(neighbour, -1L) >= time;
   }
 
   private void receive() {
