@@ -180,7 +180,8 @@ final class PeerLine implements Outbox.Line<ToPeer> {
     sent.addAndGet(frame.size());
     call.send(frame);
     if (frame instanceof Frame.Control<ToPeer> control && control.message().hasFarewell()) {
-      call.finish();
+      // Nothing may follow, not even a radius that another thread announces just now
+      outbox.close(call::finish);
     }
   }
 

@@ -154,15 +154,16 @@ final class NodeMeetings implements Course {
       return;
     }
     Long since = asked.get(other);
-    boolean waiting = since != null && System.nanoTime() - since < patience.toNanos();
-    if (!waiting && (since != null || !talk.neighbours().isThere(other))) {
+    boolean there = talk.neighbours().isThere(other);
+    boolean waiting = there && since != null && System.nanoTime() - since < patience.toNanos();
+    if (!waiting && (since != null || !there)) {
       missing.add(other);
       overdue.add(other);
     }
     if (overdue.contains(other) && !isAhead(other)) {
       exchange.miss(node, other);
     }
-    if (!waiting && talk.neighbours().isThere(other) && exchange.tellsNews(node, other)) {
+    if (!waiting && there && exchange.tellsNews(node, other)) {
       asked.put(other, System.nanoTime());
       talk.say(time, true, latest.orElseThrow(), models[node], other);
     }
