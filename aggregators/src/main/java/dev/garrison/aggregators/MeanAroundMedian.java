@@ -27,6 +27,7 @@ import dev.garrison.core.Plugin;
     summary = "mean of the n-f values nearest the median at each coordinate",
     paper = "Xie et al. 2018, Generalized Byzantine-tolerant SGD")
 @Requires(perF = 2, plus = 1)
+@CoordinateWise
 public final class MeanAroundMedian implements Aggregator {
   /** Mean of all values but f, those nearest the median. */
   static final ColumnSorter.Combiner NEAREST =

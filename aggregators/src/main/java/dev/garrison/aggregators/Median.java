@@ -31,6 +31,7 @@ import dev.garrison.core.Plugin;
     summary = "median of the values at each coordinate",
     paper = "Yin et al. 2018, Byzantine-Robust Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
+@CoordinateWise
 public final class Median extends SortingRule {
   /** The middle of sorted values. */
   static final ColumnSorter.Combiner MIDDLE = new Middle();

@@ -34,6 +34,7 @@ import java.util.OptionalInt;
     summary = "median at each coordinate of the means of random groups of rows",
     paper = "Chen et al. 2017, Distributed Statistical Machine Learning in Adversarial Settings")
 @Requires(perF = 2, plus = 1)
+@CoordinateWise
 public final class MedianOfMeans implements Aggregator {
   private final Requirement requirement = Requirement.of(MedianOfMeans.class);
   private final int f;

@@ -28,6 +28,7 @@ import dev.garrison.core.Plugin;
     summary = "mean of the n-f values nearest the trimmed mean at each coordinate",
     paper = "Xie et al. 2018, Phocas: Dimensional Byzantine-resilient Stochastic Gradient Descent")
 @Requires(perF = 2, plus = 1)
+@CoordinateWise
 public final class Phocas implements Aggregator {
   private static final ColumnSorter.Combiner NEAREST =
       (sorted, f, out, at) -> {

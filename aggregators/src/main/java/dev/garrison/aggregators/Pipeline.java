@@ -50,6 +50,15 @@ public final class Pipeline implements Aggregator {
         : promises(defence);
   }
 
+  /**
+   * Whether the rule is {@link CoordinateWise}, and all before it is {@link RotationEquivariant}.
+   */
+  public static boolean endsCoordinateWise(Aggregator defence) {
+    return defence instanceof Pipeline all
+        ? endsCoordinateWise(all.rule) && all.before.stream().allMatch(Pipeline::promises)
+        : defence.getClass().isAnnotationPresent(CoordinateWise.class);
+  }
+
   private static boolean promises(Object part) {
     return part.getClass().isAnnotationPresent(RotationEquivariant.class);
   }

@@ -33,6 +33,7 @@ import dev.garrison.core.Plugin;
     summary = "mean of the values at each coordinate without the f least and f greatest",
     paper = "Yin et al. 2018, Byzantine-Robust Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
+@CoordinateWise
 public final class TrimmedMean extends SortingRule {
 
   /**

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.kernels.CentreDistances;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleBiFunction;
 
 /**
  * How far to go in a direction so that the defence is taken farthest from the honest mean.
@@ -18,6 +19,11 @@ import java.util.function.DoubleUnaryOperator;
  * KnownDefence#twin}, the search runs on their h + 2 coordinates in that span. One run on the real
  * rows then confirms the harm. If it does not, the search is repeated on the real rows. Coordinates
  * are up to √d times the real values, so the span cannot try rows that near the greatest float.
+ *
+ * <p>A coordinate-wise rule needs real columns. Its twin gets a {@link WeightedSample} of them,
+ * followed by the coordinates of all other columns. These short rows have the inner products of the
+ * real ones, so the pre-aggregators choose as they would there. The rule's result is thus the real
+ * one in the sampled columns, from which the harm is estimated.
  */
 final class DefenceSearch {
   /** With fewer evaluations, finding the span costs as much as it saves. */
@@ -31,6 +37,11 @@ final class DefenceSearch {
 
   /** The share of the predicted harm that confirms it. The search itself resolves only 1%. */
   private static final double CONFIRMED = 0.999;
+
+  /** The same two for a sample of columns. Its error is mostly the same for every x. */
+  private static final int MINIMUM_SAMPLE_SHRINKING = 8;
+
+  private static final double SAMPLE_CONFIRMED = 0.95;
 
   /** Harm below this share of ‖μ‖ + ‖σ‖ is the rounding of floats. */
   private static final double ROUNDING = 1e-6;
@@ -46,15 +57,17 @@ final class DefenceSearch {
   }
 
   private final int evaluations;
+  private final int columns;
   private final RowSpan span = new RowSpan();
-  private final Harm real = new Harm();
-  private final Harm small = new Harm();
+  private final WeightedSample sample = new WeightedSample();
+  private final CentreDistances distances = new CentreDistances();
+  private final Harm real = new Harm(this::squaredDistance);
+  private final Harm spanned = new Harm(this::squaredDistance);
+  private final Harm sampled = new Harm(sample::squaredDistance);
 
-  /**
-   * @param evaluations how many rows a search tries
-   */
-  DefenceSearch(int evaluations) {
-    this.evaluations = evaluations;
+  DefenceSearch(SearchEffort effort) {
+    this.evaluations = effort.evaluations();
+    this.columns = effort.columns();
   }
 
   /**
@@ -71,7 +84,7 @@ final class DefenceSearch {
     if (view.defence().mayBeRun()) {
       DoubleUnaryOperator harm = real.along(line, view, spread, forged[0]);
       LineSearch.Best best =
-          inSpan(view, spread, fallback, line, harm)
+          onShortRows(view, spread, fallback, line, harm)
               .orElseGet(() -> LineSearch.maximize(harm, fallback, evaluations));
       x = best.value() > 0 ? best.x() : fallback;
     }
@@ -79,8 +92,10 @@ final class DefenceSearch {
     HonestSpread.copyFirst(forged);
   }
 
-  /** Returns empty if the span cannot serve, or if the real harm falls short of its prediction. */
-  private Optional<LineSearch.Best> inSpan(
+  /**
+   * Returns empty if short rows cannot serve, or if the real harm falls short of their prediction.
+   */
+  private Optional<LineSearch.Best> onShortRows(
       AdversaryView view,
       HonestSpread spread,
       double fallback,
@@ -91,8 +106,9 @@ final class DefenceSearch {
       return Optional.empty();
     }
     float[][] moments = {spread.mean(), spread.deviation()};
-    Optional<float[][]> found =
-        span.coordinates(ObjectArrays.concat(view.honest().rows(), moments, float[].class));
+    float[][] whole = ObjectArrays.concat(view.honest().rows(), moments, float[].class);
+    boolean exact = view.defence().isRotationEquivariant();
+    Optional<float[][]> found = exact ? span.coordinates(whole) : withSample(whole, spread);
     if (found.isEmpty()) {
       return Optional.empty();
     }
@@ -105,14 +121,41 @@ final class DefenceSearch {
             view.defence().twin().orElseThrow());
     LineSearch.Best predicted =
         LineSearch.maximize(
-            small.along(line, reduced, HonestSpread.of(rows[h], rows[h + 1]), new float[h + 2]),
+            (exact ? spanned : sampled)
+                .along(
+                    line,
+                    reduced,
+                    HonestSpread.of(rows[h], rows[h + 1]),
+                    new float[rows[0].length]),
             fallback,
             evaluations);
     double done = harm.applyAsDouble(predicted.x());
     double rounding = ROUNDING * (norm(rows[h]) + norm(rows[h + 1]));
-    return done + rounding >= CONFIRMED * predicted.value()
+    return done + rounding >= (exact ? CONFIRMED : SAMPLE_CONFIRMED) * predicted.value()
         ? Optional.of(new LineSearch.Best(predicted.x(), done))
         : Optional.empty();
+  }
+
+  private Optional<float[][]> withSample(float[][] whole, HonestSpread spread) {
+    if (columns == 0 || whole[0].length <= (long) MINIMUM_SAMPLE_SHRINKING * columns) {
+      return Optional.empty();
+    }
+    sample.draw(spread, columns);
+    int k = whole.length;
+    float[][] rows = sample.gather(whole, columns + k);
+    return span.coordinatesWithout(whole, rows)
+        .map(
+            rest -> {
+              for (int i = 0; i < k; i++) {
+                System.arraycopy(rest[i], 0, rows[i], columns, k);
+              }
+              return rows;
+            });
+  }
+
+  private double squaredDistance(float[] a, float[] b) {
+    distances.compute(new float[][] {a}, b);
+    return distances.squared(0);
   }
 
   private boolean pays(int k, int d) {
@@ -131,8 +174,12 @@ final class DefenceSearch {
 
   /** How far rows take the defence from the honest mean. Keeps one vector of their length. */
   private static final class Harm {
-    private final CentreDistances distances = new CentreDistances();
+    private final ToDoubleBiFunction<float[], float[]> squaredDistance;
     private float[] out = {};
+
+    Harm(ToDoubleBiFunction<float[], float[]> squaredDistance) {
+      this.squaredDistance = squaredDistance;
+    }
 
     /** The harm of each x; its row is written to {@code forged}. */
     DoubleUnaryOperator along(Line line, AdversaryView view, HonestSpread spread, float[] forged) {
@@ -147,8 +194,8 @@ final class DefenceSearch {
     }
 
     private double distance(float[] mean) {
-      distances.compute(new float[][] {out}, mean);
-      return Double.isNaN(distances.squared(0)) ? 0 : Math.sqrt(distances.squared(0));
+      double squared = squaredDistance.applyAsDouble(out, mean);
+      return Double.isFinite(squared) ? Math.sqrt(squared) : 0;
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.CoordinateWise;
 import dev.garrison.aggregators.LongSearch;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
@@ -35,15 +36,15 @@ public final class KnownDefence implements Aggregator {
   public KnownDefence(Aggregator defence, Supplier<Aggregator> another) {
     this.defence = defence;
     this.twin =
-        Pipeline.isRotationEquivariant(defence)
+        Pipeline.isRotationEquivariant(defence) || Pipeline.endsCoordinateWise(defence)
             ? Optional.of(new KnownDefence(another.get()))
             : Optional.empty();
   }
 
   /**
-   * The same defence for the rows' coordinates in another orthonormal basis. It is a second object,
-   * since parts keep arrays as long as their rows. Empty unless every part is {@link
-   * RotationEquivariant}.
+   * The same defence for shorter rows with the same inner products. It is a second object, since
+   * parts keep arrays as long as their rows. Empty unless every part is {@link
+   * RotationEquivariant}; the rule may be {@link CoordinateWise} instead.
    */
   public Optional<KnownDefence> twin() {
     return twin;
@@ -56,6 +57,11 @@ public final class KnownDefence implements Aggregator {
   public boolean mayBeRun() {
     return !(defence instanceof Stateful)
         && !(defence instanceof Pipeline pipeline && pipeline.hasMemory());
+  }
+
+  /** Whether the {@link #twin} needs nothing of the rows but their inner products. */
+  boolean isRotationEquivariant() {
+    return Pipeline.isRotationEquivariant(defence);
   }
 
   /** The rule alone, without the pre-aggregators before it. */

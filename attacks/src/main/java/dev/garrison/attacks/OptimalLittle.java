@@ -1,6 +1,6 @@
 package dev.garrison.attacks;
 
-import dev.garrison.core.Arg;
+import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 
 /**
@@ -18,8 +18,9 @@ import dev.garrison.core.Plugin;
  *
  * <p>Non-finite honest values propagate: NaN where an honest row has NaN. The view is not modified.
  * One call at a time; the same bits for every number of threads. Cost: {@code evaluations} times
- * the defence's, and O(hd). Against a {@link dev.garrison.aggregators.RotationEquivariant} defence
- * with a {@link KnownDefence#twin}, usually one run of it and O(h²d).
+ * the defence's, and O(hd). Against a defence with a {@link KnownDefence#twin}, usually one run of
+ * it and O(h²d). The search then estimates the harm to a coordinate-wise rule from {@code columns}
+ * columns.
  *
  * <p>Errors: IllegalArgumentException for b ≥ n.
  *
@@ -37,17 +38,9 @@ public final class OptimalLittle implements ColludingAttack {
   private final DefenceSearch search;
   private final HonestSpread spread = new HonestSpread();
 
-  /**
-   * @param evaluations at least 1
-   */
-  public OptimalLittle(
-      @Arg(
-              name = "evaluations",
-              value = "20",
-              min = 1,
-              help = "how many rows a search tries at each step")
-          int evaluations) {
-    this.search = new DefenceSearch(evaluations);
+  /** The attack. */
+  public OptimalLittle(@ArgGroup SearchEffort effort) {
+    this.search = new DefenceSearch(effort);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.kernels.RowGram;
 import dev.garrison.aggregators.kernels.Vectors;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.ToDoubleBiFunction;
 
 /**
  * The coordinates of k rows of length d in an orthonormal basis of their span: k rows of length k
@@ -24,12 +25,24 @@ final class RowSpan {
 
   private final RowGram gram = new RowGram();
 
+  private final RowGram ofPart = new RowGram();
+
   /** Returns empty if a row or a coordinate is not finite. */
   Optional<float[][]> coordinates(float[][] rows) {
-    int k = rows.length;
     gram.compute(rows);
+    return factor(rows.length, gram::get);
+  }
+
+  /** The same for the rows without some of their columns, which {@code part} holds. */
+  Optional<float[][]> coordinatesWithout(float[][] rows, float[][] part) {
+    gram.compute(rows);
+    ofPart.compute(part);
+    return factor(rows.length, (i, j) -> gram.get(i, j) - ofPart.get(i, j));
+  }
+
+  private Optional<float[][]> factor(int k, ToDoubleBiFunction<Integer, Integer> products) {
     double[] left = new double[k];
-    Arrays.setAll(left, i -> gram.get(i, i));
+    Arrays.setAll(left, i -> products.applyAsDouble(i, i));
     if (!Arrays.stream(left).allMatch(Double::isFinite)) {
       return Optional.empty();
     }
@@ -38,7 +51,7 @@ final class RowSpan {
     for (int axis = 0, pivot; axis < k && (pivot = pivot(left)) >= 0; axis++) {
       double length = Math.sqrt(left[pivot]);
       for (int i = 0; i < k; i++) {
-        double product = gram.get(i, pivot);
+        double product = products.applyAsDouble(i, pivot);
         for (int earlier = 0; earlier < axis; earlier++) {
           product -= factor[i][earlier] * factor[pivot][earlier];
         }

@@ -106,8 +106,8 @@ class SearchInSpanTest {
   }
 
   @Test
-  void aRuleOfCoordinatesHasNoTwin() {
-    assertTrue(new KnownDefence(rule("nnm median"), () -> fail("built")).twin().isEmpty());
+  void aRuleThatPromisesNothingHasNoTwin() {
+    assertTrue(new KnownDefence(rule("nnm bulyan"), () -> fail("built")).twin().isEmpty());
   }
 
   @RotationEquivariant
