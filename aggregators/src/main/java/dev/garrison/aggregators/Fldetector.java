@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  * Byzantine; a false alarm thus weakens the other rule. A row that is not finite is excluded and
  * spends one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
- * <p>Inputs are not modified. One call at a time. Cost: n·d + pairs²·d beside the other rule; a
+ * <p>Inputs are not modified. One call at a time. Cost: (n + pairs)·d beside the other rule; a
  * state of (n + 2·pairs + 2)·d floats.
  *
  * <p>Paper: Zhang et al. 2022, FLDetector, KDD.
@@ -124,6 +124,7 @@ public final class Fldetector implements Aggregator, Stateful {
   }
 
   private void recycle(float[] vector) {
+    hessian.forget(vector);
     if (!handedOver.remove(vector)) {
       spare.push(vector);
     }

@@ -11,9 +11,11 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -107,5 +109,52 @@ class FldetectorTest extends AggregatorContract {
     }
     assertTrue(copies.containsKey("history5"));
     copies.forEach((name, copy) -> assertArrayEquals(copy, saved.get(name), name));
+  }
+
+  @Test
+  void keptProductsGiveTheBitsOfFreshOnesWhileArraysAreReused() {
+    int d = 5000;
+    HessianEstimate estimate = new HessianEstimate();
+    List<float[]> vectors = new ArrayList<>(List.of(Rows.random(0, 7, d)));
+    float[] kept = new float[d];
+    float[] fresh = new float[d];
+    for (int step = 1; step < 9; step++) {
+      estimate.multiply(vectors.subList(0, 6), vectors.get(6), kept);
+      new HessianEstimate().multiply(vectors.subList(0, 6), vectors.get(6), fresh);
+      assertArrayEquals(fresh, kept, "step " + step);
+      for (float[] next : Rows.random(step, 2, d)) {
+        float[] oldest = vectors.remove(0);
+        estimate.forget(oldest);
+        System.arraycopy(next, 0, oldest, 0, d);
+        vectors.add(oldest);
+      }
+    }
+  }
+
+  @Test
+  void aLongRunHasTheScoresOfOneThatIsRestoredAtEveryStep() {
+    float[][] model = new float[1][];
+    Supplier<Fldetector> rules =
+        () ->
+            new Fldetector(
+                new Cohort(7, 1),
+                new Seed(1),
+                REGISTRY,
+                out -> System.arraycopy(model[0], 0, out, 0, 20),
+                PluginSpec.of("median"),
+                12,
+                2,
+                2);
+    Fldetector whole = rules.get();
+    Map<String, float[]> state = Map.of();
+    for (int step = 0; step < 12; step++) {
+      model[0] = Rows.random(100 + step, 1, 20)[0];
+      Fldetector restored = rules.get();
+      restored.restore(state);
+      restored.aggregate(Rows.random(step, 7, 20));
+      state = restored.state();
+      whole.aggregate(Rows.random(step, 7, 20));
+    }
+    state.forEach((name, values) -> assertArrayEquals(values, whole.state().get(name), name));
   }
 }
