@@ -142,9 +142,15 @@ public final class Supervisor implements AutoCloseable {
           open.isEmpty()
               ? ""
               : ", about "
-                  + Html.duration(seconds / (wanted - open.size()) * open.size())
+                  + Html.duration(secondsLeft(seconds, wanted - open.size(), wanted, slots.size()))
                   + " left");
     }
+  }
+
+  /** One process has just ended a run. Those of the others count as half done. */
+  static double secondsLeft(double spent, int done, int wanted, int processes) {
+    double progress = done + Math.min(processes - 1, wanted - done) / 2.0;
+    return spent / progress * (wanted - progress);
   }
 
   /** Has the processes save and end, and waits for that. */
