@@ -1,4 +1,4 @@
-"""How each library is called. A function yields one table of calls for each form of input.
+"""How each library is called. A function returns the calls for one form of input.
 
 Rows are converted before the clock starts.
 """
@@ -8,17 +8,16 @@ from functools import partial
 RULES = ["average", "median", "trimmed-mean", "multi-krum", "nnm"]
 
 
-def of_byzfl(rows, f):
+def of_byzfl(rows, f, as_tensor=False):
     import byzfl
     import torch
 
     rules = [byzfl.Average(), byzfl.Median(), byzfl.TrMean(f), byzfl.MultiKrum(f), byzfl.NNM(f)]
-    for given in (rows, torch.from_numpy(rows)):
-        yield {name: partial(rule, given) for name, rule in zip(RULES, rules)}
+    given = torch.from_numpy(rows) if as_tensor else rows
+    return {name: partial(rule, given) for name, rule in zip(RULES, rules)}
 
 
 def of_byzpy(rows, f):
-    """Direct calls; its pools of actors are not timed."""
     import torch
     from byzpy import pre_aggregators
     from byzpy.aggregators import geometric_wise
@@ -31,14 +30,14 @@ def of_byzpy(rows, f):
         "multi-krum": geometric_wise.MultiKrum(f=f, q=len(rows) - f - 2).aggregate,
         "nnm": pre_aggregators.NearestNeighborMixing(f=f).pre_aggregate,
     }
-    yield {name: partial(rule, given) for name, rule in rules.items()}
+    return {name: partial(rule, given) for name, rule in rules.items()}
 
 
 def of_flower(rows, f):
     from flwr.server.strategy import aggregate as rules
 
     given = [([row], 1) for row in rows]
-    yield {
+    return {
         "average": partial(rules.aggregate, given),
         "median": partial(rules.aggregate_median, given),
         # Flower rounds its share of the rows down
@@ -48,7 +47,6 @@ def of_flower(rows, f):
 
 
 def of_torch(rows, f):
-    """Plain PyTorch at its fastest: matrix products, and no check for NaN or cancellation."""
     import torch
 
     x, n = torch.from_numpy(rows), len(rows)
@@ -60,7 +58,7 @@ def of_torch(rows, f):
     def means(chosen):
         return torch.zeros(len(chosen), n).scatter(1, chosen, 1 / chosen.shape[1]) @ x
 
-    yield {
+    return {
         "average": lambda: x.mean(0),
         "median": lambda: x.median(0),
         "trimmed-mean": lambda: x.sort(0).values[f : n - f].mean(0),
@@ -69,4 +67,16 @@ def of_torch(rows, f):
     }
 
 
-LIBRARIES = {"byzfl": of_byzfl, "byzpy": of_byzpy, "flwr": of_flower, "torch": of_torch}
+LIBRARIES = {
+    "byzfl": [of_byzfl, partial(of_byzfl, as_tensor=True)],
+    "byzpy": [of_byzpy],
+    "flwr": [of_flower],
+    "torch": [of_torch],
+}
+
+NOTES = {
+    "byzfl": "its Multi-Krum averages n - f rows, two more than Garrison's.",
+    "byzpy": "direct calls. Its pools of actors are not timed, and can be faster on many cores.",
+    "flwr": "flwr.server.strategy. The newer flwr.serverapp is not timed, and can be faster.",
+    "torch": "plain matrix products, with no check for NaN or cancellation.",
+}
