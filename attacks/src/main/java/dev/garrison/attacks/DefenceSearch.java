@@ -38,7 +38,7 @@ final class DefenceSearch {
   /** The share of the predicted harm that confirms it. The search itself resolves only 1%. */
   private static final double CONFIRMED = 0.999;
 
-  /** The same two for a sample of columns. Its error is mostly the same for every x. */
+  /** The same two for a sample of columns, whose estimate is off by a few percent. */
   private static final int MINIMUM_SAMPLE_SHRINKING = 8;
 
   private static final double SAMPLE_CONFIRMED = 0.95;

@@ -21,5 +21,5 @@ public record SearchEffort(
             value = "4096",
             min = 0,
             help =
-                "tries a coordinate-wise rule on so many columns, if d is over 8 times that; 0 for all")
+                "tries a coordinate-wise rule on up to so many columns, if d is over 8 times that; 0 for all")
         int columns) {}

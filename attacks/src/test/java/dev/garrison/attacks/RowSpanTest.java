@@ -60,4 +60,12 @@ class RowSpanTest {
     Arrays.fill(overflowing, Float.MAX_VALUE);
     assertTrue(span.coordinates(new float[][] {overflowing}).isEmpty());
   }
+
+  @Test
+  void leavesOutTheColumnsOfAPart() {
+    float[][] rows = {{3, 7, 4}, {0, 5, 0}, {-4, 1, 3}};
+    float[][] rest =
+        new RowSpan().coordinatesWithout(rows, new float[][] {{7}, {5}, {1}}).orElseThrow();
+    assertArrayEquals(new float[][] {{0, 5, 0}, {0, 0, 0}, {5, 0, 0}}, rest);
+  }
 }

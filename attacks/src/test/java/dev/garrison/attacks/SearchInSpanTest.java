@@ -11,11 +11,16 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RotationEquivariant;
 import dev.garrison.aggregators.Rules;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The search on the real rows is the oracle of the search in their span. */
+/**
+ * The search on the real rows is the oracle of the search in their span, and on a sample of their
+ * columns.
+ */
 class SearchInSpanTest {
   private static final int D = 500;
   private static final int SEEDS = 10;
@@ -107,7 +112,71 @@ class SearchInSpanTest {
 
   @Test
   void aRuleThatPromisesNothingHasNoTwin() {
-    assertTrue(new KnownDefence(rule("nnm bulyan"), () -> fail("built")).twin().isEmpty());
+    assertTrue(new KnownDefence(rule("nnm aksel"), () -> fail("built")).twin().isEmpty());
+  }
+
+  /** As in a net, most columns are small and a few carry much of the norm. */
+  private static float[][] uneven(long seed) {
+    float[][] honest = Defences.honest(seed, 8, 9000);
+    SplittableRandom random = new SplittableRandom(seed + 100);
+    for (int c = 0; c < honest[0].length; c++) {
+      float scale = c % 3 == 0 ? 0 : (float) StrictMath.exp(random.nextGaussian());
+      for (float[] row : honest) {
+        row[c] *= scale;
+      }
+    }
+    return honest;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "median",
+        "phocas",
+        "mean-around-median",
+        "median-of-means",
+        "nnm median",
+        "arc nnm trimmed-mean",
+        "clipping,threshold:200 nnm trimmed-mean"
+      })
+  void aSampleOfTheColumnsFindsAsMuchHarm(String spec) {
+    for (String attack : List.of("optimal-little", "optimal-empire")) {
+      double ratios = 0;
+      long realRuns = 0;
+      for (long seed = 0; seed < SEEDS; seed++) {
+        float[][] honest = uneven(seed);
+        KnownDefence defence = withTwin(spec);
+        float[] quick = forged(attack + ",columns:1024", defence, honest);
+        float[] slow = Defences.forge(attack, rule(spec), honest)[0];
+        ratios +=
+            Defences.harm(rule(spec), honest, c -> quick[c])
+                / Defences.harm(rule(spec), honest, c -> slow[c]);
+        realRuns += defence.runs() - defence.twin().orElseThrow().runs();
+      }
+      assertTrue(ratios / SEEDS >= 0.99, attack + ": " + ratios / SEEDS);
+      assertTrue(realRuns <= SEEDS + 20, attack + " was repeated more than once: " + realRuns);
+    }
+  }
+
+  @Test
+  void searchesTheRealRowsIfTheyDoNotConfirmTheSample() {
+    KnownDefence wrong = new KnownDefence(rule("median"), () -> rule("average"));
+    assertArrayEquals(
+        Defences.forge("optimal-little", rule("median"), uneven(1))[0],
+        forged("optimal-little,columns:1024", wrong, uneven(1)));
+    assertEquals(41, wrong.runs());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1125, 1", "2147483647, 1", "1024, NaN", "1024, Infinity"})
+  void takesNoSampleIfItIsOffOrLargeOrAValueIsNotFinite(int columns, float value) {
+    float[][] honest = uneven(1);
+    honest[3][7] = value;
+    KnownDefence defence = withTwin("nnm median");
+    assertArrayEquals(
+        Defences.forge("optimal-little", rule("nnm median"), honest)[0],
+        forged("optimal-little,columns:" + columns, defence, honest));
+    assertEquals(0, defence.twin().orElseThrow().runs());
   }
 
   @RotationEquivariant
