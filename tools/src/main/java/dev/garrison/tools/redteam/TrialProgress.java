@@ -20,6 +20,9 @@ final class TrialProgress {
   private final List<Trial> trials = new ArrayList<>();
   private long latest;
 
+  /** The runs that were under way when the latest one ended. They count as half done. */
+  private int underWay;
+
   /**
    * @param total number of all runs
    * @param found runs completed by an earlier command
@@ -41,6 +44,7 @@ final class TrialProgress {
     running.remove(trial.key());
     trials.add(trial);
     latest = nanos.getAsLong();
+    underWay = running.size();
   }
 
   int total() {
@@ -79,7 +83,7 @@ final class TrialProgress {
       return OptionalDouble.empty();
     }
     double untilLatest = latest - start;
-    double expected = untilLatest * (total - found) / (trials.size() - found);
+    double expected = untilLatest * (total - found) / (trials.size() - found + underWay / 2.0);
     return OptionalDouble.of(Math.max(0, expected - (nanos.getAsLong() - start)) / 1e9);
   }
 }

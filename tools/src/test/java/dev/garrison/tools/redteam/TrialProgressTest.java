@@ -36,12 +36,22 @@ class TrialProgressTest {
     clock.addAndGet(60 * SECOND);
     tally.finished(Trials.of("none", 1, 0.9));
     assertEquals(
-        "[#######.......................] 1/4  nan, seed 1  3:00 left  worst 0.9000 none",
+        "[#######.......................] 1/4  nan, seed 1  1:40 left  worst 0.9000 none",
         StatusLine.text(tally, 90));
-    assertEquals("1/4  nan, seed 1  3:00 left", StatusLine.text(tally, 30));
+    assertEquals("1/4  nan, seed 1  1:40 left", StatusLine.text(tally, 30));
     assertEquals("1/4", StatusLine.text(tally, 3));
     for (int width = 3; width < 120; width++) {
       assertTrue(StatusLine.text(tally, width).length() <= width);
     }
+  }
+
+  @Test
+  void runsUnderWayCountAsHalfDone() {
+    for (int seed = 1; seed <= 3; seed++) {
+      tally.started(new TrialKey("none", seed));
+    }
+    clock.addAndGet(10 * SECOND);
+    tally.finished(Trials.of("none", 1, 0.9));
+    assertEquals(10, tally.secondsLeft().orElseThrow());
   }
 }
