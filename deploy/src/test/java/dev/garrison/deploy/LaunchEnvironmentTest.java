@@ -61,6 +61,14 @@ class LaunchEnvironmentTest {
     assertEquals(ours, called(Map.of("JAVA_TOOL_OPTIONS", options)).contains(" -XX:NewRatio=8 "));
   }
 
+  @Test
+  void avx512IsUsedWhereTheProcessorHasItUnlessTheUserDecides() throws Exception {
+    Path processors = Path.of("/proc/cpuinfo");
+    boolean there = Files.exists(processors) && Files.readString(processors).contains(" avx512vl");
+    assertEquals(there, called(Map.of()).contains(" -XX:UseAVX=3 "));
+    assertFalse(called(Map.of("JAVA_TOOL_OPTIONS", "-XX:UseAVX=2")).contains("UseAVX=3"));
+  }
+
   /** The tests of allocation hold for the programs only if both compile the kernels alike. */
   @Test
   void programsGetTheTrapLimitOfTheTests() throws Exception {
