@@ -1,7 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
 import jdk.incubator.vector.ByteVector;
-import jdk.incubator.vector.DoubleVector;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorOperators;
@@ -14,7 +13,6 @@ import jdk.incubator.vector.VectorSpecies;
 final class VectorMatrixKernels implements MatrixKernels {
   private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
   private static final VectorSpecies<Integer> INTS = IntVector.SPECIES_PREFERRED;
-  private static final VectorSpecies<Double> DOUBLES = DoubleVector.SPECIES_PREFERRED;
   private static final VectorSpecies<Byte> BYTES = ByteVector.SPECIES_PREFERRED;
   private static final int WIDTH = FLOATS.length();
   private static final int ROWS = 5;
@@ -210,73 +208,12 @@ final class VectorMatrixKernels implements MatrixKernels {
 
   @Override
   public void sumWide(float[][] rows, int from, int length, double[] sums) {
-    DoubleVector zero = DoubleVector.zero(DOUBLES);
-    int half = WIDTH / 2;
-    int k = 0;
-    // The first half of each vector of floats is used, so the last one reaches further than the
-    // sums
-    for (; k <= length - 3 * half; k += WIDTH) {
-      DoubleVector s0 = zero;
-      DoubleVector s1 = zero;
-      for (float[] row : rows) {
-        s0 =
-            ((DoubleVector)
-                    FloatVector.fromArray(FLOATS, row, from + k)
-                        .convertShape(VectorOperators.F2D, DOUBLES, 0))
-                .add(s0);
-        s1 =
-            ((DoubleVector)
-                    FloatVector.fromArray(FLOATS, row, from + k + half)
-                        .convertShape(VectorOperators.F2D, DOUBLES, 0))
-                .add(s1);
-      }
-      zero.add(s0).intoArray(sums, k);
-      zero.add(s1).intoArray(sums, k + half);
-    }
-    for (; k < length; k++) {
-      double sum = 0;
-      for (float[] row : rows) {
-        sum += row[from + k];
-      }
-      sums[k] = sum;
-    }
+    VectorWideSums.sum(rows, from, length, sums);
   }
 
   @Override
   public void sumSquaresWide(float[][] rows, int from, int length, double[] centre, double[] sums) {
-    DoubleVector zero = DoubleVector.zero(DOUBLES);
-    int half = WIDTH / 2;
-    int k = 0;
-    for (; k <= length - 3 * half; k += WIDTH) {
-      DoubleVector c0 = DoubleVector.fromArray(DOUBLES, centre, k);
-      DoubleVector c1 = DoubleVector.fromArray(DOUBLES, centre, k + half);
-      DoubleVector s0 = zero;
-      DoubleVector s1 = zero;
-      for (float[] row : rows) {
-        DoubleVector off0 =
-            ((DoubleVector)
-                    FloatVector.fromArray(FLOATS, row, from + k)
-                        .convertShape(VectorOperators.F2D, DOUBLES, 0))
-                .sub(c0);
-        s0 = off0.mul(off0).add(s0);
-        DoubleVector off1 =
-            ((DoubleVector)
-                    FloatVector.fromArray(FLOATS, row, from + k + half)
-                        .convertShape(VectorOperators.F2D, DOUBLES, 0))
-                .sub(c1);
-        s1 = off1.mul(off1).add(s1);
-      }
-      zero.add(s0).intoArray(sums, k);
-      zero.add(s1).intoArray(sums, k + half);
-    }
-    for (; k < length; k++) {
-      double sum = 0;
-      for (float[] row : rows) {
-        double off = row[from + k] - centre[k];
-        sum += off * off;
-      }
-      sums[k] = sum;
-    }
+    VectorWideSums.sumSquares(rows, from, length, centre, sums);
   }
 
   @Override

@@ -73,6 +73,31 @@ class MatrixKernelsTest {
     }
   }
 
+  /** Sizes far apart, so that another order of the rows would round in another way. */
+  @ParameterizedTest
+  @CsvSource({"3, 64, 0", "4, 64, 0", "4, 64, 3", "7, 67, 40", "9, 200, 8"})
+  void wideSumsFollowTheOrderOfTheRows(int n, int length, int beyond) {
+    float[][] rows = new float[n][5 + length + beyond];
+    double[] sums = new double[length];
+    double[] squares = new double[length];
+    for (float[] row : rows) {
+      for (int k = 0; k < row.length; k++) {
+        row[k] = Math.scalb((float) random.nextGaussian(), random.nextInt(60));
+      }
+      Arrays.setAll(sums, k -> sums[k] + row[5 + k]);
+    }
+    for (float[] row : rows) {
+      Arrays.setAll(squares, k -> squares[k] + (row[5 + k] - sums[k]) * (row[5 + k] - sums[k]));
+    }
+    for (MatrixKernels kernels : both) {
+      double[] found = new double[length];
+      kernels.sumWide(rows, 5, length, found);
+      assertArrayEquals(sums, found, "seed 5");
+      kernels.sumSquaresWide(rows, 5, length, sums, found);
+      assertArrayEquals(squares, found, "seed 5");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 16, 65, 203})
   void offsetsAreTheirFormulas(int length) {
