@@ -63,30 +63,31 @@ final class HonestMoments {
         });
   }
 
-  /** Writes μ and σ. */
-  void compute(Proposals honest, float[] mean, float[] deviation) {
+  /** The work that writes μ and σ of a block of columns. */
+  ColumnBlocks.Body writing(Proposals honest, float[] mean, float[] deviation) {
     float[][] rows = honest.rows();
-    forEach(
-        mean.length,
+    return inStrips(
         strip -> {
           strip.mean(rows);
           strip.deviation(rows);
-          strip.combine(1, 0, mean);
+          Vectors.narrow(strip.mean, mean, strip.from, strip.columns);
           strip.combine(0, 1, deviation);
         });
   }
 
-  private void forEach(int d, Consumer<Strip> work) {
-    ColumnBlocks.forEach(
-        d,
-        (from, to, block) -> {
-          Strip strip = STRIP.get();
-          for (int start = from; start < to; start += BLOCK) {
-            strip.from = start;
-            strip.columns = Math.min(BLOCK, to - start);
-            work.accept(strip);
-          }
-        });
+  private static void forEach(int d, Consumer<Strip> work) {
+    ColumnBlocks.forEach(d, inStrips(work));
+  }
+
+  private static ColumnBlocks.Body inStrips(Consumer<Strip> work) {
+    return (from, to, block) -> {
+      Strip strip = STRIP.get();
+      for (int start = from; start < to; start += BLOCK) {
+        strip.from = start;
+        strip.columns = Math.min(BLOCK, to - start);
+        work.accept(strip);
+      }
+    };
   }
 
   /** A few columns in double. The JIT makes vectors of loops that mix no floats in. */

@@ -1,7 +1,9 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
+import java.util.function.Consumer;
 
 /**
  * Where the honest rows lie along a line {@code base + t·direction}: enough to know every distance
@@ -19,6 +21,14 @@ final class HonestProjections {
   /** Reads the rows. */
   void compute(Proposals honest, float[] base, float[] direction) {
     products.compute(honest.rows(), direction, base);
+  }
+
+  /**
+   * The same within the caller's reading of the rows, as {@link ReferenceProducts} describes it.
+   */
+  void compute(
+      Proposals honest, float[] base, float[] direction, Consumer<ColumnBlocks.Body> reading) {
+    products.compute(honest.rows(), direction, base, reading);
   }
 
   /** ‖x_i − base‖². */

@@ -1,6 +1,7 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowNorms;
 import java.util.BitSet;
 
@@ -33,11 +34,16 @@ final class HonestSpread {
 
   /** Reads the honest rows. */
   void compute(Proposals honest) {
+    ColumnBlocks.forEach(honest.dimension(), computing(honest));
+  }
+
+  /** The same as work on a block of columns. The vectors exist at once, and the work fills them. */
+  ColumnBlocks.Body computing(Proposals honest) {
     if (deviation.length != honest.dimension() || mean.length != honest.dimension()) {
       mean = new float[honest.dimension()];
       deviation = new float[mean.length];
     }
-    moments.compute(honest, mean, deviation);
+    return moments.writing(honest, mean, deviation);
   }
 
   /** How many times ‖μ‖ the spread ‖σ‖ is; 1 where that is not a number above 0. */

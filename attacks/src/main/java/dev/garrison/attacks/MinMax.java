@@ -26,24 +26,19 @@ import dev.garrison.core.Plugin;
     summary = "below the mean, no farther from any honest row than these are from each other",
     paper = "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS")
 public final class MinMax implements ColludingAttack {
-  private final Perturbation perturbation;
-  private final HonestSpread spread = new HonestSpread();
-  private final HonestProjections projections = new HonestProjections();
-  private final PairwiseDistances distances = new PairwiseDistances();
+  private final PerturbedMean line;
 
   /** The attack. */
   public MinMax(@ArgGroup Perturbation perturbation) {
-    this.perturbation = perturbation;
+    this.line = new PerturbedMean(perturbation);
   }
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
-    spread.compute(honest);
-    float[] direction = perturbation.of(spread, forged[0]);
-    projections.compute(honest, spread.mean(), direction);
-    distances.compute(honest.rows());
-    double diameter = squaredDiameter(distances);
+    line.measure(honest, forged);
+    HonestProjections projections = line.projections();
+    double diameter = squaredDiameter(line.distances());
     double gamma = Double.POSITIVE_INFINITY;
     for (int i = 0; i < honest.count(); i++) {
       double room = diameter - projections.squared(i);
@@ -51,7 +46,7 @@ public final class MinMax implements ColludingAttack {
           Math.min(
               gamma, HonestProjections.largest(projections.length(), -projections.dot(i), room));
     }
-    spread.move(-gamma, direction, forged);
+    line.forge(gamma, forged);
   }
 
   /** Square of the greatest distance between two rows. */

@@ -27,23 +27,19 @@ import dev.garrison.core.Plugin;
     summary = "below the mean, no farther from all honest rows together than one of these is",
     paper = "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS")
 public final class MinSum implements ColludingAttack {
-  private final Perturbation perturbation;
-  private final HonestSpread spread = new HonestSpread();
-  private final HonestProjections projections = new HonestProjections();
-  private final PairwiseDistances distances = new PairwiseDistances();
+  private final PerturbedMean line;
 
   /** The attack. */
   public MinSum(@ArgGroup Perturbation perturbation) {
-    this.perturbation = perturbation;
+    this.line = new PerturbedMean(perturbation);
   }
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
-    spread.compute(honest);
-    float[] direction = perturbation.of(spread, forged[0]);
-    projections.compute(honest, spread.mean(), direction);
-    distances.compute(honest.rows());
+    line.measure(honest, forged);
+    HonestProjections projections = line.projections();
+    PairwiseDistances distances = line.distances();
     int h = honest.count();
     double squares = 0;
     double dots = 0;
@@ -58,6 +54,6 @@ public final class MinSum implements ColludingAttack {
       most = Math.max(most, sum);
     }
     double gamma = HonestProjections.largest(h * projections.length(), -dots, most - squares);
-    spread.move(-gamma, direction, forged);
+    line.forge(gamma, forged);
   }
 }

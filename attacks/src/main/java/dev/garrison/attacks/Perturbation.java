@@ -20,17 +20,22 @@ public record Perturbation(
     SIGN
   }
 
-  /** A vector in that direction, of any length; it may be written to {@code scratch}. */
+  /** A vector in that direction, of any length, once {@link #fill} has had all columns. */
   float[] of(HonestSpread spread, float[] scratch) {
     return switch (direction) {
       case STD -> spread.deviation();
       case UNIT -> spread.mean();
-      case SIGN -> {
-        for (int c = 0; c < scratch.length; c++) {
-          scratch[c] = Math.signum(spread.mean()[c]);
-        }
-        yield scratch;
-      }
+      case SIGN -> scratch;
     };
+  }
+
+  /** Completes the columns [from, to) of that vector, after those of the spread. */
+  void fill(HonestSpread spread, float[] scratch, int from, int to) {
+    if (direction == Direction.SIGN) {
+      float[] mean = spread.mean();
+      for (int c = from; c < to; c++) {
+        scratch[c] = Math.signum(mean[c]);
+      }
+    }
   }
 }

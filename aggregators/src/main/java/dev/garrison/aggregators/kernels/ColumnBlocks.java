@@ -61,6 +61,14 @@ public final class ColumnBlocks {
     Helpers.share(work.blocks, work::run);
   }
 
+  /** The blocks of {@link #COLUMNS} in a longer one of {@link #columnsFor}, in this thread. */
+  static void within(int from, int to, Body body) {
+    for (int block = from / COLUMNS; block < count(to, COLUMNS); block++) {
+      int start = block * COLUMNS;
+      body.accept(start, start + Math.min(COLUMNS, to - start), block);
+    }
+  }
+
   /** Work of one item, such as a node or a pair of rows, on the columns [from, to). */
   @FunctionalInterface
   public interface ItemBody {

@@ -26,6 +26,8 @@ public final class PairwiseDistances {
   /** Shared, since each node of a graph has a rule of its own and only a few run at a time. */
   private static final Queue<DistancePanels> IDLE = new ConcurrentLinkedQueue<>();
 
+  private static final ColumnBlocks.Body NOTHING = (from, to, block) -> {};
+
   /** The rows as they were given. */
   private List<float[]> given = List.of();
 
@@ -56,6 +58,19 @@ public final class PairwiseDistances {
   }
 
   /**
+   * As {@link #compute(float[][])}, to the same bits, with other work in the same reading.
+   *
+   * @param before called once for each block of {@value ColumnBlocks#COLUMNS} columns, by the
+   *     thread that measures the block next; it must not change the rows
+   */
+  public void compute(float[][] rows, ColumnBlocks.Body before) {
+    known = Optional.empty();
+    accept(rows);
+    measure(EqualRows.share(rows), before);
+    measureOverflowed();
+  }
+
+  /**
    * As {@link #compute}, but finite rows so far apart that a segment overflows are +∞ apart: for
    * those who then measure all rows in double anyway.
    *
@@ -63,7 +78,7 @@ public final class PairwiseDistances {
    */
   public void computeInFloat(float[][] rows) {
     accept(rows);
-    measure(known.isPresent() ? rows : EqualRows.share(rows));
+    measure(known.isPresent() ? rows : EqualRows.share(rows), NOTHING);
   }
 
   private void accept(float[][] rows) {
@@ -77,7 +92,7 @@ public final class PairwiseDistances {
     }
   }
 
-  private void measure(float[][] rows) {
+  private void measure(float[][] rows, ColumnBlocks.Body before) {
     List<float[]> arrays = Arrays.stream(rows).distinct().toList();
     distinct = arrays.toArray(float[][]::new);
     index = Arrays.stream(rows).mapToInt(arrays::indexOf).toArray();
@@ -99,7 +114,13 @@ public final class PairwiseDistances {
       partial = new double[blocks * pairs];
     }
     Arrays.fill(partial, 0, blocks * pairs, 0);
-    ColumnBlocks.forEach(d, columns, (from, to, block) -> block(distinct, from, to, block * pairs));
+    ColumnBlocks.forEach(
+        d,
+        columns,
+        (from, to, block) -> {
+          ColumnBlocks.within(from, to, before);
+          block(distinct, from, to, block * pairs);
+        });
     addUp(blocks);
   }
 
@@ -123,7 +144,7 @@ public final class PairwiseDistances {
     known = Optional.empty();
     accept(rows);
     // The changing array may equal another one now, but not at the next call
-    measure(rows);
+    measure(rows, NOTHING);
     occasion = areUsual() ? same : null;
     measureOverflowed();
   }

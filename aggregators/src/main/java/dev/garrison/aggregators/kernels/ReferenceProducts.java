@@ -2,6 +2,7 @@ package dev.garrison.aggregators.kernels;
 
 import java.util.Arrays;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /**
  * Squared norms of n rows of length d and of a reference, their inner products with the reference,
@@ -63,6 +64,18 @@ public final class ReferenceProducts {
    * @param centre of the rows' length; null for zero
    */
   public void compute(float[][] rows, float[] reference, float[] centre) {
+    compute(rows, reference, centre, body -> ColumnBlocks.forEach(reference.length, body));
+  }
+
+  /**
+   * The same bits, within a reading of the rows that the caller makes. A block of the reference and
+   * of the centre need not be ready before its turn.
+   *
+   * @param reading calls the body that it is given once for each block of {@value
+   *     ColumnBlocks#COLUMNS} columns, from any threads, and returns when all are done
+   */
+  public void compute(
+      float[][] rows, float[] reference, float[] centre, Consumer<ColumnBlocks.Body> reading) {
     int values = 2 * rows.length + 1;
     int blocks = ColumnBlocks.count(reference.length, ColumnBlocks.COLUMNS);
     if (sums.length != values) {
@@ -72,9 +85,7 @@ public final class ReferenceProducts {
       partial = new double[blocks * values];
     }
     Arrays.fill(partial, 0, blocks * values, 0);
-    ColumnBlocks.forEach(
-        reference.length,
-        (from, to, block) -> block(rows, reference, centre, from, to, block * values));
+    reading.accept((from, to, block) -> block(rows, reference, centre, from, to, block * values));
     Arrays.fill(sums, 0);
     for (int block = 0; block < blocks; block++) {
       for (int k = 0; k < values; k++) {

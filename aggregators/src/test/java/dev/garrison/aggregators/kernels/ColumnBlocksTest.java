@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +35,13 @@ class ColumnBlocksTest {
       assertArrayEquals(once, times, "d=" + d);
       assertEquals((d + 99) / 100, ColumnBlocks.count(d, 100));
     }
+  }
+
+  @Test
+  void aLongBlockHoldsTheUsualOnesWithTheirNumbers() {
+    List<String> seen = new ArrayList<>();
+    ColumnBlocks.within(8192, 12_300, (from, to, block) -> seen.add(from + " " + to + " " + block));
+    assertEquals(List.of("8192 12288 2", "12288 12300 3"), seen);
   }
 
   @Test
