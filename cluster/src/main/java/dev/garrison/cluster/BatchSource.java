@@ -1,17 +1,50 @@
 package dev.garrison.cluster;
 
+import dev.garrison.core.Batch;
+import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
+import dev.garrison.core.Timeline;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Experiment;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
- * Batches that a worker computes, one at every step. One thread at a time.
- *
- * @param sampler fills them
- * @param draws seed of the model's random draws in training
- * @param weight of their gradients in the worker's proposal
+ * Batches that a worker computes, one at every step. The next one can be read before it is asked
+ * for, which changes no batch. One thread at a time.
  */
-record BatchSource(BatchSampler sampler, Seed draws, double weight) implements AutoCloseable {
+final class BatchSource implements AutoCloseable {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private final BatchSampler sampler;
+  private final Seed draws;
+  private final double weight;
+
+  /** Shape and size of the last batch taken; null and 0 before the first. */
+  private DataShape shape;
+
+  private int size;
+
+  /** Number of the batch after that one. */
+  private long next;
+
+  /** Null until a batch is read ahead. */
+  private Batch ahead;
+
+  /** Whether {@link #ahead} holds the next batch. */
+  private boolean ready;
+
+  /**
+   * @param sampler fills the batches; closed with this
+   * @param draws seed of the model's random draws in training
+   * @param weight of their gradients in the worker's proposal
+   */
+  BatchSource(BatchSampler sampler, Seed draws, double weight) {
+    this.sampler = sampler;
+    this.draws = draws;
+    this.weight = weight;
+  }
+
   static BatchSource of(Experiment experiment, Assignments.Part part) {
     Assignment batch = part.batch();
     return new BatchSource(
@@ -19,6 +52,60 @@ record BatchSource(BatchSampler sampler, Seed draws, double weight) implements A
             experiment.train(), batch.shard(), batch.batches(), experiment.partition().order()),
         batch.draws(),
         part.weight());
+  }
+
+  Seed draws() {
+    return draws;
+  }
+
+  double weight() {
+    return weight;
+  }
+
+  /**
+   * A batch, which the caller may use and change until its next call of this object.
+   *
+   * @param number of the batch, from 0
+   * @param scratch of the same size at every call; filled and returned unless the batch is ready
+   */
+  Batch take(long number, Batch scratch) {
+    boolean found = ready && number == next;
+    ready = false;
+    shape = scratch.shape();
+    size = scratch.size();
+    next = number + 1;
+    if (found) {
+      return ahead;
+    }
+    fill(number, scratch);
+    return scratch;
+  }
+
+  /**
+   * Reads the batch after the last one taken. A failure is left for {@link #take} to meet again,
+   * since the run may end before it needs that batch.
+   *
+   * @param maximum number of values that the batch may have; a larger one is not read
+   */
+  void readAhead(int maximum) {
+    if (ready || shape == null || size * ((long) shape.features() + shape.targets()) > maximum) {
+      return;
+    }
+    try {
+      if (ahead == null) {
+        ahead = new Batch(shape, size);
+      }
+      fill(next, ahead);
+      ready = true;
+    } catch (RuntimeException | Error e) {
+      LOG.debug("batch {} could not be read ahead", next, e);
+    }
+  }
+
+  private void fill(long number, Batch batch) {
+    long start = System.nanoTime();
+    sampler.fill(number, batch);
+    Timeline.note("batch", start);
   }
 
   @Override

@@ -5,10 +5,10 @@ import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.ProtocolFault;
+import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Parameters;
 import java.time.Duration;
 import java.util.Arrays;
@@ -121,6 +121,16 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
   }
 
   /**
+   * Reads the first batch of the next step, for a caller that would otherwise wait. No proposal
+   * changes by it. A batch that cannot be read fails the step that needs it.
+   *
+   * @param maximum number of floats that this worker may keep for it; a larger batch is not read
+   */
+  public void readAhead(int maximum) {
+    own.stream().findFirst().ifPresent(source -> source.readAhead(maximum));
+  }
+
+  /**
    * Computes the weighted sum over some batches.
    *
    * @param averages receives the means over the batches
@@ -206,15 +216,13 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       ComputeSlot bench,
       float[] row,
       float[] averages) {
-    long start = System.nanoTime();
-    source.sampler().fill(number, bench.batch());
-    Timeline.note("batch", start);
+    Batch batch = source.take(number, bench.batch());
     for (LocalAttack attack : attacks) {
-      attack.poison(number, bench.batch());
+      attack.poison(number, batch);
     }
     return bench
         .lane()
-        .gradient(parameters, bench.batch(), source.draws().derive("step", number), row, averages);
+        .gradient(parameters, batch, source.draws().derive("step", number), row, averages);
   }
 
   /** The parameters as this worker's machine has them. */

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,10 +30,13 @@ import org.apache.logging.log4j.Logger;
 /**
  * One logical worker on a node. It computes one step at a time and keeps its last proposal. If the
  * same step is requested again, it sends that proposal again: computing twice would change its
- * momentum.
+ * momentum. While the server aggregates, it reads its next batch.
  */
 final class HostedWorker implements Stateful, AutoCloseable {
   private static final Logger LOG = LogManager.getLogger();
+
+  /** Floats of a batch that is always read ahead. A larger one must not be larger than a row. */
+  private static final int SMALL_BATCH = 1 << 18;
 
   private final LogicalWorker worker;
   private final Codec codec;
@@ -139,6 +143,18 @@ final class HostedWorker implements Stateful, AutoCloseable {
       send(step);
     } else {
       later.schedule(() -> attempt(step, () -> send(step)), delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+    try {
+      // Behind the other workers' gradients: the node then has nothing to do until the next step
+      threads.execute(this::readAhead);
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
+      LOG.debug("worker {} does not read ahead after step {}", worker.id(), step, e);
+    }
+  }
+
+  private synchronized void readAhead() {
+    if (!closed) {
+      worker.readAhead(Math.max(SMALL_BATCH, dimension));
     }
   }
 
