@@ -13,7 +13,6 @@ import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
-import org.tensorflow.ndarray.buffer.FloatDataBuffer;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
@@ -53,8 +52,6 @@ public final class ServerGraph implements AutoCloseable {
   private final Operand<TFloat32> updated;
 
   // Fed at every step; the graph does not keep fed tensors after a session run.
-  private final TFloat32 gradientTensor;
-  private final FloatDataBuffer gradientBuffer;
   private final TFloat32 learningRateTensor;
   private final Map<String, TFloat32> scalarTensors = new HashMap<>();
 
@@ -109,8 +106,6 @@ public final class ServerGraph implements AutoCloseable {
                 ImmutableMap.<String, Operand<TFloat32>>copyOf(scalars)));
     updated = tf.withControlDependencies(update).readVariableOp(parameters, TFloat32.class);
 
-    gradientTensor = TFloat32.tensorOf(Shape.of(dimension));
-    gradientBuffer = gradientTensor.asRawTensor().data().asFloats();
     learningRateTensor = TFloat32.scalarOf(0f);
     scalars.keySet().forEach(name -> scalarTensors.put(name, TFloat32.scalarOf(0f)));
     session = new Session(graph, SessionConfig.of(threads));
@@ -173,10 +168,8 @@ public final class ServerGraph implements AutoCloseable {
     if (step < 1) {
       throw new IllegalArgumentException("step: counted from 1, got " + step);
     }
-    gradientBuffer.write(aggregated);
     learningRateTensor.setFloat(rate);
-    Session.Runner runner =
-        session.runner().feed(gradient, gradientTensor).feed(learningRate, learningRateTensor);
+    Session.Runner runner = session.runner().feed(learningRate, learningRateTensor);
     optimizer
         .scalars(step)
         .forEach(
@@ -185,7 +178,11 @@ public final class ServerGraph implements AutoCloseable {
               tensor.setFloat(value);
               runner.feed(scalars.get(name), tensor);
             });
-    return only(runner.fetch(updated));
+    // Not kept between steps, when the workers' gradients need the memory
+    try (TFloat32 copy = TFloat32.tensorOf(Shape.of(dimension))) {
+      copy.asRawTensor().data().asFloats().write(aggregated);
+      return only(runner.feed(gradient, copy).fetch(updated));
+    }
   }
 
   /** The current parameters, owned by the caller. */
@@ -216,7 +213,6 @@ public final class ServerGraph implements AutoCloseable {
   public void close() {
     session.close();
     graph.close();
-    gradientTensor.close();
     learningRateTensor.close();
     scalarTensors.values().forEach(TFloat32::close);
   }

@@ -3,15 +3,21 @@ package dev.garrison.runner.optimizers;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Parameters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class ServerGraphTest {
   private static final float[] START = {1, 2, 3};
@@ -27,6 +33,25 @@ class ServerGraphTest {
         assertArrayEquals(new float[] {0.5f, 2, 3.5f}, OptimizerContract.values(current));
       }
     }
+  }
+
+  /** The C library returns blocks of this size to the system as soon as they are freed. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void keepsNoCopyOfTheGradientBetweenSteps() throws IOException {
+    float[] vector = new float[50_000_000];
+    try (ServerGraph server = new ServerGraph(new Sgd(), vector.length, 1)) {
+      server.initialize(vector);
+      long before = residentBytes();
+      server.apply(vector, 0.5f, 1).close();
+      long grown = residentBytes() - before;
+      assertTrue(grown < Float.BYTES * (long) vector.length / 2, grown + " bytes more");
+    }
+  }
+
+  private static long residentBytes() throws IOException {
+    String status = Files.readString(Path.of("/proc/self/status"));
+    return 1024 * Long.parseLong(status.replaceFirst("(?s).*RssAnon:\\s*(\\d+).*", "$1"));
   }
 
   @Test
