@@ -38,7 +38,6 @@ final class RuleTimer {
   /** Workers that compute the same batch, for the vote. */
   private static final int GROUP = 3;
 
-  private static final double WARM_UP_SECONDS = 1;
   private static final double SECONDS = 1.5;
   private static final int MOST = 200;
   private static final int LEAST = 5;
@@ -179,10 +178,7 @@ final class RuleTimer {
 
   /** Least, median and greatest milliseconds of a call. */
   static double[] times(Runnable call) {
-    long warm = System.nanoTime();
-    do {
-      call.run();
-    } while (System.nanoTime() - warm < WARM_UP_SECONDS * 1e9);
+    WarmUp.of(call);
     double[] times = new double[MOST];
     int count = 0;
     long start = System.nanoTime();
@@ -198,7 +194,7 @@ final class RuleTimer {
 
   /** The usual time for one size. */
   double seconds() {
-    return (WARM_UP_SECONDS + SECONDS)
+    return (WarmUp.SECONDS + SECONDS)
         * (1
             + pipelines().size()
             + registry.kinds().stream()
