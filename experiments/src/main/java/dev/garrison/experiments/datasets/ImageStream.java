@@ -23,6 +23,7 @@ final class ImageStream implements BatchStream {
   /** Batches that the pipeline is told of at once. */
   private static final int AHEAD = 64;
 
+  private static final long UNKNOWN = -1;
   private static final Logger LOG = LogManager.getLogger();
   private static final Duration SAY_EVERY = Duration.ofSeconds(10);
 
@@ -48,7 +49,10 @@ final class ImageStream implements BatchStream {
     if (pipeline == null) {
       pipeline = new ImagePipeline(kind(images), augmented, batch.shape().input().get(0));
     }
-    if (number != next || next == end || indices.length != batch.size()) {
+    boolean follows = number == next && next != end && indices.length == batch.size();
+    // After any failure below, nobody knows where the pipeline stands
+    next = UNKNOWN;
+    if (!follows) {
       start(number, batch.size());
     }
     plan.examples(number, indices);
@@ -56,7 +60,6 @@ final class ImageStream implements BatchStream {
       pipeline.next(batch);
     } catch (RuntimeException e) {
       // What TensorFlow throws has no type in common.
-      end = next;
       throw explained(e);
     }
     for (int slot = 0; slot < indices.length; slot++) {
@@ -88,7 +91,6 @@ final class ImageStream implements BatchStream {
       }
     }
     pipeline.start(files, offsets, draws, size);
-    next = number;
     end = number + batches;
   }
 
@@ -150,7 +152,7 @@ final class ImageStream implements BatchStream {
     if (pipeline != null) {
       pipeline.close();
       pipeline = null;
-      end = next;
+      next = UNKNOWN;
     }
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.reflect.Reflection;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +143,28 @@ class EncodedImageDatasetTest {
       double[] deviation = {0.229, 0.224, 0.225};
       // A flat surface keeps its level in a JPEG but for the step of its quantization.
       assertEquals(level[i % 3], 255 * (inputs[i] * deviation[i % 3] + mean[i % 3]), 2, "" + i);
+    }
+  }
+
+  @Test
+  void aBatchThatFailedAfterItsImagesWereTakenIsReadAgain() throws IOException {
+    Dataset data = images(false, Pictures.greyJpeg(40, 40, 10), Pictures.greyJpeg(40, 40, 200));
+    EncodedImages files = FolderImages.list(folder, ImmutableList.of("a", "b"));
+    AtomicBoolean exhausted = new AtomicBoolean();
+    EncodedImages failing =
+        Reflection.newProxy(
+            EncodedImages.class,
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("label") && exhausted.getAndSet(false)) {
+                throw new OutOfMemoryError();
+              }
+              return method.invoke(files, arguments);
+            });
+    try (BatchStream stream = new ImageStream(failing, new FixedPlan(2, 9, SEED), false)) {
+      read(stream, 0, 1);
+      exhausted.set(true);
+      assertThrows(OutOfMemoryError.class, () -> read(stream, 1, 1));
+      assertArrayEquals(read(data, 1, 1), read(stream, 1, 1));
     }
   }
 
