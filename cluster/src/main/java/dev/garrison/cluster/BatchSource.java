@@ -1,21 +1,18 @@
 package dev.garrison.cluster;
 
+import com.google.common.base.Throwables;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Timeline;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Experiment;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
  * Batches that a worker computes, one at every step. The next one can be read before it is asked
  * for, which changes no batch. One thread at a time.
  */
 final class BatchSource implements AutoCloseable {
-  private static final Logger LOG = LogManager.getLogger();
-
   private final BatchSampler sampler;
   private final Seed draws;
   private final double weight;
@@ -33,6 +30,9 @@ final class BatchSource implements AutoCloseable {
 
   /** Whether {@link #ahead} holds the next batch. */
   private boolean ready;
+
+  /** Why the next batch could not be read ahead; null if it did not fail. */
+  private Throwable failure;
 
   /**
    * @param sampler fills the batches; closed with this
@@ -70,10 +70,15 @@ final class BatchSource implements AutoCloseable {
    */
   Batch take(long number, Batch scratch) {
     boolean found = ready && number == next;
+    Throwable failed = number == next ? failure : null;
     ready = false;
+    failure = null;
     shape = scratch.shape();
     size = scratch.size();
     next = number + 1;
+    if (failed != null) {
+      Throwables.throwIfUnchecked(failed);
+    }
     if (found) {
       return ahead;
     }
@@ -82,13 +87,16 @@ final class BatchSource implements AutoCloseable {
   }
 
   /**
-   * Reads the batch after the last one taken. A failure is left for {@link #take} to meet again,
-   * since the run may end before it needs that batch.
+   * Reads the batch after the last one taken. A failure is kept for {@link #take} to throw, since
+   * the run may never need that batch.
    *
    * @param maximum number of values that the batch may have; a larger one is not read
    */
   void readAhead(int maximum) {
-    if (ready || shape == null || size * ((long) shape.features() + shape.targets()) > maximum) {
+    if (ready
+        || failure != null
+        || shape == null
+        || size * ((long) shape.features() + shape.targets()) > maximum) {
       return;
     }
     try {
@@ -98,7 +106,7 @@ final class BatchSource implements AutoCloseable {
       fill(next, ahead);
       ready = true;
     } catch (RuntimeException | Error e) {
-      LOG.debug("batch {} could not be read ahead", next, e);
+      failure = e;
     }
   }
 

@@ -72,8 +72,11 @@ class BatchSourceTest {
     source.take(0, scratch);
     broken = true;
     source.readAhead(VALUES);
+    broken = false;
     assertEquals(
         "the file is gone",
         assertThrows(UserException.class, () -> source.take(1, scratch)).getMessage());
+    source.take(1, scratch);
+    assertEquals(2 * SIZE, reads);
   }
 }

@@ -154,7 +154,9 @@ final class HostedWorker implements Stateful, AutoCloseable {
 
   private synchronized void readAhead() {
     if (!closed) {
-      worker.readAhead(Math.max(SMALL_BATCH, dimension));
+      // A sign takes two bits of a row, where a float takes 32
+      int floats = codec.packsSigns() ? dimension / 16 : codec.length(dimension);
+      worker.readAhead(Math.max(SMALL_BATCH, floats));
     }
   }
 
