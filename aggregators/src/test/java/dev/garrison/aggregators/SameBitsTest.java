@@ -8,11 +8,16 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +39,15 @@ class SameBitsTest {
     } finally {
       pool.shutdown();
     }
+  }
+
+  /** The launcher asks for it, also where the tests' JVM has not chosen it. */
+  @Test
+  @Tag("process")
+  @EnabledOnOs(OS.LINUX)
+  void withAvx512WhereTheProcessorHasIt() throws IOException, InterruptedException {
+    assumeTrue(Files.readString(Path.of("/proc/cpuinfo")).contains(" avx512vl"), "needs AVX-512");
+    withAnyKernels("-XX:UseAVX=3", "vector-512");
   }
 
   @ParameterizedTest(name = "{0}")
