@@ -25,6 +25,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * The runner program: trains an experiment under a gradient aggregation rule. Exit status 0 if the
@@ -61,7 +63,7 @@ public final class Main {
       if (request.action() instanceof Request.Client client) {
         return elsewhere(client.request(), stop);
       }
-      try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.plugins())) {
+      try (PluginRegistry registry = plugins(request)) {
         return act(request, registry, stop);
       }
     } catch (UserException e) {
@@ -71,6 +73,19 @@ public final class Main {
     } finally {
       System.out.flush();
       System.err.flush();
+    }
+  }
+
+  /** A run needs Log4j next. That starts as slowly as the plugins are found, so both overlap. */
+  private static PluginRegistry plugins(Request request) {
+    CompletableFuture<?> logging =
+        request.action() instanceof Request.Run
+            ? CompletableFuture.runAsync(() -> LogManager.getLogger(Main.class))
+            : CompletableFuture.completedFuture(null);
+    try {
+      return PluginRegistry.load(Kinds.ALL, request.plugins());
+    } finally {
+      logging.join();
     }
   }
 
