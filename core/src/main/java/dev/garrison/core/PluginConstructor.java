@@ -5,10 +5,14 @@ import com.google.common.collect.ImmutableList;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Parameter;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The one public constructor of a plugin (or argument group), read by reflection. */
+/**
+ * The one public constructor of a plugin (or argument group), read by reflection. Deprecated
+ * constructors beside it serve Java callers only.
+ */
 final class PluginConstructor {
   private final Class<?> type;
   private final Constructor<?> constructor;
@@ -23,11 +27,17 @@ final class PluginConstructor {
    */
   static PluginConstructor of(Class<?> type) {
     Constructor<?>[] constructors = type.getConstructors();
+    if (constructors.length > 1) {
+      constructors =
+          Arrays.stream(constructors)
+              .filter(constructor -> !constructor.isAnnotationPresent(Deprecated.class))
+              .toArray(Constructor<?>[]::new);
+    }
     if (constructors.length != 1) {
       throw new UserException(
           type.getName()
               + ": a plugin has one public constructor, this class has "
-              + constructors.length);
+              + type.getConstructors().length);
     }
     return new PluginConstructor(type, constructors[0]);
   }

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -96,7 +95,7 @@ public final class PluginRegistry implements AutoCloseable {
     PluginRegistry registry = new PluginRegistry(kinds, loader);
     try {
       for (PluginKind<?> kind : kinds) {
-        for (Class<?> type : PluginScanner.bundled(kind.type())) {
+        for (Class<?> type : BundledPlugins.beside(kind.type())) {
           if (kind.type().isAssignableFrom(type)) {
             registry.add(kind, type);
           }
@@ -174,19 +173,11 @@ public final class PluginRegistry implements AutoCloseable {
                     && types.stream().anyMatch(wanted -> wanted.isAssignableFrom(type))) {
                   hashes.put(
                       kind.name() + " " + name,
-                      places.computeIfAbsent(place(type), PluginRegistry::hash));
+                      places.computeIfAbsent(PluginScanner.place(type), PluginRegistry::hash));
                 }
               });
     }
     return hashes.buildOrThrow();
-  }
-
-  private static Path place(Class<?> type) {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   private static String hash(Path place) {

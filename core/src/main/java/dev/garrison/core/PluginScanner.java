@@ -1,28 +1,31 @@
 package dev.garrison.core;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.primitives.Bytes;
 import com.google.common.reflect.ClassPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 
 /** Finds classes that carry {@link Plugin} by scanning class folders and jars. */
 final class PluginScanner {
-  private static final byte[] ANNOTATION =
-      Plugin.class.descriptorString().getBytes(StandardCharsets.US_ASCII);
+  private static final String ANNOTATION = Plugin.class.descriptorString();
 
   private PluginScanner() {}
 
-  /** Plugins in the package of {@code type} and below, from the place {@code type} came from. */
-  static ImmutableList<Class<?>> bundled(Class<?> type) throws IOException {
-    URL place = type.getProtectionDomain().getCodeSource().getLocation();
-    return scan(List.of(place), type.getPackageName() + ".", type.getClassLoader());
+  /** The jar or class folder that a class came from. */
+  static Path place(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /**
@@ -31,21 +34,20 @@ final class PluginScanner {
    * @param loader loads the classes; knows the places
    */
   static ImmutableList<Class<?>> scan(List<URL> places, ClassLoader loader) throws IOException {
-    return scan(places, "", loader);
+    return places.isEmpty() ? ImmutableList.of() : read(places, loader);
   }
 
   /**
    * One scan at a time: the JDK shares an open jar among all who read from it, and the first that
    * is done closes it.
    */
-  private static synchronized ImmutableList<Class<?>> scan(
-      List<URL> places, String prefix, ClassLoader loader) throws IOException {
+  private static synchronized ImmutableList<Class<?>> read(List<URL> places, ClassLoader loader)
+      throws IOException {
     ImmutableList.Builder<Class<?>> found = ImmutableList.builder();
     // A loader of the places alone: scanning the whole class path would open every jar on it.
     try (URLClassLoader only = new URLClassLoader(places.toArray(URL[]::new), null)) {
       List<ClassPath.ClassInfo> infos =
           ClassPath.from(only).getTopLevelClasses().stream()
-              .filter(info -> info.getName().startsWith(prefix))
               .sorted(Comparator.comparing(ClassPath.ClassInfo::getName))
               .toList();
       for (ClassPath.ClassInfo info : infos) {
@@ -65,10 +67,7 @@ final class PluginScanner {
    * @throws UserException if the class cannot be a plugin
    */
   static Class<?> checked(Class<?> type) {
-    int modifiers = type.getModifiers();
-    if (!Modifier.isPublic(modifiers) || !Modifier.isFinal(modifiers)) {
-      throw new UserException(type.getName() + ": a plugin is a public final class");
-    }
+    checkModifiers(type);
     try {
       PluginConstructor.of(type).arguments();
     } catch (LinkageError e) {
@@ -77,7 +76,14 @@ final class PluginScanner {
     return type;
   }
 
-  private static Class<?> load(String name, ClassLoader loader) {
+  static void checkModifiers(Class<?> type) {
+    int modifiers = type.getModifiers();
+    if (!Modifier.isPublic(modifiers) || !Modifier.isFinal(modifiers)) {
+      throw new UserException(type.getName() + ": a plugin is a public final class");
+    }
+  }
+
+  static Class<?> load(String name, ClassLoader loader) {
     try {
       return Class.forName(name, false, loader);
     } catch (ClassNotFoundException | LinkageError e) {
@@ -97,7 +103,11 @@ final class PluginScanner {
   private static boolean mentionsPlugin(ClassPath.ClassInfo info, ClassLoader place)
       throws IOException {
     try (InputStream bytes = place.getResourceAsStream(info.getResourceName())) {
-      return bytes != null && Bytes.indexOf(bytes.readAllBytes(), ANNOTATION) >= 0;
+      return bytes != null && mentionsPlugin(bytes.readAllBytes());
     }
+  }
+
+  static boolean mentionsPlugin(byte[] classFile) {
+    return new String(classFile, StandardCharsets.ISO_8859_1).contains(ANNOTATION);
   }
 }

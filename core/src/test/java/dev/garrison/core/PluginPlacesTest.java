@@ -2,6 +2,7 @@ package dev.garrison.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -213,6 +214,27 @@ class PluginPlacesTest {
         "org.example.Hey: a @Plugin implements one of dev.garrison.core.samples.Greeting,"
             + " dev.garrison.core.samples.Farewell",
         compile("Hey", Compiler.greeting("Hey", "hey").replace("implements Greeting", "")));
+  }
+
+  @Test
+  void deprecatedConstructorsAreIgnoredBesideAnother() throws IOException {
+    String constructors =
+        "@Deprecated public Hey(Seed s) {} public Hey() {} @Deprecated public Hey(int i) {}";
+    compile("Hey", Compiler.greeting("public final", "Hey", Compiler.plugin("hey"), constructors));
+    Path folder =
+        compile(
+            "Ho",
+            Compiler.greeting(
+                "public final", "Ho", Compiler.plugin("ho"), "@Deprecated public Ho() {}"));
+    try (PluginRegistry registry = load(folder)) {
+      assertEquals("Hey", text(registry, "hey"));
+      assertEquals("Ho", text(registry, "ho"));
+    }
+  }
+
+  @Test
+  void aBundledPackageIsScannedOnce() throws IOException {
+    assertSame(BundledPlugins.beside(Greeting.class), BundledPlugins.beside(Farewell.class));
   }
 
   @Test
