@@ -217,7 +217,11 @@ public class OptionValues {
               JsonElement value = entry.getValue();
               boolean flag = value.isJsonPrimitive() && value.getAsJsonPrimitive().isBoolean();
               if (!flag) {
-                values.put(entry.getKey(), texts(entry.getKey(), value));
+                ImmutableList<String> texts = texts(entry.getKey(), value);
+                // An empty list would otherwise turn a switch on
+                if (!texts.isEmpty()) {
+                  values.put(entry.getKey(), texts);
+                }
               } else if (value.getAsBoolean()) {
                 values.put(entry.getKey(), ImmutableList.of());
               }

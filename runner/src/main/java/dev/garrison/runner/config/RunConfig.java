@@ -107,7 +107,7 @@ public record RunConfig(
    * @throws UserException naming the option, its value and what was expected
    */
   public static RunConfig of(OptionValues options) {
-    return RunConfigReader.read(options, System.getenv());
+    return RunConfigReader.read(Switches.resolve(options), System.getenv());
   }
 
   /** Reads only the experiment. */

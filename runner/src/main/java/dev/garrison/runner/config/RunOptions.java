@@ -161,10 +161,15 @@ public final class RunOptions {
     }
   }
 
-  /** Refuses options if one of them is not an option of a run. */
+  /**
+   * Refuses options if one of them is not an option of a run, or is a switch whose value means
+   * neither on nor off.
+   *
+   * @return the options without the switches that are off
+   */
   public static OptionValues check(OptionValues options) {
     options.given().forEach(RunOptions::check);
-    return options;
+    return Switches.resolve(options);
   }
 
   /** The same with {@code --until-step} as {@code --max-step}, for a run that begins anew. */
