@@ -9,7 +9,7 @@ final class CloudHelp {
       "Machines on Amazon's EC2 for a cluster. CONFIG is a JSON file that describes them, as"
           + " examples/cloud/cluster.json does; docs/cloud.md has its keys.\n\n";
   private static final String FOOTER =
-      "\n\"cloud VERB --help\" has the options of each. Credentials are those of Amazon's own command"
+      "\n\"garrison cloud VERB --help\" has the options of each. Credentials are those of Amazon's own command"
           + " line. Exit status: 0 done; 1 Amazon refused, a machine or a command failed, or you said"
           + " no; 2 a mistake in the command or in CONFIG; 130 ended by Ctrl-C.";
 

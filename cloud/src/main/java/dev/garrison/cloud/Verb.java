@@ -123,7 +123,7 @@ enum Verb {
    * @param width of the terminal in characters, at least 40
    */
   String help(int width) {
-    String usage = "cloud " + this + " " + String.join(" ", operands) + " [options]";
+    String usage = "garrison cloud " + this + " " + String.join(" ", operands) + " [options]";
     String header = Ascii.toUpperCase(summary.charAt(0)) + summary.substring(1) + ". " + more;
     return HelpText.of(width, usage, header.strip() + "\n\nOptions:", options(), FOOTER);
   }

@@ -19,7 +19,7 @@ final class DeployHelp {
   static String text(int width) {
     return HelpText.of(
         width,
-        "deploy --cluster CLUSTER --deploy --id ps:0 --omit [options]",
+        "garrison deploy --cluster CLUSTER --deploy --id ps:0 --omit [options]",
         HEADER,
         DeployOptions.all(),
         FOOTER);

@@ -6,7 +6,7 @@ import org.apache.commons.cli.Options;
 
 /** The options of {@code bin/data}. */
 final class DataOptions {
-  private static final String USAGE = "data NAME[,KEY:VALUE...] [--check]";
+  private static final String USAGE = "garrison data NAME[,KEY:VALUE...] [--check]";
   private static final String HEADER =
       "Fetches the data of an experiment if need be, and says what they are: how many examples, their"
           + " shape and classes, where they lie, and a fingerprint that is the same wherever the data"

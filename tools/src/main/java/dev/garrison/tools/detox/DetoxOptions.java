@@ -43,7 +43,7 @@ final class DetoxOptions {
   }
 
   static String help(int width) {
-    return HelpText.of(width, "detox -n PROCESSES [options]", HEADER, all(), FOOTER);
+    return HelpText.of(width, "garrison detox -n PROCESSES [options]", HEADER, all(), FOOTER);
   }
 
   private void cluster() {

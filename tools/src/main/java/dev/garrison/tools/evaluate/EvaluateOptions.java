@@ -33,6 +33,7 @@ final class EvaluateOptions {
   }
 
   static String help(int width) {
-    return HelpText.of(width, "evaluate [--model-dir DIR] [options]", HEADER, all(), FOOTER);
+    return HelpText.of(
+        width, "garrison evaluate [--model-dir DIR] [options]", HEADER, all(), FOOTER);
   }
 }
