@@ -12,22 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.tensorflow.Graph;
-import org.tensorflow.Operand;
-import org.tensorflow.SavedModelBundle;
-import org.tensorflow.Session;
-import org.tensorflow.Signature;
-import org.tensorflow.ndarray.Shape;
-import org.tensorflow.ndarray.buffer.DataBuffers;
-import org.tensorflow.op.Ops;
-import org.tensorflow.op.core.Placeholder;
-import org.tensorflow.op.core.Variable;
-import org.tensorflow.types.TFloat32;
 
 /** Writes a trained model in TensorFlow's SavedModel form. */
 public final class ModelExport {
@@ -39,8 +25,6 @@ public final class ModelExport {
 
   /** Name of the signature's output of a regression: one real value per example. */
   public static final String PREDICTIONS = "predictions";
-
-  private static final String PREDICT_METHOD = "tensorflow/serving/predict";
 
   private ModelExport() {}
 
@@ -120,85 +104,17 @@ public final class ModelExport {
   private static void write(Path dir, Model model, DataShape data, float[] values)
       throws IOException {
     try (Graph graph = Graphs.empty()) {
-      Ops tf = Ops.create(graph);
-      ImmutableList<Weight> weights = model.weights(data);
-      Variables variables =
-          variables(
-              tf,
-              ImmutableList.<Weight>builder().addAll(weights).addAll(model.state(data)).build());
-      Placeholder<TFloat32> inputs =
-          tf.withName(INPUT)
-              .placeholder(TFloat32.class, Placeholder.shape(ModelGraph.inputShape(data)));
-      List<Operand<TFloat32>> all = variables.values();
-      Pass pass =
-          Pass.evaluation(
-              tf, all.subList(0, weights.size()), all.subList(weights.size(), all.size()));
-      Operand<TFloat32> outputs = model.outputs(pass, data, inputs);
-      Signature signature =
-          Signature.builder()
-              .methodName(PREDICT_METHOD)
-              .input(INPUT, inputs)
-              .output(
-                  data.isClassification() ? PROBABILITIES : PREDICTIONS,
-                  ModelGraph.predictions(tf, data, outputs))
-              .build();
-      try (Session session = new Session(graph, ReplicaOptions.defaults().sessionConfig())) {
-        variables.assign(session, values);
-        SavedModelBundle.exporter(dir.toString())
-            .withSession(session)
-            .withSignature(signature)
-            .export();
-      }
+      new ExportGraph(graph, model, data).write(dir, values);
     }
   }
 
-  /** The weights as variables, and how they get their values. */
-  private record Variables(
-      ImmutableList<Weight> weights,
-      List<Operand<TFloat32>> values,
-      List<Operand<TFloat32>> feeds,
-      List<Operand<TFloat32>> assignments) {
-
-    void assign(Session session, float[] parameters) {
-      int from = 0;
-      for (int i = 0; i < weights.size(); i++) {
-        Weight weight = weights.get(i);
-        int size = weight.size();
-        try (TFloat32 value =
-            TFloat32.tensorOf(
-                shape(weight), DataBuffers.of(parameters, true, false).offset(from).narrow(size))) {
-          session.runner().feed(feeds.get(i), value).addTarget(assignments.get(i)).run().close();
-        }
-        from += size;
-      }
+  /**
+   * The {@code saved_model.pb} of an export with {@code serving_default} alone. It holds no
+   * weights. A run keeps it, so that its checkpoints predict without the model's code. Any thread.
+   */
+  public static byte[] graph(Model model, DataShape data) {
+    try (Graph graph = Graphs.empty()) {
+      return new ExportGraph(graph, model, data).toBytes();
     }
-  }
-
-  private static Variables variables(Ops tf, ImmutableList<Weight> weights) {
-    List<Operand<TFloat32>> values = new ArrayList<>();
-    List<Operand<TFloat32>> feeds = new ArrayList<>();
-    List<Operand<TFloat32>> assignments = new ArrayList<>();
-    Map<String, Ops> layers = new HashMap<>();
-    for (Weight weight : weights) {
-      int slash = weight.name().lastIndexOf('/');
-      Ops layer =
-          slash < 0
-              ? tf
-              : layers.computeIfAbsent(weight.name().substring(0, slash), tf::withSubScope);
-      Variable<TFloat32> variable =
-          layer
-              .withName(weight.name().substring(slash + 1))
-              .variable(shape(weight), TFloat32.class);
-      Placeholder<TFloat32> feed =
-          layer.placeholder(TFloat32.class, Placeholder.shape(shape(weight)));
-      values.add(variable);
-      feeds.add(feed);
-      assignments.add(layer.assign(variable, feed));
-    }
-    return new Variables(weights, values, feeds, assignments);
-  }
-
-  private static Shape shape(Weight weight) {
-    return Shape.of(weight.shape().stream().mapToLong(Integer::longValue).toArray());
   }
 }

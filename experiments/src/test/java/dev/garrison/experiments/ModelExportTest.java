@@ -90,7 +90,7 @@ class ModelExportTest {
       assertEquals(
           ImmutableSet.of("dense1/kernel", "dense1/bias", "dense2/kernel", "dense2/bias"),
           Streams.stream(bundle.graph().operations())
-              .filter(operation -> operation.type().equals("VariableV2"))
+              .filter(operation -> operation.type().equals("ReadVariableOp"))
               .map(operation -> operation.name())
               .collect(Collectors.toSet()));
     }

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Graphs;
+import dev.garrison.experiments.imported.internal.ReachedGraph;
+import dev.garrison.experiments.imported.internal.SafeOperations;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;

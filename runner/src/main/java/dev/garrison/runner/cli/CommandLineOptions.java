@@ -246,6 +246,7 @@ public final class CommandLineOptions {
         "resume-with-changes",
         "go on in --checkpoint-dir with other arguments or data than before");
     set.flag("overwrite", "begin anew in --checkpoint-dir, in the place of the run that is there");
+    set.one("init-from", "DIR", "start a new run from the weights of this run or export");
     set.one("checkpoint-keep", "K", "how many checkpoints are kept; default 3");
     set.one(
         "summary-dir", "DIR", "folder of TensorBoard summaries, '-' for none; default: the run's");

@@ -181,6 +181,11 @@ public final class RunConfigBuilder {
     return set("checkpoint-dir", dir);
   }
 
+  /** Starts from the weights of a run's folder or an export, {@code --init-from}. */
+  public RunConfigBuilder initFrom(Path runOrExport) {
+    return set("init-from", runOrExport);
+  }
+
   /** Writes no files, {@code --checkpoint-dir -}. */
   public RunConfigBuilder withoutFiles() {
     return set("checkpoint-dir", "-");

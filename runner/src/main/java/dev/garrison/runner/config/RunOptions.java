@@ -84,6 +84,7 @@ public final class RunOptions {
           "audit",
           "exclude-after",
           "seed",
+          "init-from",
           "max-step",
           "max-steps",
           "until-step",

@@ -57,6 +57,7 @@ public final class Provenance {
 
   private final PluginRegistry registry;
   private final DataFingerprint data;
+  private Optional<String> initialWeights = Optional.empty();
 
   /**
    * @param registry provides the defaults of plugins' arguments
@@ -65,6 +66,17 @@ public final class Provenance {
   public Provenance(PluginRegistry registry, DataFingerprint data) {
     this.registry = registry;
     this.data = data;
+  }
+
+  /**
+   * The same for a run that began with given weights.
+   *
+   * @param hash of those; empty if the run drew its own
+   */
+  public Provenance startingFrom(Optional<String> hash) {
+    Provenance copy = new Provenance(registry, data);
+    copy.initialWeights = hash;
+    return copy;
   }
 
   /**
@@ -221,6 +233,7 @@ public final class Provenance {
     identity.addProperty("l1-regularize", config.numerics().l1());
     identity.addProperty("l2-regularize", config.numerics().l2());
     identity.addProperty("gpu", config.behaviour().gpu());
+    initialWeights.ifPresent(hash -> identity.addProperty("init-from", hash));
     identity.add(Changes.DATA, data.toJson());
     return identity;
   }

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.Ledger;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.PluginKind;
+import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.records.RecordedStep;
@@ -33,6 +34,18 @@ public interface Trainer extends AutoCloseable {
    * @param parameters the first model, length d; not modified
    */
   void initialize(float[] parameters);
+
+  /**
+   * Begins a new run from a trained model that has running averages, in the place of {@link
+   * #initialize(float[])}. Unless overridden, it refuses.
+   *
+   * @param parameters length d; not modified
+   * @param averages length s, at least 1; not modified
+   */
+  default void initializeTrained(float[] parameters, float[] averages) {
+    throw UserException.option(
+        "init-from", "this trainer cannot take over running averages; choose another one");
+  }
 
   /**
    * Resumes a run.

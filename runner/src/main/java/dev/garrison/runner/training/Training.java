@@ -83,8 +83,7 @@ public final class Training implements AutoCloseable {
     this.parts = parts;
     this.trainer = trainer;
     this.folder = folder;
-    this.provenance = new Provenance(registry, parts.experiment().fingerprint());
-    this.identity = provenance.identity(config);
+
     this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
     folder.claim();
     boolean saving = config.checkpoint().isEnabled();
@@ -106,12 +105,15 @@ public final class Training implements AutoCloseable {
       throw UserException.option(
           "predictions", "this model tells its loss and no outputs; leave it out");
     }
+    Optional<String> initialWeights =
+        restored ? RunStart.recorded(latest.get(), config) : RunStart.initialize(trainer, parts);
+    this.provenance =
+        new Provenance(registry, parts.experiment().fingerprint()).startingFrom(initialWeights);
+    this.identity = provenance.identity(config);
     if (latest.isPresent()) {
       try (Checkpoint checkpoint = latest.get()) {
         restore(checkpoint);
       }
-    } else {
-      trainer.initialize(parts.replica().initialParameters(config.numerics().seed()));
     }
     // Before the folder is written: the options for another machine may be wrong
     this.evaluator = trainer.evaluator(here());

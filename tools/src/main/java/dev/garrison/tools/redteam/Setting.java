@@ -20,6 +20,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.provenance.Build;
+import dev.garrison.runner.state.internal.InitialWeights;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,6 +69,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data) 
       values.put(PLUGINS, digest(request.plugins()));
     }
     RunConfig config = plan.config(plan.keys().get(0));
+    InitialWeights.of(config).ifPresent(weights -> values.put("--init-from", weights.hash()));
     Experiment experiment =
         Experiment.create(registry, config.experiment(), config.numerics().seed());
     return new Setting(ImmutableSortedMap.copyOfSorted(values), experiment.fingerprint());

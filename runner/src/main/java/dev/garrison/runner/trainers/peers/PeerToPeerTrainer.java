@@ -73,6 +73,10 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public void initialize(float[] parameters) {
+    if (options.torchSeed().isPresent() && run.config().options().has("init-from")) {
+      throw UserException.option(
+          "init-from", "torch-seed draws other initial weights; leave one of the two out");
+    }
     double spread = options.spread();
     Seed seed = run.config().numerics().seed();
     List<Weight> weights = parts.experiment.model().weights(parts.experiment.train().shape());

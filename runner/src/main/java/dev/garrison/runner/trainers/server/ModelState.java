@@ -25,6 +25,9 @@ final class ModelState implements Stateful, AutoCloseable {
   private static final String UPDATES = "updates";
   private static final String RULE = "rule";
 
+  /** So many updates that ρ^t is 0, and few enough to be counted on exactly in a float. */
+  private static final long SETTLED = 1 << 20;
+
   private final Aggregator rule;
   private final double decay;
   private final float[] averages;
@@ -43,6 +46,13 @@ final class ModelState implements Stateful, AutoCloseable {
     this.averages = first.clone();
     this.aggregate = new float[first.length];
     this.current = Parameters.copyOf(averages);
+  }
+
+  /** Takes over the averages of a trained model, which reports then change at the usual rate. */
+  void startFrom(float[] trained) {
+    System.arraycopy(trained, 0, averages, 0, averages.length);
+    updates = SETTLED;
+    renew();
   }
 
   /** A model with its running averages. Closing the result closes {@code parameters}. */

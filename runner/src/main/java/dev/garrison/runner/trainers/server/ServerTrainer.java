@@ -58,6 +58,12 @@ abstract class ServerTrainer implements Trainer {
   }
 
   @Override
+  public void initializeTrained(float[] parameters, float[] averages) {
+    parts.state.orElseThrow().startFrom(averages);
+    initialize(parameters);
+  }
+
+  @Override
   public void restore(Checkpoint checkpoint, boolean withChanges) {
     state.restore(checkpoint, withChanges);
     server = server(checkpoint.step());

@@ -30,6 +30,7 @@ import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
+import dev.garrison.runner.state.internal.InitialWeights;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.Kinds;
@@ -183,6 +184,7 @@ public final class Manifests implements AutoCloseable {
         new ResolvedArguments(registry)
             .of(
                 new Provenance(registry, source.fingerprint())
+                    .startingFrom(InitialWeights.of(config).map(InitialWeights::hash))
                     .identity(config.placed(TrainerParts.copies(registry, config))));
     Map<String, String> ingredients =
         new TreeMap<>(

@@ -1,4 +1,4 @@
-package dev.garrison.experiments.imported;
+package dev.garrison.experiments.imported.internal;
 
 import dev.garrison.core.UserException;
 import java.util.ArrayDeque;
@@ -21,7 +21,7 @@ import org.tensorflow.proto.NodeDef;
  * Finds the part of a graph that some tensors are computed from: nodes, and the functions that
  * these call. A SavedModel has more, such as what saves and restores variables. One thread.
  */
-final class ReachedGraph {
+public final class ReachedGraph {
   private final Map<String, NodeDef> nodes;
   private final Map<String, FunctionDef> functions;
   private final Map<String, NodeDef> reachedNodes = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class ReachedGraph {
    * @param tensors names like {@code StatefulPartitionedCall:1}
    * @throws UserException if a node is missing
    */
-  static GraphDef of(GraphDef graph, Collection<String> tensors) {
+  public static GraphDef of(GraphDef graph, Collection<String> tensors) {
     ReachedGraph reached = new ReachedGraph(graph);
     reached.followNodes(tensors);
     reached.followFunctions();

@@ -1,4 +1,4 @@
-package dev.garrison.experiments.imported;
+package dev.garrison.experiments.imported.internal;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -22,7 +22,7 @@ import org.tensorflow.proto.OpDef;
  * Tells graphs that only compute from those that may do something else: read or write files, use
  * the network, keep values from one call to the next, or draw without a seed.
  */
-final class SafeOperations {
+public final class SafeOperations {
   private static final ImmutableMap<String, OpDef> KNOWN =
       Maps.uniqueIndex(TensorFlow.registeredOpList().getOpList(), OpDef::getName);
 
@@ -61,7 +61,7 @@ final class SafeOperations {
    *
    * @throws UserException naming the first operation that may do more than compute
    */
-  static void check(GraphDef graph) {
+  public static void check(GraphDef graph) {
     List<FunctionDef> functions = graph.getLibrary().getFunctionList();
     SafeOperations rules =
         new SafeOperations(
@@ -80,8 +80,9 @@ final class SafeOperations {
           .ifPresent(
               objection -> {
                 throw new UserException(
-                    "operation %s (node %s%s) %s; trusted:true lets it run all the same"
-                        .formatted(node.getOp(), node.getName(), place, objection));
+                        "operation %s (node %s%s) %s"
+                            .formatted(node.getOp(), node.getName(), place, objection))
+                    .withRemedy("trusted:true lets it run all the same");
               });
     }
   }

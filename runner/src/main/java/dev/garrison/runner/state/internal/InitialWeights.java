@@ -1,0 +1,82 @@
+package dev.garrison.runner.state.internal;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.runner.config.RunConfig;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The weights that {@code --init-from} gives a new run. Immutable. */
+public final class InitialWeights {
+  /** The option, and the property of a run's identity that has the hash of the weights. */
+  public static final String OPTION = "init-from";
+
+  private final Path dir;
+  private final StoredModel stored;
+
+  private InitialWeights(Path dir, StoredModel stored) {
+    this.dir = dir;
+    this.stored = stored;
+  }
+
+  /**
+   * Reads them; empty if the run draws its own.
+   *
+   * @throws UserException if the folder has none
+   */
+  public static Optional<InitialWeights> of(RunConfig config) {
+    try {
+      return config
+          .options()
+          .path(OPTION)
+          .map(
+              dir ->
+                  new InitialWeights(
+                      dir, StoredModel.read(dir, config.numerics().workerThreads())));
+    } catch (UserException e) {
+      throw e.inOption(OPTION);
+    }
+  }
+
+  /** Tells these weights from others. */
+  public String hash() {
+    return stored.hash();
+  }
+
+  /**
+   * The parameters for an experiment's model, followed by its running averages; not to be modified.
+   *
+   * @throws UserException if they are those of another model
+   */
+  public float[] valuesFor(Experiment experiment) {
+    DataShape data = experiment.train().shape();
+    List<Weight> wanted =
+        ImmutableList.copyOf(
+            Iterables.concat(experiment.model().weights(data), experiment.model().state(data)));
+    List<InferenceGraph.Variable> given =
+        stored.graph().map(InferenceGraph::variables).orElse(ImmutableList.of());
+    for (int i = 0; i < Math.min(given.size(), wanted.size()); i++) {
+      Weight weight = wanted.get(i);
+      if (!weight.shape().equals(given.get(i).shape())) {
+        throw misfit(given.get(i).toString(), weight.name() + " " + weight.shape());
+      }
+    }
+    long size = wanted.stream().mapToLong(Weight::size).sum();
+    if (size != stored.values().length) {
+      throw misfit(stored.values().length + " weights", Long.toString(size));
+    }
+    return stored.values();
+  }
+
+  private UserException misfit(String there, String here) {
+    return UserException.option(
+            OPTION, dir, "its model has %s where this run's has %s".formatted(there, here))
+        .withRemedy("choose the same model, and data of the same shape");
+  }
+}

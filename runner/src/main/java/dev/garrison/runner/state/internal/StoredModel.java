@@ -1,0 +1,122 @@
+package dev.garrison.runner.state.internal;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import com.google.common.primitives.Floats;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.ModelFile;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.CheckpointStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The weights of an export, or of a run's latest checkpoint, with their graph. Immutable. */
+public final class StoredModel {
+  /** The file of a run's folder with the model's graph. */
+  public static final String GRAPH = "model.pb";
+
+  private static final String EXPORTED_GRAPH = "saved_model.pb";
+
+  private final Optional<InferenceGraph> graph;
+  private final float[] values;
+  private final OptionalLong step;
+
+  private StoredModel(Optional<InferenceGraph> graph, float[] values, OptionalLong step) {
+    if (graph.isPresent() && graph.get().size() != values.length) {
+      throw new UserException(
+          "its graph has %d weights, but %d are saved; copy the whole folder again"
+              .formatted(graph.get().size(), values.length));
+    }
+    this.graph = graph;
+    this.values = values;
+    this.step = step;
+  }
+
+  /**
+   * Reads a run's folder or an export, and writes nothing.
+   *
+   * @param threads TensorFlow's threads for one operation, the same for all sessions of the process
+   * @throws UserException if it is neither, or has no weights
+   */
+  public static StoredModel read(Path dir, int threads) {
+    try {
+      if (Files.isRegularFile(dir.resolve(EXPORTED_GRAPH))) {
+        InferenceGraph graph = graph(dir.resolve(EXPORTED_GRAPH));
+        return new StoredModel(
+            Optional.of(graph),
+            graph.readValues(dir, new ReplicaOptions(threads, false, 0, 0)),
+            OptionalLong.empty());
+      }
+      return ofRun(dir, threads);
+    } catch (IOException e) {
+      throw new UserException(dir + ": cannot be read: " + Reason.of(e), e);
+    } catch (UserException e) {
+      throw e.getMessage().startsWith(dir + ":") || e.getMessage().startsWith(dir + "/")
+          ? e
+          : new UserException(dir + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static StoredModel ofRun(Path dir, int threads) throws IOException {
+    if (!Files.isRegularFile(dir.resolve("run.json"))) {
+      throw new UserException(Files.exists(dir) ? "neither a run nor an export" : "no such folder")
+          .withRemedy("name a folder that has run.json or " + EXPORTED_GRAPH);
+    }
+    Path graph = dir.resolve(GRAPH);
+    try (Checkpoint checkpoint =
+            new CheckpointStore(dir, 1, threads)
+                .latest()
+                .orElseThrow(
+                    () ->
+                        new UserException(
+                            "the run has no checkpoint; name its export, or train with checkpoints on"));
+        Parameters model = checkpoint.model()) {
+      return new StoredModel(
+          Files.exists(graph) ? Optional.of(graph(graph)) : Optional.empty(),
+          flatten(model),
+          OptionalLong.of(checkpoint.step()));
+    }
+  }
+
+  private static InferenceGraph graph(Path file) throws IOException {
+    return InferenceGraph.parse(ModelFile.HERE.read(file).read());
+  }
+
+  /** A copy of a model's parameters, followed by its running averages. */
+  public static float[] flatten(Parameters model) {
+    float[] parameters = new float[model.dimension()];
+    model.copyTo(parameters);
+    return model.state().map(state -> Floats.concat(parameters, flatten(state))).orElse(parameters);
+  }
+
+  /** The graph; empty for a run of version 0.1, and for a model without outputs. */
+  public Optional<InferenceGraph> graph() {
+    return graph;
+  }
+
+  /** The parameters, then the running averages; not to be modified. */
+  public float[] values() {
+    return values;
+  }
+
+  /** The step of the checkpoint; empty for an export. */
+  public OptionalLong step() {
+    return step;
+  }
+
+  /** A hash of the values: the same for a run and its export, wherever they lie. */
+  public String hash() {
+    Hasher hasher = Hashing.murmur3_128().newHasher();
+    for (float value : values) {
+      hasher.putFloat(value);
+    }
+    return hasher.hash().toString();
+  }
+}

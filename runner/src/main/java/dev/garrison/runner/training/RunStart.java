@@ -1,0 +1,55 @@
+package dev.garrison.runner.training;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.internal.InitialWeights;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.Arrays;
+import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Where a run's initial weights come from: its seed, or {@code --init-from}. One thread. */
+final class RunStart {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private RunStart() {}
+
+  /**
+   * Gives a new run its initial weights.
+   *
+   * @return their hash, unless they are drawn
+   */
+  static Optional<String> initialize(Trainer trainer, TrainerParts parts) {
+    Optional<InitialWeights> given = InitialWeights.of(parts.config());
+    float[] values =
+        given
+            .map(weights -> weights.valuesFor(parts.experiment()))
+            .orElseGet(() -> parts.replica().initialParameters(parts.config().numerics().seed()));
+    int dimension = parts.replica().dimension();
+    if (values.length == dimension) {
+      trainer.initialize(values);
+    } else {
+      trainer.initializeTrained(
+          Arrays.copyOf(values, dimension), Arrays.copyOfRange(values, dimension, values.length));
+    }
+    return given.map(InitialWeights::hash);
+  }
+
+  /**
+   * What {@link #initialize} returned for a run that resumes. Its source need not exist any more.
+   */
+  static Optional<String> recorded(Checkpoint checkpoint, RunConfig config) {
+    if (config.options().has(InitialWeights.OPTION)) {
+      LOG.warn(
+          "--init-from is ignored: the run resumes from its own checkpoint of step {}",
+          checkpoint.step());
+    }
+    return Optional.ofNullable(
+            JsonParser.parseString(checkpoint.run()).getAsJsonObject().get(InitialWeights.OPTION))
+        .map(JsonElement::getAsString);
+  }
+}
