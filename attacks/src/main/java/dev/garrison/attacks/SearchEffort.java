@@ -19,6 +19,7 @@ public record SearchEffort(
     @Arg(
             name = "columns",
             value = "4096",
+            earlier = "0",
             min = 0,
             help =
                 "tries a coordinate-wise rule on up to so many columns, if d is over 8 times that; 0 for all")

@@ -28,6 +28,13 @@ public @interface Arg {
   /** The default, written as a user would. */
   String value() default NONE;
 
+  /**
+   * For an argument that was added to an existing plugin: the value that gives the plugin's earlier
+   * behaviour, if the default does not. Stored runs that lack the argument use this value wherever
+   * their options name the plugin. Without it, they use the default.
+   */
+  String earlier() default NONE;
+
   /** What the argument does, with its unit; for an optional one, what happens without it. */
   String help();
 

@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.SavedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public final class ConfigFile {
     Stream.of("model", "batch-size", "partition")
         .filter(key -> experiment.matches("(.*,)?" + key + "[:=].*"))
         .forEach(replaced::add);
-    OptionValues file = read(source);
+    OptionValues file = read(source, given);
     return (file.has("checkpoint-dir") || given.has("checkpoint-dir")
             ? file
             : RunOptions.anew(file))
@@ -74,12 +75,14 @@ public final class ConfigFile {
         .with(given.without(ImmutableSet.of(OPTION)));
   }
 
-  private static OptionValues read(String source) {
+  private static OptionValues read(String source, OptionValues given) {
     String text = source.strip().startsWith("{") ? source : text(source);
     try {
       JsonObject json = JsonParser.parseString(text).getAsJsonObject();
       return RunOptions.check(
-          OptionValues.of(json.has(OPTIONS) ? json.getAsJsonObject(OPTIONS) : json));
+          SavedRun.of(Path.of(SavedRun.FILE), json)
+              .map(run -> RepeatedRun.options(run, given))
+              .orElseGet(() -> OptionValues.of(json)));
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw UserException.option(
               OPTION, source, "expected a JSON object of options, like {\"nb-workers\": 11}")

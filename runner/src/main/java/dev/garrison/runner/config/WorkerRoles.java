@@ -6,9 +6,8 @@ import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.RandomIds;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 
 /**
  * The workers and the faulty ones among them.
@@ -69,15 +68,7 @@ public record WorkerRoles(
    */
   public static ImmutableSortedSet<Integer> draw(
       int workers, int real, Set<Integer> others, Seed seed) {
-    int[] ids = IntStream.range(0, workers).filter(id -> !others.contains(id)).toArray();
-    SplittableRandom random = seed.random();
-    ImmutableSortedSet.Builder<Integer> drawn = ImmutableSortedSet.naturalOrder();
-    for (int i = 0; i < real; i++) {
-      int j = i + random.nextInt(ids.length - i);
-      drawn.add(ids[j]);
-      ids[j] = ids[i];
-    }
-    return drawn.build();
+    return RandomIds.draw(workers, real, others, seed);
   }
 
   static WorkerRoles read(OptionValues options, Seed seed) {
@@ -107,7 +98,7 @@ public record WorkerRoles(
     ImmutableSortedSet<Integer> byzantine =
         options.has(BYZANTINE_IDS)
             ? named(options, BYZANTINE_IDS, workers, real, REAL, trusted, TRUSTED_IDS)
-            : draw(workers, real, union(trusted, named), seed.derive("byzantine"));
+            : draw(workers, real, union(trusted, named), seed.derive(RandomIds.BYZANTINE));
     refuseOverlap(LOCAL_IDS, named, byzantine, BYZANTINE_IDS);
     return new WorkerRoles(
         workers,
@@ -115,7 +106,7 @@ public record WorkerRoles(
         byzantine,
         options.has(LOCAL_IDS)
             ? named
-            : draw(workers, local, union(trusted, byzantine), seed.derive("local-byzantine")),
+            : draw(workers, local, union(trusted, byzantine), seed.derive(RandomIds.LOCAL)),
         trusted);
   }
 

@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.runner.internal.AddedArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class Changes {
    * An experiment's arguments for the location of the data, which does not matter if the data are
    * the same.
    */
-  private static final Set<String> PLACES = Set.of("data-dir", "file", "test-file");
+  private static final Set<String> PLACES = Set.of("data-dir", "file", "test-file", "schema");
 
   private static final String NONE = "none";
 
@@ -54,12 +55,17 @@ public final class Changes {
   }
 
   /**
-   * Compares two identities.
+   * Compares two identities. An argument that one lacks stands for the plugin's earlier behaviour.
    *
    * @return a line for each difference, with the option and both values; empty if the identities
    *     are equal but for their spelling
    */
   public ImmutableList<String> between(JsonObject first, JsonObject second) {
+    AddedArguments added = new AddedArguments(arguments.registry());
+    return compare(added.complete(first), added.complete(second));
+  }
+
+  private ImmutableList<String> compare(JsonObject first, JsonObject second) {
     JsonObject one = arguments.of(first);
     JsonObject other = arguments.of(second);
     ImmutableList.Builder<String> lines = ImmutableList.builder();

@@ -15,6 +15,7 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.config.ClusterConfig;
@@ -23,9 +24,12 @@ import dev.garrison.runner.config.Placement;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.internal.AddedArguments;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.trainers.Trainer;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -90,8 +94,16 @@ public final class Provenance {
   public String json(RunConfig config, int dimension, long firstStep, Optional<String> before) {
     JsonObject identity = identity(config);
     JsonObject plugins = plugins();
-    History history = before.map(text -> history(text, firstStep, plugins)).orElse(History.none());
-    JsonObject run = new JsonObject();
+    Optional<SavedRun> saved =
+        before
+            .flatMap(text -> SavedRun.parse(Path.of(SavedRun.FILE), text))
+            .filter(SavedRun::hasIdentity);
+    History history = before.isPresent() ? history(saved, firstStep, plugins) : History.none();
+    JsonArray inherited = new JsonArray();
+    saved
+        .map(new AddedArguments(registry)::inheritedBy)
+        .ifPresent(all -> all.forEach(inherited::add));
+    JsonObject run = StoredFormat.RUN.newObject();
     Build build = Build.read();
     run.addProperty("garrison", build.version());
     run.addProperty("git-revision", build.revision());
@@ -101,6 +113,7 @@ public final class Provenance {
     run.addProperty("command", RunOptions.command(config.options()));
     run.add("identity", identity);
     run.add(ConfigFile.OPTIONS, RunOptions.repeatable(config.options()).toJson());
+    run.add(SavedRun.INHERITED, inherited);
     run.add(PLUGINS, plugins);
     run.add("run", duration(config));
     run.add("machine", machine());
@@ -126,13 +139,14 @@ public final class Provenance {
     return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  private static History history(String before, long firstStep, JsonObject plugins) {
+  private static History history(Optional<SavedRun> before, long firstStep, JsonObject plugins) {
     try {
-      JsonObject run = JsonParser.parseString(before).getAsJsonObject();
+      JsonObject run = before.orElseThrow().get(stored -> stored);
+      run.addProperty(StoredFormat.KEY, before.orElseThrow().format());
       sayChanged(run, plugins);
       return History.of(run, firstStep);
     } catch (RuntimeException e) {
-      // Gson's own exceptions, and others if the description was edited.
+      // The description is damaged, or was edited
       LOG.warn("run.json cannot be read, so the steps before {} are not described", firstStep);
       return History.none();
     }
@@ -235,7 +249,7 @@ public final class Provenance {
     identity.addProperty("gpu", config.behaviour().gpu());
     initialWeights.ifPresent(hash -> identity.addProperty("init-from", hash));
     identity.add(Changes.DATA, data.toJson());
-    return identity;
+    return new AddedArguments(registry).writtenOut(identity);
   }
 
   private void server(RunConfig config, JsonObject identity) {

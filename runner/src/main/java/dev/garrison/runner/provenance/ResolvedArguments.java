@@ -3,6 +3,7 @@ package dev.garrison.runner.provenance;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Longs;
+import com.google.common.reflect.Reflection;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -40,7 +41,14 @@ public record ResolvedArguments(PluginRegistry registry) {
       Map<String, JsonElement> args = plugin.getAsJsonObject("args").asMap();
       kinds(name).stream()
           .map(kind -> registry.describe(kind, name))
-          .filter(known -> known.type().getName().equals(plugin.get("class").getAsString()))
+          // A class may have been renamed since the run was stored
+          .filter(
+              known ->
+                  kinds(name).size() == 1
+                      || known
+                          .type()
+                          .getPackageName()
+                          .equals(Reflection.getPackageName(plugin.get("class").getAsString())))
           .flatMap(known -> known.arguments().stream())
           .forEach(
               argument ->

@@ -1,0 +1,77 @@
+package dev.garrison.core.internal;
+
+import com.google.gson.JsonObject;
+import dev.garrison.core.UserException;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+
+/**
+ * The versions of what Garrison stores. Each release reads all earlier versions. Raise one when an
+ * earlier release would misread the new files, and list it in docs/upgrading.md.
+ */
+public enum StoredFormat {
+  /** A run's folder, marked in {@code run.json}. */
+  RUN(3),
+  /** A sweep, and the manifests and results in its store. */
+  SWEEP(2),
+  /** A red team's folder, marked in {@code redteam.json}. */
+  RED_TEAM(3),
+  /** A run of the signSGD study, marked in {@code signsgd.json}. */
+  STUDY(3),
+  /** A cluster's folder of credentials, marked in its file {@code format}. */
+  CREDENTIALS(3),
+  /** A step's recorded proposals, marked by the last byte of the magic number. */
+  PROPOSALS(1);
+
+  /** The property, or the file, that holds the version. */
+  public static final String KEY = "format";
+
+  private final int current;
+
+  StoredFormat(int current) {
+    this.current = current;
+  }
+
+  /** The version that this release writes. */
+  public int current() {
+    return current;
+  }
+
+  /** A new object that has only the current version. */
+  public JsonObject newObject() {
+    JsonObject json = new JsonObject();
+    json.addProperty(KEY, current);
+    return json;
+  }
+
+  /**
+   * The version that a file's object is marked with; empty if it has no mark.
+   *
+   * @throws UserException if this release cannot read that version
+   */
+  public OptionalInt check(Path file, JsonObject json) {
+    return json.has(KEY)
+        ? OptionalInt.of(check(file, json.get(KEY).toString()))
+        : OptionalInt.empty();
+  }
+
+  /**
+   * Parses a file's version.
+   *
+   * @throws UserException if this release cannot read that version
+   */
+  public int check(Path file, String version) {
+    if (!version.matches("[1-9]\\d{0,8}")) {
+      throw new UserException(
+          file
+              + ": its format is not a known version number; restore the file, or upgrade Garrison");
+    }
+    int number = Integer.parseInt(version);
+    if (number > current) {
+      throw new UserException(
+          "%s: has format %d, and this release reads up to format %d; upgrade Garrison"
+              .formatted(file, number, current));
+    }
+    return number;
+  }
+}

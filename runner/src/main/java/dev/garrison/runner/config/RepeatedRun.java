@@ -1,0 +1,45 @@
+package dev.garrison.runner.config;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginKind;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.internal.SavedRun;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The options that {@code --from} takes from a stored run. */
+final class RepeatedRun {
+  /** Found by name, since trainers and transports depend on this package. */
+  private static final String KINDS = "dev.garrison.runner.training.Kinds";
+
+  private RepeatedRun() {}
+
+  /**
+   * Includes the earlier values of arguments that the run's plugins have gained since.
+   *
+   * @param given the options beside {@code --from}, which may say where the plugins are now
+   */
+  static OptionValues options(SavedRun run, OptionValues given) {
+    if (!run.hasIdentity()) {
+      return run.options();
+    }
+    boolean replaced = Stream.of("plugins", "client", "server").anyMatch(given::has);
+    // A missing jar is reported when the run starts, perhaps on another machine
+    List<Path> plugins =
+        RunConfig.plugins(replaced ? given : run.options()).stream().filter(Files::exists).toList();
+    try (PluginRegistry registry = PluginRegistry.load(kinds(), plugins)) {
+      return run.options(registry);
+    }
+  }
+
+  private static List<PluginKind<?>> kinds() {
+    try {
+      List<?> all = (List<?>) Class.forName(KINDS).getField("ALL").get(null);
+      return all.stream().<PluginKind<?>>map(kind -> (PluginKind<?>) kind).toList();
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(KINDS, e);
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package dev.garrison.runner.training;
+
+import com.google.gson.JsonObject;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.AddedArguments;
+import dev.garrison.runner.internal.Corrections;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.provenance.Build;
+import dev.garrison.runner.provenance.Changes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Resumes a run that an earlier build of Garrison, or of a plugin, began. */
+final class UpgradedRun {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private UpgradedRun() {}
+
+  /**
+   * A configuration with the meaning that its command had when the run in its folder began.
+   *
+   * @throws dev.garrison.core.UserException if a later release wrote the folder
+   */
+  static RunConfig config(PluginRegistry registry, RunConfig config) {
+    AddedArguments added = new AddedArguments(registry);
+    Set<String> inherited = saved(config).map(added::inheritedBy).orElse(Set.of());
+    if (inherited.isEmpty()) {
+      return config;
+    }
+    OptionValues options = config.options();
+    Map<String, List<PluginSpec>> plugins = plugins(config);
+    if (inherited.contains(SavedRun.RFA) && config.aggregator().name().equals(SavedRun.RFA)) {
+      PluginSpec rule = new PluginSpec("geometric-median", config.aggregator().args());
+      options = options.without(Set.of("aggregator-args")).with("aggregator", rule);
+      plugins.put("aggregator", List.of(rule));
+    }
+    for (Map.Entry<String, List<PluginSpec>> plugin : plugins.entrySet()) {
+      String option = plugin.getKey();
+      options = added.inherit(options, option, plugin.getValue(), inherited);
+      if (!options.all(option).equals(config.options().all(option))) {
+        LOG.info(
+            "using --{} {}, which is what the command meant when the run began",
+            option,
+            String.join(" ", options.all(option)));
+      }
+    }
+    if (options.equals(config.options())) {
+      return config;
+    }
+    RunConfig earlier = RunConfig.of(options).writing(config.outputs());
+    return config.epochs().total() ? earlier.withEpochsInAll() : earlier;
+  }
+
+  /**
+   * Says if another build made a checkpoint, and which results were corrected since.
+   *
+   * @param identity the checkpoint's
+   */
+  static void announce(RunConfig config, JsonObject identity) {
+    Optional<SavedRun> saved = saved(config);
+    Build build = Build.read();
+    saved
+        .map(SavedRun::build)
+        .filter(then -> !then.equals(build.version() + " " + build.revision()))
+        .ifPresent(then -> LOG.info("the earlier steps were made by Garrison {}", then));
+    // A resume that was killed leaves an old checkpoint beside a new run.json
+    int format =
+        Changes.knowsData(identity)
+            ? saved.map(SavedRun::format).orElse(StoredFormat.RUN.current())
+            : 1;
+    Corrections.since(format, identity)
+        .forEach(text -> LOG.warn("since this checkpoint: {}", text));
+  }
+
+  private static Optional<SavedRun> saved(RunConfig config) {
+    return config.outputs().isNew() || config.resuming().overwrite()
+        ? Optional.empty()
+        : config.outputs().runDir().flatMap(SavedRun::findIntact);
+  }
+
+  private static Map<String, List<PluginSpec>> plugins(RunConfig config) {
+    Map<String, List<PluginSpec>> plugins = new LinkedHashMap<>();
+    plugins.put("experiment", List.of(config.experiment()));
+    if (config.isServed()) {
+      plugins.put("aggregator", List.of(config.aggregator()));
+      plugins.put("pre-aggregators", config.preAggregators());
+      plugins.put("optimizer", List.of(config.optimizer()));
+    }
+    plugins.put("learning-rate", List.of(config.learningRate()));
+    plugins.put("local-learning-rate", config.rounds().localLearningRate().stream().toList());
+    plugins.put("codec", List.of(config.codec()));
+    plugins.put("attack", config.attack().stream().toList());
+    plugins.put("local-attack", config.localAttack().stream().toList());
+    for (String option : List.of("assignment", "state-aggregator", "trainer")) {
+      plugins.put(option, config.options().plugin(option).stream().toList());
+    }
+    return plugins;
+  }
+}
