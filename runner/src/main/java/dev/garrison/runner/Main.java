@@ -57,6 +57,9 @@ public final class Main {
    * @return exit status
    */
   public static int run(StopSignal stop, String... words) throws InterruptedException {
+    if (words.length == 0) {
+      System.err.println(HelpPage.brief(Terminal.pageWidth()));
+    }
     try {
       Request request = Request.parse(words);
       duplicate(request);
@@ -137,7 +140,8 @@ public final class Main {
           () -> Experiment.create(registry, check.experiment(), check.seed()),
           System.out);
     } else if (request.action() instanceof Request.Run run) {
-      int status = train(Training.prepare(registry, run.config(), stop, columns), registry);
+      int status =
+          train(Training.prepare(registry, run.config(), stop, columns), request, registry);
       if (status != 0) {
         return status;
       }
@@ -149,13 +153,19 @@ public final class Main {
     return 0;
   }
 
-  private static int train(Training training, PluginRegistry registry) {
+  private static int train(Training training, Request request, PluginRegistry registry) {
     try (training) {
       System.out.print(training.run().report());
       return 0;
     } catch (RuntimeException | Error e) {
-      int status = failed(e, registry);
-      training.ending().ifPresent(ending -> System.out.println(ending.line()));
+      // The ending gives the reason, which a person at a terminal need not read twice
+      boolean said =
+          e instanceof DivergedException
+              && training.ending().isPresent()
+              && request.stderrTo().isEmpty()
+              && Terminal.showsStandardOutput();
+      int status = said ? DIVERGED : failed(e, registry);
+      training.ending().ifPresent(ending -> System.out.print(ending.report()));
       return status;
     }
   }

@@ -77,6 +77,7 @@ class RunTest {
         List.of(
             ".lock",
             "checkpoint",
+            "classes.json",
             "eval",
             "events.out.tfevents",
             "metrics.csv",

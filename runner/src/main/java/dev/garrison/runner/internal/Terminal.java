@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InaccessibleObjectException;
@@ -47,6 +48,16 @@ public final class Terminal {
     return width(0) == 0 || !Files.isWritable(place)
         ? ProcessBuilder.Redirect.INHERIT
         : ProcessBuilder.Redirect.appendTo(place.toFile());
+  }
+
+  /** Whether standard output is known to go to this terminal too. */
+  public static boolean showsStandardOutput() {
+    Path stderr = Path.of("/dev/fd/" + System.getProperty("garrison.stderr", "2"));
+    try {
+      return width(0) > 0 && Files.isSameFile(Path.of("/dev/fd/1"), stderr);
+    } catch (IOException noSuchDevice) {
+      return false;
+    }
   }
 
   /** The terminal's columns. */

@@ -79,6 +79,16 @@ public final class Html {
     body.append("<p>").append(content.markup).append("</p>\n");
   }
 
+  /** Adds a paragraph that is read first. */
+  void lead(String text) {
+    body.append("<p class=\"lead\">").append(escape(text)).append("</p>\n");
+  }
+
+  /** Adds a paragraph in small print. */
+  void note(String text) {
+    paragraph(new Part("<small>" + escape(text) + "</small>"));
+  }
+
   /** Adds a table under a heading. */
   public void table(String heading, List<String> columns, List<? extends List<Part>> rows) {
     heading(heading);

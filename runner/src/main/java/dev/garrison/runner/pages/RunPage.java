@@ -1,21 +1,17 @@
 package dev.garrison.runner.pages;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Ints;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
-import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.EvaluationFile;
-import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.RunChange;
@@ -25,10 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -39,13 +33,12 @@ public final class RunPage {
   /** The page's name in its folder. */
   public static final String FILE = "report.html";
 
-  private static final String BARS = "_▁▂▃▄▅▆▇█";
-  private static final int STRETCHES = 20;
   private final Path dir;
   private final JsonObject run;
   private final JsonObject identity;
   private final Map<Integer, BitSet> excluded = new HashMap<>();
   private int steps;
+  private long skipped;
 
   private RunPage(Path dir) throws IOException {
     this.dir = dir;
@@ -55,6 +48,7 @@ public final class RunPage {
         dir.resolve("metrics.csv"),
         row -> {
           steps = Ints.saturatedCast(row.step());
+          skipped += row.skipped() ? 1 : 0;
           row.excluded()
               .forEach(id -> excluded.computeIfAbsent(id, first -> new BitSet()).set(steps - 1));
         });
@@ -78,23 +72,17 @@ public final class RunPage {
                     identity.has("attack") || identity.has("local-attack")
                         ? "attacked by " + name(identity.has("attack") ? "attack" : "local-attack")
                         : "no attack"));
-    page.paragraph(Html.text(summary()));
+    RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
+    result(curves).ifPresent(page::lead);
+    page.paragraph(Html.text(progress()));
+    WorkersSection workers = new WorkersSection(dir, identity, excluded, steps);
+    workers.findings(page);
+    figures(page, curves);
+    ClassesSection.add(page, dir);
+    workers.table(page);
+    SettingsSection.add(page, identity);
+    page.heading("To repeat this run");
     page.paragraph(Html.code(RunOptions.command(OptionValues.of(run.getAsJsonObject("options")))));
-    figures(page);
-    workers(page);
-    page.table(
-        "Settings",
-        List.of("name", "value"),
-        identity.entrySet().stream()
-            .map(
-                entry ->
-                    List.of(
-                        Html.text(entry.getKey()),
-                        Html.code(
-                            entry.getKey().equals("data")
-                                ? entry.getValue().toString()
-                                : Changes.text(entry.getValue()))))
-            .toList());
     page.heading("Files");
     page.paragraph(
         files(dir)
@@ -110,29 +98,31 @@ public final class RunPage {
     return identity.getAsJsonObject(plugin).get("name").getAsString();
   }
 
-  private String summary() throws IOException {
+  private Optional<String> result(RunCurves curves) throws IOException {
+    if (curves.diverged().isPresent()) {
+      return Optional.of("The model diverged at step %d.".formatted(curves.diverged().getAsLong()));
+    }
+    return Streams.findLast(EvaluationFile.read(dir.resolve("eval")).stream())
+        .flatMap(line -> line.evaluation().map(scores -> scores(scores, line.step())));
+  }
+
+  private String scores(Evaluation scores, long step) {
+    return (step == steps ? "" : "At step " + step + ": ")
+        + (scores.accuracy().isPresent()
+            ? String.format(Locale.ROOT, "Test accuracy %.4f. ", scores.accuracy().getAsDouble())
+            : "")
+        + String.format(Locale.ROOT, "Test loss %.4g.", scores.loss());
+  }
+
+  private String progress() throws IOException {
     Instant started = Instant.parse(run.get("started").getAsString());
     boolean ended = run.has(Provenance.ENDED);
     Instant last =
         ended
             ? Instant.parse(run.get(Provenance.ENDED).getAsString())
             : Files.getLastModifiedTime(dir.resolve("metrics.csv")).toInstant();
-    StringBuilder text =
-        new StringBuilder(
-            "%s step %d. ".formatted(ended ? "Ended at" : "Running, or killed, at", steps));
-    Streams.findLast(EvaluationFile.read(dir.resolve("eval")).stream())
-        .flatMap(EvaluationLine::evaluation)
-        .ifPresent(
-            scores -> {
-              scores
-                  .accuracy()
-                  .ifPresent(
-                      accuracy ->
-                          text.append(
-                              String.format(Locale.ROOT, "Test accuracy %.4f. ", accuracy)));
-              text.append(String.format(Locale.ROOT, "Test loss %.4g. ", scores.loss()));
-            });
-    return text
+    return "%s step %d. ".formatted(ended ? "Ended at" : "Running, or killed, at", steps)
+        + (skipped > 0 ? "Steps skipped without an update: %d. ".formatted(skipped) : "")
         + "It ran from %s for %s, on %s."
             .formatted(
                 started,
@@ -140,7 +130,7 @@ public final class RunPage {
                 Provenance.machineText(run.getAsJsonObject("machine")));
   }
 
-  private void figures(Html page) throws IOException {
+  private void figures(Html page, RunCurves curves) throws IOException {
     if (run.has(Provenance.ENDED)) {
       for (Path file :
           files(dir.resolve("plots")).filter(one -> one.toString().endsWith(".svg")).toList()) {
@@ -150,7 +140,7 @@ public final class RunPage {
     }
     try {
       new Plots(dir, "", RunChange.all(run))
-          .figures(RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval"))))
+          .figures(curves)
           .forEach((name, figure) -> page.figure(name, FigureFile.svg(name, figure)));
     } catch (UserException e) {
       page.paragraph(Html.text(e.getMessage()));
@@ -161,67 +151,5 @@ public final class RunPage {
     return Files.isDirectory(folder)
         ? MoreFiles.listFiles(folder).stream().filter(Files::isRegularFile).sorted()
         : Stream.empty();
-  }
-
-  private void workers(Html page) throws IOException {
-    List<List<String>> rows = new ArrayList<>();
-    for (String line : Files.readAllLines(dir.resolve("workers.csv"))) {
-      List<String> row = new ArrayList<>(Splitter.on(',').splitToList(line.replace('_', ' ')));
-      row.addAll(
-          1,
-          rows.isEmpty()
-              ? List.of("role", "excluded when")
-              : List.of(
-                  role(Integer.parseInt(row.get(0))),
-                  timeline(excluded.getOrDefault(Integer.valueOf(row.get(0)), new BitSet()))));
-      rows.add(row);
-    }
-    page.table(
-        "Workers",
-        rows.remove(0),
-        rows.stream()
-            .map(
-                row ->
-                    row.stream()
-                        .map(
-                            text ->
-                                text.contains(" steps ")
-                                    ? new Html.Part("<samp>" + Html.text(text).markup() + "</samp>")
-                                    : Html.text(text))
-                        .toList())
-            .toList());
-    page.paragraph(
-        Html.text(
-            "The bars go from the first step to the last. Each shows how often the defence left the worker out. Coordinate-wise rules like median leave nobody out entirely."));
-  }
-
-  private String role(int worker) {
-    if (!identity.get("byzantine-ids").isJsonArray()) {
-      return "changing";
-    }
-    return Stream.of("byzantine-ids", "local-attack-ids")
-            .anyMatch(
-                key ->
-                    identity.get(key) instanceof JsonArray ids
-                        && ids.contains(new JsonPrimitive(worker)))
-        ? "Byzantine"
-        : "honest";
-  }
-
-  private String timeline(BitSet when) {
-    if (when.isEmpty()) {
-      return "never";
-    }
-    StringBuilder bars = new StringBuilder();
-    int width = (steps - 1) / STRETCHES + 1;
-    for (int from = 0; from < steps; from += width) {
-      int to = Math.min(steps, from + width);
-      bars.append(
-          BARS.charAt(
-              (int)
-                  Math.ceil(
-                      (BARS.length() - 1.0) * when.get(from, to).cardinality() / (to - from))));
-    }
-    return "%s steps %d to %d".formatted(bars, when.nextSetBit(0) + 1, when.length());
   }
 }

@@ -21,6 +21,11 @@ public record Ending(
     Optional<Path> dir,
     String why) {
 
+  /** What a program prints at the end of the run. */
+  public String report() {
+    return RunResult.pageLine(dir) + line() + "\n";
+  }
+
   /** The last line on standard output, instead of the result's. */
   public String line() {
     StringBuilder line = new StringBuilder("stopped: step=" + step);

@@ -2,7 +2,9 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.WorkerTotals;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,7 +60,15 @@ public record RunResult(
 
   /** What a program prints at the end of the run. */
   public String report() {
-    return timing + faults() + line() + "\n";
+    return timing + faults() + pageLine(dir) + line() + "\n";
+  }
+
+  /** The line that points to a run's page; empty if it has none. */
+  static String pageLine(Optional<Path> dir) {
+    return dir.map(folder -> folder.resolve(RunPage.FILE))
+        .filter(Files::exists)
+        .map(page -> "report: " + page + "\n")
+        .orElse("");
   }
 
   /** The last line on standard output, for scripts. */

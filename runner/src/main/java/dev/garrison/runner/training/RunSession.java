@@ -37,6 +37,7 @@ final class RunSession {
 
   private final RunConfig config;
   private final TrainerParts parts;
+  private final LocalEvaluator here;
   private final StopSignal stop;
   private final long last;
   private final boolean restored;
@@ -63,6 +64,7 @@ final class RunSession {
    * @param config with the run's actual outputs
    * @param trainer at the run's first step; closed by the caller
    * @param evaluator closed by the caller
+   * @param here gives the scores per class
    * @param store where checkpoints go; empty if none are saved
    * @param identity the run's identity, stored in checkpoints
    * @param restored whether the run resumes from a checkpoint of its first step
@@ -73,6 +75,7 @@ final class RunSession {
       TrainerParts parts,
       Trainer trainer,
       Evaluator evaluator,
+      LocalEvaluator here,
       StopSignal stop,
       Optional<RunObserver> observer,
       ProgressView progress,
@@ -82,6 +85,7 @@ final class RunSession {
       long last) {
     this.config = config;
     this.parts = parts;
+    this.here = here;
     this.stop = stop;
     this.progress = progress;
     this.last = last;
@@ -230,6 +234,10 @@ final class RunSession {
       }
       evaluation = Optional.of(result);
       ofNodes = nodes();
+      config
+          .outputs()
+          .runDir()
+          .ifPresent(dir -> here.writeClassScores(dir, left.step(), left.model()));
     }
   }
 

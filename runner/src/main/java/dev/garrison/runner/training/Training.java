@@ -63,6 +63,7 @@ public final class Training implements AutoCloseable {
   private final JsonObject identity;
   private final long firstStep;
   private final boolean restored;
+  private final LocalEvaluator here;
   private final Evaluator evaluator;
   private Optional<Ending> ending = Optional.empty();
 
@@ -115,8 +116,9 @@ public final class Training implements AutoCloseable {
         restore(checkpoint);
       }
     }
+    this.here = new LocalEvaluator(parts.experiment(), parts.replica());
     // Before the folder is written: the options for another machine may be wrong
-    this.evaluator = trainer.evaluator(here());
+    this.evaluator = trainer.evaluator(here);
   }
 
   /**
@@ -377,11 +379,7 @@ public final class Training implements AutoCloseable {
   }
 
   private Evaluation evaluateHere() {
-    return here().evaluate(firstStep, trainer.parameters());
-  }
-
-  private LocalEvaluator here() {
-    return new LocalEvaluator(parts.experiment(), parts.replica());
+    return here.evaluate(firstStep, trainer.parameters());
   }
 
   /** How the run ended, if {@link #run} threw a failure after training had begun. */
@@ -404,6 +402,7 @@ public final class Training implements AutoCloseable {
         parts,
         trainer,
         evaluator,
+        here,
         stop,
         observer,
         progress(last),

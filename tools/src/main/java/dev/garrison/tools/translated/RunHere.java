@@ -32,7 +32,7 @@ public final class RunHere {
     try {
       System.out.print(training.run().report());
     } catch (RuntimeException | Error e) {
-      training.ending().ifPresent(ending -> System.out.println(ending.line()));
+      training.ending().ifPresent(ending -> System.out.print(ending.report()));
       throw e;
     }
   }
