@@ -1,5 +1,5 @@
 # bin/deploy --export archive --to garrison.tar.gz && docker build -t garrison .
-# The release tarball (docs/release.md) does as well, under that name.
+# The release tarball (docs/install.md) does as well, under that name.
 # Any base with bash and a JDK, 17 or newer, will do.
 ARG BASE=eclipse-temurin:17-jdk
 FROM ${BASE}

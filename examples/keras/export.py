@@ -1,7 +1,6 @@
 """Writes a Keras model as a SavedModel that Garrison can train.
 
-For Keras 3 on TensorFlow 2.18. Written after their documentation and not run: there was no
-TensorFlow for Python where it was written.
+For Keras 3 on TensorFlow 2.19. README.md lists the models that it does not handle.
 """
 
 import os

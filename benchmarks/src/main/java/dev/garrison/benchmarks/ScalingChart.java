@@ -33,7 +33,7 @@ final class ScalingChart {
     List<Panel> panels =
         timings.stream().map(Timing::d).distinct().map(d -> panel(d, timings)).toList();
     return Figure.of(
-        "Time of one step",
+        "Time of one aggregation",
         Lists.partition(panels, 2).stream()
             .map(ImmutableList::copyOf)
             .collect(ImmutableList.toImmutableList()),

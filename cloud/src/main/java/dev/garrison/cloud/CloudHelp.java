@@ -7,7 +7,7 @@ import dev.garrison.core.cli.OptionSet;
 final class CloudHelp {
   private static final String HEADER =
       "Machines on Amazon's EC2 for a cluster. CONFIG is a JSON file that describes them, as"
-          + " examples/cloud/cluster.json does; docs/cloud.md has its keys.\n\n";
+          + " examples/cloud/cluster.json does; docs/schedulers.md has its keys.\n\n";
   private static final String FOOTER =
       "\n\"garrison cloud VERB --help\" has the options of each. Credentials are those of Amazon's own command"
           + " line. Exit status: 0 done; 1 Amazon refused, a machine or a command failed, or you said"

@@ -43,7 +43,7 @@ record CloudRequest(
   static CloudRequest read(Verb verb, Arguments arguments) {
     String config =
         arguments.operand(
-            0, "CONFIG", "name the JSON file that describes the machines; see docs/cloud.md");
+            0, "CONFIG", "name the JSON file that describes the machines; see docs/schedulers.md");
     String command =
         verb.operands().size() > 1
             ? arguments.operand(1, "COMMAND", "say what to run, in quotes, like 'df -h'")

@@ -58,7 +58,7 @@ enum Verb {
       options -> options.flag("yes", "do not ask before"));
 
   private static final String FOOTER =
-      "\nCONFIG is a JSON file that describes the machines; docs/cloud.md has its keys.";
+      "\nCONFIG is a JSON file that describes the machines; docs/schedulers.md has its keys.";
 
   private final ImmutableList<String> operands;
   private final String summary;

@@ -31,7 +31,7 @@ class MainTest {
         "get-hosts | unknown verb \"get-hosts\"; did you mean \"get_hosts\"?",
         "destroy | unknown verb \"destroy\"; there are launch, list, get_hosts, run_command, kill,"
             + " shutdown",
-        "list | CONFIG: missing; name the JSON file that describes the machines; see docs/cloud.md",
+        "list | CONFIG: missing; name the JSON file that describes the machines; see docs/schedulers.md",
         "run_command c.json | COMMAND: missing; say what to run, in quotes, like 'df -h'",
         "launch c.json --yse | unknown option --yse; did you mean --yes?",
         "list c.json --yes | unknown option --yes; see --help",

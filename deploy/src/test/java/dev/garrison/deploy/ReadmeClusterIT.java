@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Does what the README says about a cluster on one machine, and compares the numbers with those of
- * one process. Only ports and number of steps are others.
+ * one process. Only the ports, the install folder and the number of steps differ.
  */
 @Tag("process")
 class ReadmeClusterIT {
@@ -43,7 +43,7 @@ class ReadmeClusterIT {
             .replace("127.0.0.1:7000", "127.0.0.1:" + ports[0])
             .replace("127.0.0.1:7001", "127.0.0.1:" + ports[1])
             .replace("127.0.0.1:7002", "127.0.0.1:" + ports[2])
-            .replace("../garrison-nodes", "nodes");
+            .replace("--ssh local", "--ssh local --install-dir nodes");
     List<String> commands = commands(section);
     assertEquals(3, commands.size(), section);
     assertEquals(0, run(commands.get(0)).status());
@@ -60,7 +60,8 @@ class ReadmeClusterIT {
   private RunningProgram run(String command) throws IOException {
     String quicker = command.replace("--max-step 300", "--max-step 20");
     // The shell becomes the program, and signals are the program's
-    RunningProgram run = DeployContract.start(List.of("bash", "-c", "exec " + quicker), folder);
+    RunningProgram run =
+        DeployContract.start(List.of("bash", "-c", "PATH=$PWD/bin:$PATH; exec " + quicker), folder);
     started.add(run);
     return run;
   }

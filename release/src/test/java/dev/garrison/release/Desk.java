@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A folder that looks like Garrison's to the commands given there. */
+/** A user's working folder, with the environment that the manual asks for. */
 record Desk(Path folder) {
   static final Path ROOT =
       Path.of(System.getProperty("garrison.root")).toAbsolutePath().normalize();
 
+  /** A desk that looks like Garrison's own folder, for commands like {@code bin/runner}. */
   static Desk in(Path folder) throws IOException {
     for (String name : List.of("bin", "runner", "examples", "README.md", "LICENSE")) {
       Files.createSymbolicLink(folder.resolve(name), ROOT.resolve(name));
@@ -49,7 +50,10 @@ record Desk(Path folder) {
     ProcessBuilder builder = new ProcessBuilder("bash", "-c", command).directory(folder.toFile());
     String java = System.getProperty("java.home");
     builder.environment().put("JAVA_HOME", java);
-    builder.environment().merge("PATH", java + "/bin", (old, bin) -> bin + ":" + old);
+    builder
+        .environment()
+        .merge("PATH", java + "/bin:" + ROOT.resolve("bin"), (old, bin) -> bin + ":" + old);
+    builder.environment().put("GARRISON_HOME", ROOT.toString());
     return builder;
   }
 

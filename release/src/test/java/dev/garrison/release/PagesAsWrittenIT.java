@@ -9,8 +9,10 @@ import com.google.common.base.Splitter;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Gives the commands of every page, and compares their output with what the page shows. */
+/**
+ * Runs the commands of every page in an empty folder, and compares their output with what the page
+ * shows. Long, since they train at full length; {@code -Dgarrison.pages=README,tutorial} selects
+ * pages.
+ */
 @Tag("process")
 @Tag("long")
 @NeedsFonts
@@ -31,11 +37,22 @@ class PagesAsWrittenIT {
   private static final String ACCURACY = "top1-X-acc=([\\d.]+)";
   @TempDir private Path folder;
 
+  static List<String> selectedPages() throws IOException {
+    String names = System.getProperty("garrison.pages", "");
+    if (names.isEmpty()) {
+      return Desk.pages();
+    }
+    return Splitter.on(',')
+        .splitToStream(names)
+        .map(name -> (name.equals("README") ? name : "docs/" + name) + ".md")
+        .toList();
+  }
+
   @ParameterizedTest(name = "{0}")
-  @MethodSource("dev.garrison.release.Desk#pages")
+  @MethodSource("selectedPages")
   @Timeout(900)
   void worksAsWritten(String name) throws Exception {
-    Desk desk = Desk.in(folder);
+    Desk desk = new Desk(folder);
     String page = Desk.read(name);
     String session = String.join("", Desk.all(CONSOLE, page));
     if (session.matches("(?s).*(mnist|spambase).*")) {
@@ -51,7 +68,7 @@ class PagesAsWrittenIT {
     for (String exchange : Splitter.onPattern("(?m)^\\$ ").omitEmptyStrings().split(session)) {
       String[] parts = exchange.split("\n", 2);
       Outcome outcome = desk.run(parts[1].contains("diverged") ? 3 : 0, parts[0]);
-      if (parts[0].startsWith("bin/")) {
+      if (parts[0].startsWith("garrison ")) {
         assertFalse(outcome.err().matches("(?s).*(WARNING: |I0000).*"), outcome.err());
       }
       if (!parts[1].isEmpty()) {

@@ -185,7 +185,7 @@ record TaskRequest(
         OptionValues.path(
                 CREDENTIALS,
                 run.required(
-                    CREDENTIALS, "name the folder with " + name + ", see docs/kubernetes.md"))
+                    CREDENTIALS, "name the folder with " + name + ", see docs/schedulers.md"))
             .resolve(name);
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(Credentials.read(in));
