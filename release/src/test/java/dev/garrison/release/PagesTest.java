@@ -1,0 +1,111 @@
+package dev.garrison.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.garrison.core.UserException;
+import dev.garrison.runner.cli.Request;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks the manual's links and training commands without training; see {@link PagesAsWrittenIT}.
+ */
+class PagesTest {
+  /** Options that read what an earlier command of the page has written. */
+  private static final Pattern NEEDS_FILES = Pattern.compile("--(from |init-from |server @)");
+
+  @TempDir private Path folder;
+
+  static List<String> pages() throws IOException {
+    List<String> pages = new ArrayList<>(Desk.pages());
+    pages.addAll(List.of("CHANGELOG.md", "CONTRIBUTING.md", "examples/keras/README.md"));
+    return pages;
+  }
+
+  static List<String> trainingArguments() throws IOException {
+    List<String> arguments = new ArrayList<>();
+    for (String page : pages()) {
+      arguments.addAll(Desk.all("(?m)^\\$ garrison train (.*)", Desk.read(page)));
+    }
+    return arguments;
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("pages")
+  void linksLeadToFilesAndHeadings(String page) throws IOException {
+    assertEquals(List.of(), brokenLinks(Desk.ROOT.resolve(page)), page);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("trainingArguments")
+  void trainingCommandsAreAccepted(String arguments) throws Exception {
+    parse(arguments);
+  }
+
+  @Test
+  void aMissingFileOrHeadingIsFound() throws IOException {
+    Path page =
+        Files.writeString(
+            folder.resolve("page.md"),
+            """
+            ## A run's `metrics.csv`
+            ```sh
+            # comment
+            ```
+            [a](#a-runs-metricscsv) [b](page.md#comment) [c](gone.md) <img src="gone.png">
+            """);
+    assertEquals(List.of("page.md#comment", "gone.md", "gone.png"), brokenLinks(page));
+  }
+
+  @Test
+  void aWrongCommandIsFound() {
+    assertThrows(UserException.class, () -> parse("--aggregator median --nb-workers 3 --f 4"));
+    assertThrows(UserException.class, () -> parse("--from runs/first --no-such-option"));
+  }
+
+  private void parse(String arguments) throws IOException, InterruptedException {
+    // The shell resolves quotes and variables, as it does for a reader
+    String[] words =
+        new Desk(folder).run(0, "printf '%s\\n' " + arguments).out().lines().toArray(String[]::new);
+    if (NEEDS_FILES.matcher(arguments).find()) {
+      Request.arguments(words);
+    } else {
+      Request.parse(words);
+    }
+  }
+
+  private static List<String> brokenLinks(Path page) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (String link : Desk.all("(?:]\\(|src=\")(?!https?:)([^)\"]+)", prose(page))) {
+      String[] parts = link.split("#", 2);
+      Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+      if (!Files.exists(target) || (parts.length == 2 && !anchors(target).contains(parts[1]))) {
+        broken.add(link);
+      }
+    }
+    return broken;
+  }
+
+  /** The headings, as GitHub spells them in links. */
+  private static List<String> anchors(Path page) throws IOException {
+    return Desk.all("(?m)^#+ (.*)", prose(page)).stream()
+        .map(
+            heading ->
+                heading.toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "").replace(' ', '-'))
+        .toList();
+  }
+
+  private static String prose(Path page) throws IOException {
+    return Files.readString(page).replaceAll("(?ms)^```.*?^```$", "");
+  }
+}
