@@ -6,6 +6,7 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -60,6 +61,14 @@ public interface Experiment {
    */
   default DataFingerprint fingerprint() {
     return new DataFingerprint(train().fingerprint(), test().fingerprint());
+  }
+
+  /**
+   * How raw examples become the inputs of {@link #test}, and what the model's outputs mean. Unless
+   * overridden, they are arrays that are taken as they are, and classes are named by their numbers.
+   */
+  default Schema schema() {
+    return Schema.of(train().shape());
   }
 
   /** The model; it fits the data. */

@@ -1,0 +1,166 @@
+package dev.garrison.experiments.schema;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.UserJson;
+import dev.garrison.experiments.internal.TableLimits;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/** Reads a schema's JSON, which a person may have edited or another site may have sent. */
+final class SchemaReader {
+  private SchemaReader() {}
+
+  static Schema read(Path file) {
+    return schema(UserJson.read(file));
+  }
+
+  static Schema parse(String text, String source) {
+    return schema(UserJson.parse(source, text));
+  }
+
+  private static Schema schema(UserJson json) {
+    UserJson format = json.get("format");
+    if (format.integer() > SchemaWriter.FORMAT) {
+      throw format
+          .error(
+              "this release reads schemas up to format %d, not %s"
+                  .formatted(SchemaWriter.FORMAT, format))
+          .withRemedy("upgrade Garrison");
+    } else if (format.integer() < 1) {
+      throw format.expected("a version from 1 on");
+    }
+    Label label = checked(json.get("label"), SchemaReader::label);
+    return checked(json, all -> new Schema(inputs(all), label));
+  }
+
+  private static Inputs inputs(UserJson json) {
+    return switch (json.get("inputs").text()) {
+      case "table" -> table(json);
+      case "image" -> image(json);
+      case "array" -> {
+        json.allowOnly("format", "inputs", "label", "shape");
+        yield new ArrayInputs(list(json.get("shape"), UserJson::integer));
+      }
+      default -> throw json.get("inputs").expected("table, image or array");
+    };
+  }
+
+  private static TableInputs table(UserJson json) {
+    json.allowOnly(
+        "format",
+        "inputs",
+        "label",
+        "columns",
+        "ignored",
+        "missing",
+        "missing-values",
+        "header",
+        "decimal",
+        "date-order");
+    TableInputs table =
+        new TableInputs(
+            list(json.get("columns"), SchemaReader::column),
+            json.find("ignored").map(SchemaReader::words).orElse(ImmutableList.of()),
+            constant(json, "missing", TableInputs.Missing.REFUSE),
+            new Notation(
+                json.find("header").map(UserJson::bool).orElse(true),
+                constant(json, "decimal", Notation.Decimal.AUTO),
+                constant(json, "date-order", Notation.DateOrder.AUTO),
+                json.find("missing-values").map(SchemaReader::words)));
+    if (table.width() > TableLimits.INPUTS) {
+      throw json.get("columns")
+          .error(
+              "they make %d inputs, more than the limit of %d"
+                  .formatted(table.width(), TableLimits.INPUTS));
+    }
+    json.get("label")
+        .find("classes")
+        .ifPresent(classes -> Checks.distinct("class", words(classes)));
+    return table;
+  }
+
+  private static Column column(UserJson json) {
+    String name = json.get("name").word();
+    String kind = json.get("kind").text();
+    return switch (kind) {
+      case "number", "date" -> {
+        json.allowOnly("name", "kind", "mean", "deviation", "fill");
+        Scaling scaling = scaling(json);
+        yield new Column.Numeric(
+            name, kind.equals("date"), scaling, real(json, "fill", scaling.mean()));
+      }
+      case "category" -> {
+        json.allowOnly("name", "kind", "categories");
+        yield new Column.Categorical(name, words(json.get("categories")));
+      }
+      default -> throw json.get("kind").expected("number, date or category");
+    };
+  }
+
+  private static ImageInputs image(UserJson json) {
+    json.allowOnly(
+        "format", "inputs", "label", "height", "width", "resize", "channels", "standardize-each");
+    json.get("channels").items().forEach(channel -> channel.allowOnly("mean", "deviation"));
+    return new ImageInputs(
+        json.get("height").integer(),
+        json.get("width").integer(),
+        list(json.get("channels"), SchemaReader::scaling),
+        constant(json, "resize", ImageInputs.Resize.NONE),
+        json.find("standardize-each").map(UserJson::bool).orElse(false));
+  }
+
+  private static Label label(UserJson json) {
+    String name = json.get("name").word();
+    return switch (json.get("kind").text()) {
+      case "class" -> {
+        json.allowOnly("name", "kind", "classes");
+        yield new Label.Classes(name, words(json.get("classes")));
+      }
+      case "number" -> {
+        json.allowOnly("name", "kind", "mean", "deviation");
+        yield new Label.Value(name, scaling(json));
+      }
+      default -> throw json.get("kind").expected("class or number");
+    };
+  }
+
+  private static Scaling scaling(UserJson json) {
+    return new Scaling(real(json, "mean", 0), real(json, "deviation", 1));
+  }
+
+  private static double real(UserJson json, String key, double otherwise) {
+    return json.find(key).map(UserJson::real).orElse(otherwise);
+  }
+
+  private static <E extends Enum<E>> E constant(UserJson json, String key, E otherwise) {
+    List<E> all = List.of(otherwise.getDeclaringClass().getEnumConstants());
+    List<String> words = all.stream().map(SchemaWriter::word).toList();
+    int index =
+        json.find(key).map(word -> words.indexOf(word.text())).orElse(all.indexOf(otherwise));
+    if (index < 0) {
+      throw json.get(key).expected("one of " + String.join(", ", words));
+    }
+    return all.get(index);
+  }
+
+  private static ImmutableList<String> words(UserJson json) {
+    return list(json, UserJson::word);
+  }
+
+  private static <T> ImmutableList<T> list(UserJson json, Function<UserJson, T> reader) {
+    return json.items().stream().map(item -> checked(item, reader)).collect(toImmutableList());
+  }
+
+  /** Gives a constructor's refusal its place in the file. */
+  private static <T> T checked(UserJson json, Function<UserJson, T> reader) {
+    try {
+      return reader.apply(json);
+    } catch (IllegalArgumentException e) {
+      throw json.error(Escape.excerpt(e.getMessage())).because(e);
+    }
+  }
+}

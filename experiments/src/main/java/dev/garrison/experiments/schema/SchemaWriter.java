@@ -1,0 +1,117 @@
+package dev.garrison.experiments.schema;
+
+import com.google.gson.JsonPrimitive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
+
+/** Writes a schema's JSON with a line per column, so that it is easy to edit and to compare. */
+final class SchemaWriter {
+  /** The version of the JSON. */
+  static final int FORMAT = 1;
+
+  private final DoubleFunction<String> numbers;
+
+  private SchemaWriter(DoubleFunction<String> numbers) {
+    this.numbers = numbers;
+  }
+
+  static String text(Schema schema) {
+    SchemaWriter writer = new SchemaWriter(Double::toString);
+    List<String> members = new ArrayList<>();
+    members.add(member("format", FORMAT));
+    members.addAll(writer.inputs(schema.inputs(), true));
+    members.add(member("label", writer.label(schema.label())));
+    if (schema.inputs() instanceof TableInputs table) {
+      Notation notation = table.notation();
+      members.add(member("ignored", texts(table.ignored())));
+      members.add(member("missing", quoted(word(table.missing()))));
+      notation.missingValues().ifPresent(all -> members.add(member("missing-values", texts(all))));
+      members.add(member("header", notation.header()));
+      members.add(member("decimal", quoted(word(notation.decimal()))));
+      members.add(member("date-order", quoted(word(notation.dates()))));
+    }
+    return "{\n  " + String.join(",\n  ", members) + "\n}\n";
+  }
+
+  /** What sites must agree on. Numbers are hexadecimal, since JDKs differ in decimal digits. */
+  static String meaning(Schema schema) {
+    SchemaWriter writer = new SchemaWriter(Double::toHexString);
+    boolean fills =
+        schema.inputs() instanceof TableInputs table && table.missing() == TableInputs.Missing.MEAN;
+    return writer.inputs(schema.inputs(), fills) + writer.label(schema.label());
+  }
+
+  /** A constant as the JSON spells it. */
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private List<String> inputs(Inputs inputs, boolean fills) {
+    if (inputs instanceof TableInputs table) {
+      return List.of(
+          member("inputs", quoted("table")),
+          member("columns", lines(table.columns().stream().map(c -> column(c, fills)).toList())));
+    }
+    if (inputs instanceof ImageInputs image) {
+      return List.of(
+          member("inputs", quoted("image")),
+          member("height", image.height()),
+          member("width", image.width()),
+          member("resize", quoted(word(image.resize()))),
+          member(
+              "channels",
+              lines(image.channels().stream().map(one -> "{" + scaling(one) + "}").toList())),
+          member("standardize-each", image.standardizeEach()));
+    }
+    return List.of(member("inputs", quoted("array")), member("shape", inputs.shape()));
+  }
+
+  private String column(Column column, boolean fills) {
+    if (column instanceof Column.Numeric numeric) {
+      boolean ownFill = fills && numeric.fill() != numeric.scaling().mean();
+      return named(
+          column.name(),
+          numeric.date() ? "date" : "number",
+          scaling(numeric.scaling())
+              + (ownFill ? ", " + member("fill", numbers.apply(numeric.fill())) : ""));
+    }
+    List<String> categories = ((Column.Categorical) column).categories();
+    return named(column.name(), "category", member("categories", texts(categories)));
+  }
+
+  private String label(Label label) {
+    return label instanceof Label.Classes classes
+        ? named(label.name(), "class", member("classes", texts(classes.names())))
+        : named(label.name(), "number", scaling(((Label.Value) label).scaling()));
+  }
+
+  private String scaling(Scaling scaling) {
+    return member("mean", numbers.apply(scaling.mean()))
+        + ", "
+        + member("deviation", numbers.apply(scaling.deviation()));
+  }
+
+  private static String named(String name, String kind, String rest) {
+    return "{%s, %s, %s}"
+        .formatted(member("name", quoted(name)), member("kind", quoted(kind)), rest);
+  }
+
+  private static String member(String key, Object json) {
+    return quoted(key) + ": " + json;
+  }
+
+  private static String lines(List<String> json) {
+    return "[\n    " + String.join(",\n    ", json) + "\n  ]";
+  }
+
+  private static String texts(List<String> texts) {
+    return texts.stream().map(SchemaWriter::quoted).collect(Collectors.joining(", ", "[", "]"));
+  }
+
+  private static String quoted(String text) {
+    return new JsonPrimitive(text).toString();
+  }
+}
