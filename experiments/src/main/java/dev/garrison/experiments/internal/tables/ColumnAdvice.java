@@ -1,0 +1,98 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.TableLimits;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** Warns of columns that can be read, but probably not as their owner means them. */
+final class ColumnAdvice {
+  /** Fewer different values than this say little about a column. */
+  private static final int MANY = 20;
+
+  private static final Pattern NUMBER_LIKE =
+      Pattern.compile("[-+<>~]? ?\\d[\\d.,:/-]*+ ?[\\p{L}°/²³]{0,10}");
+  private static final Pattern ID = Pattern.compile("(?:^|[ _.-])(?i:id)$|\\p{Ll}I[Dd]$");
+
+  private ColumnAdvice() {}
+
+  static UserException tooMany(Field field, String count, Notes notes) {
+    return notes.refusal(
+        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s, or group its words"
+            .formatted(
+                field,
+                count,
+                Notes.quoted(field.vocabulary().words().get(0)),
+                TableLimits.CATEGORIES,
+                field.argument(Kind.DROP)));
+  }
+
+  static void onNumbers(Field field, double[] values, Notes notes) {
+    if (values.length >= MANY && ID.matcher(field.name()).find()) {
+      double[] sorted = DoubleStream.of(values).sorted().toArray();
+      if (IntStream.range(1, sorted.length).allMatch(k -> sorted[k] >= sorted[k - 1] + 1)) {
+        identifier(field, notes);
+      }
+    }
+  }
+
+  static void onWords(Field field, int rows, boolean label, Notes notes) {
+    List<String> words = field.vocabulary().words();
+    String noun = label ? "classes" : "categories";
+    List<String> numbers = words.stream().filter(NUMBER_LIKE.asMatchPredicate()).toList();
+    Optional<String> odd = words.stream().filter(word -> !Numbers.read(word).isValid()).findFirst();
+    if (numbers.size() > MANY && 2 * numbers.size() > words.size() && odd.isPresent()) {
+      notes.warn(
+          "%s is read as %d %s, since %s is no number or date; if it holds quantities, write them without units and list other words in missing-values%s"
+              .formatted(
+                  field,
+                  words.size(),
+                  noun,
+                  Notes.quoted(odd.get()),
+                  label ? "" : "; if it is an identifier, say " + field.argument(Kind.DROP)));
+    } else if (!label && words.size() >= MANY && words.size() >= 0.9 * rows) {
+      identifier(field, notes);
+    }
+    List<String> merged = field.vocabulary().merged();
+    if (!merged.isEmpty()) {
+      notes.info(field + ": reads " + Notes.some(merged));
+    }
+    List<String> pairs =
+        words.stream()
+            .sorted()
+            .collect(
+                Collectors.groupingBy(
+                    Words::alike,
+                    LinkedHashMap::new,
+                    Collectors.mapping(Notes::quoted, Collectors.toList())))
+            .values()
+            .stream()
+            .filter(group -> group.size() > 1)
+            .map(group -> String.join(" and ", group))
+            .toList();
+    if (!pairs.isEmpty()) {
+      notes.warn(
+          "%s: %s are different %s; if they mean the same, spell them alike, or keep one of each in a schema"
+              .formatted(field, Notes.some(pairs), noun));
+    }
+    words.stream()
+        .filter(label ? MissingValues::amongNumbers : MissingValues::amongWords)
+        .findFirst()
+        .ifPresent(
+            word ->
+                notes.info(
+                    "%s: %s is one of the %s; if it stands for a missing value, say missing-values:%s"
+                        .formatted(field, Notes.quoted(word), noun, word)));
+  }
+
+  private static void identifier(Field field, Notes notes) {
+    notes.warn(
+        "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s"
+            .formatted(field, field.argument(Kind.DROP)));
+  }
+}

@@ -1,0 +1,99 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.base.CharMatcher;
+import java.util.Arrays;
+import java.util.function.Predicate;
+
+/** Sees all cells of a column, in constant memory, and says what it holds. One thread. */
+final class ColumnSurvey {
+  private static final int MOST_NUMBERED_CLASSES = 20;
+
+  private final ValueParser asNumbers;
+  private final ValueParser asDates;
+  private final Predicate<String> missing;
+  private final boolean literal;
+  private final double[] distinct = new double[MOST_NUMBERED_CLASSES + 1];
+  private int distinctCount;
+  private long filled;
+  private long numbers;
+  private long dates;
+  private long words;
+  private boolean fractions;
+  private boolean counting = true;
+  private boolean codes = true;
+  private double previous;
+
+  ColumnSurvey(TableFile file, String name, Predicate<String> missing) {
+    asNumbers = new ValueParser(file, name, false);
+    asDates = new ValueParser(file, name, true);
+    this.missing = missing;
+    literal = file.format().literal();
+  }
+
+  void add(String cell) {
+    filled += cell.isEmpty() ? 0 : 1;
+    if (missing.test(cell)) {
+      return;
+    }
+    Readings number = asNumbers.observe(cell);
+    if (number.isValid()) {
+      double value = number.any();
+      fractions |=
+          value != Math.rint(value)
+              || number.isAmbiguous() && number.second() != Math.rint(number.second());
+      counting &= numbers++ == 0 || value == previous + 1;
+      previous = value;
+      remember(value);
+    } else if (!literal && asDates.observe(cell).isValid()) {
+      dates++;
+    } else {
+      words++;
+      codes &= cell.length() == 2 && CharMatcher.inRange('A', 'Z').matchesAllOf(cell);
+    }
+  }
+
+  private void remember(double value) {
+    if (distinctCount < distinct.length
+        && Arrays.binarySearch(distinct, 0, distinctCount, value) < 0) {
+      distinct[distinctCount++] = value;
+      Arrays.sort(distinct, 0, distinctCount);
+    }
+  }
+
+  /** What most cells are: any others are then mistakes. */
+  Kind kind() {
+    if (!literal && filled > 0 && numbers + dates + words == 0) {
+      // Nothing but words like None
+      return Kind.CATEGORY;
+    }
+    return numbers >= words + dates ? Kind.NUMBER : dates > words ? Kind.DATE : Kind.CATEGORY;
+  }
+
+  /** Has seen the column's cells. */
+  ValueParser parser(Kind kind) {
+    return kind == Kind.DATE ? asDates : asNumbers;
+  }
+
+  /** Whether it looks as if each value were a class. */
+  boolean holdsClasses() {
+    return kind() != Kind.NUMBER || (!fractions && distinctCount <= MOST_NUMBERED_CLASSES);
+  }
+
+  boolean isEmpty() {
+    return filled == 0;
+  }
+
+  boolean holdsIntegers() {
+    return numbers > 0 && numbers == filled && !fractions;
+  }
+
+  /** Whether each cell is one more than the last. */
+  boolean countsRows() {
+    return holdsIntegers() && counting && numbers > 2;
+  }
+
+  /** Whether its words are like EU and AS, among which NA is a place. */
+  boolean holdsTwoLetterCodes() {
+    return words > 0 && codes;
+  }
+}

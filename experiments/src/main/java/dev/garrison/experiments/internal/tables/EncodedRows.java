@@ -1,0 +1,85 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import dev.garrison.core.Batch;
+import dev.garrison.core.DataShape;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Optional;
+
+/** Rows that are encoded as they are read, so a category takes one value in memory. Immutable. */
+final class EncodedRows implements Dataset {
+  private final List<double[]> rows;
+  private final DataShape shape;
+  private final Label label;
+  private final RowEncoder encoder;
+
+  /** Takes the rows of {@link RawRows} over, with words numbered as in the schema. */
+  EncodedRows(List<double[]> rows, Schema schema, Notes notes) {
+    this.rows = rows;
+    shape = schema.shape();
+    label = schema.label();
+    encoder = new RowEncoder(Matching.table(schema, notes));
+    for (int i = 0; i < rows.size(); i++) {
+      Optional<String> overflow =
+          Float.isFinite(target(i))
+              ? encoder.overflow(rows.get(i))
+              : Optional.of(RowEncoder.tooLarge(label.name(), rawTarget(i)));
+      if (overflow.isPresent()) {
+        throw notes.refusal(overflow.get());
+      }
+    }
+  }
+
+  @Override
+  public DataShape shape() {
+    return shape;
+  }
+
+  @Override
+  public int size() {
+    return rows.size();
+  }
+
+  @Override
+  public void read(int index, Batch batch, int slot) {
+    encoder.write(rows.get(index), batch.inputs(), slot * encoder.width());
+    batch.targets()[slot] = target(index);
+  }
+
+  @Override
+  public float target(int index) {
+    return label instanceof Label.Value value
+        ? value.scaling().apply(rawTarget(index))
+        : (float) rawTarget(index);
+  }
+
+  private double rawTarget(int index) {
+    double[] row = rows.get(index);
+    return row[row.length - 1];
+  }
+
+  /** Hashes every encoded input, as a dataset that stores them does. */
+  @Override
+  public DatasetFingerprint fingerprint() {
+    Hasher contents = Hashing.murmur3_128().newHasher();
+    float[] inputs = new float[encoder.width()];
+    ByteBuffer bytes =
+        ByteBuffer.allocate(Float.BYTES * inputs.length).order(ByteOrder.LITTLE_ENDIAN);
+    for (double[] row : rows) {
+      encoder.write(row, inputs, 0);
+      bytes.clear().asFloatBuffer().put(inputs);
+      contents.putBytes(bytes);
+    }
+    return DatasetFingerprint.of(
+        this,
+        label instanceof Label.Classes classes ? classes.names() : List.of(),
+        contents.hash());
+  }
+}

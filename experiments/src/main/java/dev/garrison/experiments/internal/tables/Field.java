@@ -1,0 +1,155 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.core.internal.Escape;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A column of an open file that is used. It turns a cell into a raw value: a number, a date's days,
+ * or a word's number in the vocabulary. One thread.
+ */
+final class Field {
+  private final int position;
+  private final String name;
+  private final Kind kind;
+  private final Predicate<String> missing;
+  private final Optional<ValueParser> parser;
+  private final Vocabulary vocabulary;
+
+  /** Whether the kind and the words come from this file, rather than from a schema. */
+  private final boolean learns;
+
+  private long gaps;
+  private String marker = "";
+  private long unknown;
+  private String firstUnknown = "";
+
+  private Field(
+      int position,
+      String name,
+      Kind kind,
+      Predicate<String> missing,
+      Optional<ValueParser> parser,
+      Vocabulary vocabulary,
+      boolean learns) {
+    this.position = position;
+    this.name = name;
+    this.kind = kind;
+    this.missing = missing;
+    this.parser = parser;
+    this.vocabulary = vocabulary;
+    this.learns = learns;
+  }
+
+  static Field ofValues(
+      int position,
+      String name,
+      Kind kind,
+      Predicate<String> missing,
+      ValueParser parser,
+      boolean learns) {
+    return new Field(
+        position, name, kind, missing, Optional.of(parser), new Vocabulary(true), learns);
+  }
+
+  static Field ofWords(
+      int position, String name, Predicate<String> missing, Vocabulary words, boolean learns) {
+    return new Field(position, name, Kind.CATEGORY, missing, Optional.empty(), words, learns);
+  }
+
+  /** Whether the row's cell is missing. Ask once a row: it counts them. */
+  boolean lacks(Row row) {
+    String cell = cell(row);
+    boolean lacks = missing.test(cell);
+    if (lacks) {
+      gaps++;
+      marker = marker.isEmpty() ? cell : marker;
+    }
+    return lacks;
+  }
+
+  /** The raw value of a cell that is not missing; NaN for a word that the schema lacks. */
+  double read(Row row) throws Mistake {
+    String cell = cell(row);
+    if (parser.isPresent()) {
+      double value = parser.get().parse(row, cell);
+      if (Double.isNaN(value)) {
+        throw new Mistake(
+            row,
+            () ->
+                "%s: expected a %s, got %s; correct it%s"
+                    .formatted(this, kind.argument(), Notes.quoted(cell), otherRemedy(row)));
+      }
+      return value;
+    }
+    int number = learns ? vocabulary.learn(cell) : vocabulary.find(cell);
+    if (number == Vocabulary.UNKNOWN && unknown++ == 0) {
+      firstUnknown = Notes.quoted(cell) + " in line " + row.line();
+    }
+    return number == Vocabulary.UNKNOWN ? Double.NaN : number;
+  }
+
+  private String otherRemedy(Row row) {
+    if (row.line() == 1) {
+      return ", or say header:true if this line holds names";
+    }
+    return learns
+        ? ", or say %s or %s, or list it in missing-values"
+            .formatted(argument(Kind.CATEGORY), argument(Kind.DROP))
+        : "";
+  }
+
+  /** The argument that gives this column a kind, as it has to be typed. */
+  String argument(Kind wanted) {
+    return wanted.argument() + ":" + (name.contains(",") ? "(" + name + ")" : name);
+  }
+
+  /** How many cells were missing, if any: {@code 3 in age ("NA")}. */
+  Optional<String> gaps() {
+    return gaps == 0
+        ? Optional.empty()
+        : Optional.of(
+            gaps + " in " + name + (marker.isEmpty() ? "" : " (" + Notes.quoted(marker) + ")"));
+  }
+
+  void tellUnknown(Notes notes) {
+    if (unknown > 0) {
+      notes.warn(
+          "%s: %s with a category that the model does not know, such as %s; such cells count as none"
+              .formatted(this, Notes.count(unknown, "row"), firstUnknown));
+    }
+  }
+
+  String cell(Row row) {
+    return row.cell(position);
+  }
+
+  int position() {
+    return position;
+  }
+
+  String name() {
+    return name;
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  Optional<ValueParser> parser() {
+    return parser;
+  }
+
+  Vocabulary vocabulary() {
+    return vocabulary;
+  }
+
+  boolean learns() {
+    return learns;
+  }
+
+  @Override
+  public String toString() {
+    return "column " + Escape.excerpt(name);
+  }
+}

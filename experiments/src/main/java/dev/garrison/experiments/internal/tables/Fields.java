@@ -1,0 +1,34 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import java.util.List;
+
+/**
+ * The columns of an open file that are used.
+ *
+ * @param all the inputs in the schema's order, then the label if it is read
+ * @param ignored names of the other columns
+ */
+record Fields(List<Field> all, ImmutableList<String> ignored) {
+  Field label() {
+    return Iterables.getLast(all);
+  }
+
+  List<ValueParser> parsers() {
+    return all.stream().flatMap(field -> field.parser().stream()).toList();
+  }
+
+  /** How many cells were missing in which columns; empty if none was. */
+  String gaps() {
+    return Notes.some(all.stream().flatMap(field -> field.gaps().stream()).toList());
+  }
+
+  /** Says which cells were filled in, and which were unknown. */
+  void tell(Notes notes, boolean filled) {
+    if (filled && !gaps().isEmpty()) {
+      notes.warn("missing cells are filled in: " + gaps());
+    }
+    all.forEach(field -> field.tellUnknown(notes));
+  }
+}

@@ -1,0 +1,218 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.schema.Notation;
+import dev.garrison.experiments.schema.TableInputs;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Goes through a table without a schema, and decides what becomes of each column. */
+final class Inference {
+  private static final Pattern INDEX =
+      Pattern.compile(
+          "(?i)index|idx|id|level_0|row[ _.]?(id|num|number|names?)?|#|no\\.?|nr\\.?|\\.\\.\\.1");
+
+  /** With fewer rows, a column may count them by chance. */
+  private static final int ENOUGH = 20;
+
+  private final TableFile file;
+  private final TableRequest request;
+  private final ColumnNames names;
+  private final Notes notes;
+  private final MissingValues missing;
+  private final List<ColumnSurvey> surveys;
+  private final Map<Integer, Kind> declared = new HashMap<>();
+
+  Inference(TableFile file, TableRequest request) {
+    this.file = file;
+    this.request = request;
+    names = file.names();
+    notes = file.notes();
+    missing = new MissingValues(request.missingValues(), file.format().literal());
+    surveys =
+        IntStream.range(0, names.size())
+            .mapToObj(k -> new ColumnSurvey(file, names.get(k), missing.inNumbers()))
+            .toList();
+  }
+
+  /** Reads the file to its end. */
+  Fields fields() {
+    if (names.size() < 2) {
+      throw notes.refusal(
+          "line 1 has one cell, at least 2 are needed; if another sign stands between cells, say so with separator:comma, semicolon or tab");
+    }
+    // A misspelt name is refused before a long file is read
+    resolve(names.size() - 1);
+    survey();
+    int label = resolve(IntStream.range(0, names.size()).filter(k -> !isSpare(k)).max().orElse(0));
+    checkRepeats(label);
+    List<Field> all = new ArrayList<>();
+    ImmutableList.Builder<String> ignored = ImmutableList.builder();
+    for (int k = 0; k < names.size(); k++) {
+      if (k != label) {
+        Kind kind = declared.containsKey(k) ? declared.get(k) : guess(k);
+        if (kind == Kind.DROP) {
+          ignored.add(names.get(k));
+        } else {
+          all.add(field(k, kind, request.missing() != TableInputs.Missing.REFUSE));
+        }
+      }
+    }
+    all.add(field(label, labelKind(label), true));
+    Fields fields = new Fields(all, ignored.build());
+    ValueParser.confer(fields.parsers(), Notation.USUAL);
+    return fields;
+  }
+
+  /** Looks up the columns in the arguments, and returns the label's position. */
+  private int resolve(int last) {
+    declared.clear();
+    request
+        .kinds()
+        .forEach(
+            (kind, list) -> {
+              for (String name : names.split(list)) {
+                Kind earlier = declared.put(names.resolve(kind.argument(), name, last), kind);
+                if (earlier != null && earlier != kind) {
+                  throw notes.refusal(
+                      "column %s is given to both %s and %s; choose one"
+                          .formatted(name, earlier.argument(), kind.argument()));
+                }
+              }
+            });
+    return names.resolve("label", request.label().orElseThrow(), last);
+  }
+
+  private void survey() {
+    int[] kept =
+        IntStream.range(0, names.size())
+            .filter(k -> declared.get(k) != Kind.DROP || names.isNameless(k))
+            .toArray();
+    int width = names.size() - Collections.frequency(declared.values(), Kind.DROP);
+    long rows = 0;
+    for (Row row = file.next(); row != null; row = file.next()) {
+      if (row.width() == names.size()) {
+        for (int k : kept) {
+          surveys.get(k).add(row.cell(k));
+        }
+      }
+      rows++;
+      if (request.missing() != TableInputs.Missing.DROP) {
+        RawRows.checkRoom(rows, width, notes);
+      }
+    }
+    if (rows == 0) {
+      throw RawRows.none(notes);
+    }
+  }
+
+  /** A second column with the label's name would give the answer away. */
+  private void checkRepeats(int label) {
+    names
+        .repeats()
+        .forEach(
+            (second, first) -> {
+              String twice =
+                  "the name %s occurs twice, in columns %d and %d"
+                      .formatted(Notes.quoted(names.get(first)), first, second);
+              int input = second == label ? first : second;
+              if (declared.containsKey(input)) {
+                return;
+              }
+              if ((first == label || second == label) && !file.format().literal()) {
+                throw notes.refusal("%s; rename one, or say drop:%d".formatted(twice, input));
+              }
+              notes.warn(twice + "; the second is called " + names.get(second));
+            });
+  }
+
+  private Kind guess(int k) {
+    ColumnSurvey survey = surveys.get(k);
+    if (file.format().literal()) {
+      return survey.kind();
+    }
+    String name = names.get(k);
+    String column = "column " + (names.isNameless(k) ? k : name);
+    if (isSpare(k) || (survey.isEmpty() && request.missing() != TableInputs.Missing.REFUSE)) {
+      notes.info(column + " is empty, and is left out");
+      return Kind.DROP;
+    } else if (isIndex(k)) {
+      notes.info(
+          "%s is a row index, and is left out; %s:%s keeps it"
+              .formatted(column, survey.kind().argument(), names.isNameless(k) ? k : name));
+      return Kind.DROP;
+    } else if (survey.countsRows() && file.sample().size() >= ENOUGH) {
+      notes.warn(
+          "%s counts the rows, which gives the label away if they are sorted; drop:%s leaves it out"
+              .formatted(column, name));
+    } else if (survey.kind() == Kind.DATE) {
+      notes.info(
+          "%s holds dates, which are read as days; category:%s makes each a category"
+              .formatted(column, name));
+    }
+    return survey.kind();
+  }
+
+  /** What a separator at the end of each line makes. */
+  private boolean isSpare(int k) {
+    return !file.format().literal() && names.isNameless(k) && surveys.get(k).isEmpty();
+  }
+
+  /** As pandas, R and databases write it. A shuffled or filtered one no longer counts. */
+  private boolean isIndex(int k) {
+    ColumnSurvey survey = surveys.get(k);
+    if (!names.isNameless(k)) {
+      return survey.countsRows() && INDEX.matcher(names.get(k)).matches();
+    } else if (!names.hasHeader()) {
+      return false;
+    }
+    boolean rowNames =
+        survey.kind() == Kind.CATEGORY
+            && file.sample().stream().map(row -> row.cell(k)).distinct().count()
+                == file.sample().size();
+    return survey.countsRows()
+        || (names.get(k).startsWith("Unnamed: 0") && (survey.holdsIntegers() || rowNames));
+  }
+
+  private Kind labelKind(int label) {
+    Optional<Kind> task = request.classes().map(classes -> classes ? Kind.CATEGORY : Kind.NUMBER);
+    Kind kind =
+        declared.getOrDefault(
+            label, task.orElse(surveys.get(label).holdsClasses() ? Kind.CATEGORY : Kind.NUMBER));
+    if (kind == Kind.DROP || kind == Kind.DATE || kind != task.orElse(kind)) {
+      throw notes.refusal(
+          "column %s is the label; take it out of %s".formatted(names.get(label), kind.argument()));
+    }
+    return kind;
+  }
+
+  /**
+   * @param markers whether NA and its like are missing even among words
+   */
+  private Field field(int k, Kind kind, boolean markers) {
+    ColumnSurvey survey = surveys.get(k);
+    if (kind != Kind.CATEGORY) {
+      return Field.ofValues(k, names.get(k), kind, missing.inNumbers(), survey.parser(kind), true);
+    }
+    Predicate<String> usual;
+    if (!markers) {
+      usual = String::isEmpty;
+    } else if (survey.kind() == Kind.NUMBER && !declared.containsKey(k)) {
+      usual = MissingValues::amongNumbers;
+    } else {
+      usual =
+          cell ->
+              MissingValues.amongWords(cell)
+                  && !(cell.equals("NA") && survey.holdsTwoLetterCodes());
+    }
+    return Field.ofWords(
+        k, names.get(k), missing.inWords(usual), new Vocabulary(file.format().literal()), true);
+  }
+}

@@ -1,0 +1,187 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds a schema's columns in a file: by name, or by position if the schema has no header. */
+final class Matching {
+  private final TableFile file;
+  private final Label label;
+  private final TableInputs table;
+  private final ColumnNames names;
+  private final Notes notes;
+  private final MissingValues missing;
+
+  /** For each column of the schema that the file has. */
+  private final Map<String, Integer> positions;
+
+  Matching(TableFile file, Schema schema) {
+    this.file = file;
+    label = schema.label();
+    names = file.names();
+    notes = file.notes();
+    table = table(schema, notes);
+    missing = new MissingValues(table.notation().missingValues(), file.format().literal());
+    positions = table.notation().header() ? byName() : byPosition();
+  }
+
+  /** Opens a file in which a schema's columns are expected. */
+  static TableFile open(Path path, TableFormat format, Schema schema, Notes notes) {
+    TableInputs table = table(schema, notes);
+    boolean header = table.notation().header();
+    return TableFile.open(
+        path, format.orHeader(header), header ? known(table, schema.label()) : List.of(), notes);
+  }
+
+  static TableInputs table(Schema schema, Notes notes) {
+    if (schema.inputs() instanceof TableInputs table) {
+      return table;
+    }
+    throw notes.refusal("the schema is one of images or arrays; give one of a table");
+  }
+
+  private static List<String> known(TableInputs table, Label label) {
+    return Stream.concat(table.names().stream(), Stream.of(label.name())).toList();
+  }
+
+  Fields fields(boolean labelled) {
+    List<String> needed =
+        Stream.concat(
+                table.columns().stream().map(Column::name),
+                Stream.of(label.name()).filter(name -> labelled))
+            .toList();
+    List<String> absent = needed.stream().filter(name -> !positions.containsKey(name)).toList();
+    if (!absent.isEmpty()) {
+      throw notes.refusal(
+          "lacks the column%s %s (%s); give it the columns of the training table"
+              .formatted(absent.size() > 1 ? "s" : "", Notes.some(absent), names.describe()));
+    }
+    checkOthers(needed.stream().map(positions::get).collect(Collectors.toSet()));
+    List<Field> all = new ArrayList<>();
+    boolean markers = !labelled || table.missing() != TableInputs.Missing.REFUSE;
+    for (Column column : table.columns()) {
+      all.add(
+          column instanceof Column.Categorical words
+              ? words(
+                  column.name(),
+                  words.categories(),
+                  markers ? MissingValues::amongWords : String::isEmpty)
+              : values(column.name(), ((Column.Numeric) column).date()));
+    }
+    if (labelled) {
+      all.add(
+          label instanceof Label.Classes classes
+              ? words(label.name(), classes.names(), MissingValues::amongNumbers)
+              : values(label.name(), false));
+    }
+    Fields fields = new Fields(all, table.ignored());
+    ValueParser.confer(fields.parsers(), table.notation());
+    return fields;
+  }
+
+  private void checkOthers(Set<Integer> needed) {
+    Set<Integer> matched = new HashSet<>(positions.values());
+    names
+        .repeats()
+        .forEach(
+            (second, first) -> {
+              if (needed.contains(first) && !matched.contains(second)) {
+                throw notes.refusal(
+                    "the name %s occurs twice, in columns %d and %d; rename one"
+                        .formatted(Notes.quoted(names.get(first)), first, second));
+              }
+            });
+    List<String> others =
+        IntStream.range(0, names.size())
+            .filter(k -> !matched.contains(k))
+            .mapToObj(names::get)
+            .toList();
+    if (!others.isEmpty()) {
+      notes.info("columns that are not in the schema are left out: " + Notes.some(others));
+    }
+  }
+
+  private Map<String, Integer> byName() {
+    List<String> known = known(table, label);
+    Multiset<String> keys = HashMultiset.create(Lists.transform(known, ColumnNames::key));
+    Map<String, Integer> found = new HashMap<>();
+    for (String name : known) {
+      // Where the schema has both x and X, neither stands in for the other
+      names
+          .find(name)
+          .filter(k -> names.get(k).equals(name) || keys.count(ColumnNames.key(name)) == 1)
+          .ifPresent(k -> found.put(name, k));
+    }
+    return found;
+  }
+
+  /** The file has all columns, all but the label, or only the inputs, in their original order. */
+  private Map<String, Integer> byPosition() {
+    List<String> all = known(table, label);
+    Set<String> given = new HashSet<>(all);
+    if (!IntStream.range(0, all.size()).allMatch(k -> given.contains(Integer.toString(k)))) {
+      throw notes.refusal(
+          "the schema has no header, so its columns, label and ignored columns must be named 0 to %d; correct it"
+              .formatted(all.size() - 1));
+    }
+    List<String> inputs = Lists.transform(table.columns(), Column::name);
+    List<String> present =
+        Stream.of(all, table.names(), inputs)
+            .filter(some -> some.size() == names.size())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    notes.refusal(
+                        "has %s, but the training table had %d, or %d without the label; give it the same"
+                            .formatted(
+                                Notes.count(names.size(), "column"), all.size(), all.size() - 1)));
+    if (present.size() < all.size() && !table.ignored().isEmpty()) {
+      notes.warn(
+          "has no names to match; its columns are taken for those of the training table without the label"
+              + (present.size() == inputs.size() ? " and the ignored ones" : ""));
+    }
+    Map<String, Integer> found = new HashMap<>();
+    present.stream()
+        .sorted(Comparator.comparingInt(Integer::parseInt))
+        .forEachOrdered(name -> found.put(name, found.size()));
+    return found;
+  }
+
+  private Field values(String name, boolean date) {
+    int position = positions.get(name);
+    Predicate<String> lacks = missing.inNumbers();
+    ValueParser parser = new ValueParser(file, name, date);
+    file.sample().stream()
+        .map(row -> row.cell(position))
+        .filter(lacks.negate())
+        .forEach(parser::observe);
+    return Field.ofValues(position, name, date ? Kind.DATE : Kind.NUMBER, lacks, parser, false);
+  }
+
+  private Field words(String name, List<String> known, Predicate<String> usual) {
+    Vocabulary vocabulary = new Vocabulary(known, file.format().literal());
+    return Field.ofWords(
+        positions.get(name),
+        name,
+        missing.inWords(usual).and(cell -> !vocabulary.has(cell)),
+        vocabulary,
+        false);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Says which cells stand for a missing value. An empty one always does. */
+final class MissingValues {
+  private static final ImmutableSet<String> LITERAL = ImmutableSet.of("", "?", "NA", "NaN", "nan");
+
+  /** None, - and unknown are not here, since they are often real categories. */
+  private static final ImmutableSet<String> AMONG_WORDS =
+      ImmutableSet.of(
+          "", "?", "NA", "N/A", "n/a", "#N/A", "<NA>", "NaN", "nan", "NULL", "null", "(null)",
+          "\\N");
+
+  private static final ImmutableSet<String> AMONG_NUMBERS =
+      ImmutableSet.of(
+          "",
+          "?",
+          "na",
+          "n/a",
+          "n.a.",
+          "n.a",
+          "n/d",
+          "n.d.",
+          "k.a.",
+          "#n/a",
+          "#na",
+          "#nv",
+          "#n/d",
+          "<na>",
+          "nan",
+          "-nan",
+          "nat",
+          "null",
+          "(null)",
+          "<null>",
+          "[null]",
+          "\\n",
+          "none",
+          "nil",
+          "missing",
+          "unknown",
+          "undefined",
+          "(blank)",
+          "not available",
+          "-",
+          "--",
+          "---",
+          "–",
+          "—",
+          ".",
+          "..",
+          "...",
+          "#div/0!",
+          "#value!",
+          "#ref!",
+          "#name?",
+          "#num!",
+          "#null!");
+
+  private final Optional<Vocabulary> given;
+  private final boolean literal;
+
+  /**
+   * @param given the user's spellings, in place of the usual ones
+   */
+  MissingValues(Optional<ImmutableList<String>> given, boolean literal) {
+    this.given = given.map(all -> new Vocabulary(all, literal));
+    this.literal = literal;
+  }
+
+  static boolean amongNumbers(String cell) {
+    return cell.isEmpty()
+        || (!Character.isDigit(cell.charAt(cell.length() - 1))
+            && AMONG_NUMBERS.contains(cell.toLowerCase(Locale.ROOT)));
+  }
+
+  static boolean amongWords(String cell) {
+    return AMONG_WORDS.contains(cell);
+  }
+
+  /** For a column of numbers or dates. */
+  Predicate<String> inNumbers() {
+    return unlessGiven(literal ? LITERAL::contains : MissingValues::amongNumbers);
+  }
+
+  /**
+   * For a column of categories or classes.
+   *
+   * @param usual the spellings that count unless the user gave others
+   */
+  Predicate<String> inWords(Predicate<String> usual) {
+    return unlessGiven(literal ? String::isEmpty : usual);
+  }
+
+  private Predicate<String> unlessGiven(Predicate<String> usual) {
+    return given.isEmpty()
+        ? usual
+        : cell -> cell.isEmpty() || given.get().find(cell) != Vocabulary.UNKNOWN;
+  }
+}

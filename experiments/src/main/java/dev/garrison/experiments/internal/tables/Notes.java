@@ -1,0 +1,68 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Tells the user, once each, what was guessed or left out in one file. One thread. */
+final class Notes {
+  private static final Logger LOG = LogManager.getLogger();
+  private static final int MOST = 100;
+  private static final int LISTED = 10;
+
+  private final Path file;
+  private final Set<String> said = new LinkedHashSet<>();
+
+  Notes(Path file) {
+    this.file = file;
+  }
+
+  void info(String text) {
+    say(Level.INFO, text);
+  }
+
+  void warn(String text) {
+    say(Level.WARN, text);
+  }
+
+  private void say(Level level, String text) {
+    String line = about(said.size() < MOST ? text : "further notes are not shown");
+    if (said.add(line)) {
+      LOG.log(level, line);
+    }
+  }
+
+  UserException refusal(String problem) {
+    return new UserException(about(problem));
+  }
+
+  String about(String text) {
+    return Escape.oneLine("csv: " + file + ": " + text);
+  }
+
+  ImmutableList<String> all() {
+    return ImmutableList.copyOf(said);
+  }
+
+  static String quoted(String cell) {
+    return '"' + Escape.excerpt(cell) + '"';
+  }
+
+  static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** The first few, between commas. */
+  static String some(List<String> items) {
+    return items.stream().limit(LISTED).map(Escape::excerpt).collect(Collectors.joining(", "))
+        + (items.size() > LISTED ? ", ..." : "");
+  }
+}

@@ -1,0 +1,172 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.schema.TableInputs;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the rows of a labelled table as raw values, NaN where one is missing, with the label last.
+ * Goes through all rows before it complains. One thread.
+ */
+final class RawRows {
+  /** An array's header, and the row's share of lists and indices. */
+  private static final int BYTES_PER_ROW = 40;
+
+  private static final double HEAP_SHARE = 0.8;
+  private static final long HEAP = Runtime.getRuntime().maxMemory();
+
+  private final TableFile file;
+  private final Fields fields;
+  private final TableInputs.Missing missing;
+  private final Notes notes;
+  private final boolean[] lacking;
+  private final List<double[]> rows = new ArrayList<>();
+  private final List<String> named = new ArrayList<>();
+  private long mistakes;
+  private long dropped;
+
+  private RawRows(TableFile file, Fields fields, TableInputs.Missing missing) {
+    this.file = file;
+    this.fields = fields;
+    this.missing = missing;
+    notes = file.notes();
+    lacking = new boolean[fields.all().size()];
+  }
+
+  /**
+   * Reads them all.
+   *
+   * @return at least one row
+   * @throws UserException about the first mistake; its suppressed ones name each
+   */
+  static List<double[]> read(TableFile file, Fields fields, TableInputs.Missing missing) {
+    return new RawRows(file, fields, missing).all();
+  }
+
+  /** Refuses a table before it fills the heap. */
+  static void checkRoom(long rows, int columns, Notes notes) {
+    if (rows * (BYTES_PER_ROW + (double) Double.BYTES * columns) > HEAP_SHARE * HEAP) {
+      throw notes.refusal(
+          "more than %d rows of %d columns do not fit in %d MB of memory; raise -Xmx in GARRISON_JAVA_OPTS, or drop columns"
+              .formatted(rows - 1, columns, HEAP >> 20));
+    }
+  }
+
+  static UserException none(Notes notes) {
+    return notes.refusal("has no row that can be used; add some");
+  }
+
+  private List<double[]> all() {
+    for (Row row = file.next(); row != null; row = file.next()) {
+      try {
+        add(row);
+      } catch (Mistake e) {
+        if (mistakes++ < TableLimits.NAMED_MISTAKES) {
+          named.add(e.getMessage());
+        }
+      }
+    }
+    if (mistakes > 0) {
+      throw refusal();
+    }
+    if (dropped > 0) {
+      String loss =
+          "%d of %d rows are dropped for missing cells: %s"
+              .formatted(dropped, dropped + rows.size(), fields.gaps());
+      String remedy = "; to keep them, say missing:mean, or leave a column out with drop:NAME";
+      if (rows.isEmpty()) {
+        throw notes.refusal(loss + remedy);
+      }
+      notes.warn(dropped > rows.size() ? loss + remedy : loss);
+    }
+    if (rows.isEmpty()) {
+      throw none(notes);
+    }
+    fields.tell(notes, missing == TableInputs.Missing.MEAN);
+    return rows;
+  }
+
+  private UserException refusal() {
+    long more = mistakes - 1;
+    UserException all =
+        notes.refusal(
+            named.get(0)
+                + (more > 0
+                    ? " (%d more %s a mistake; garrison data --check names them)"
+                        .formatted(more, more == 1 ? "row has" : "rows have")
+                    : ""));
+    named.forEach(problem -> all.addSuppressed(notes.refusal(problem)));
+    return all;
+  }
+
+  private void add(Row row) throws Mistake {
+    file.checkWidth(row);
+    boolean any = false;
+    for (int k = 0; k < lacking.length; k++) {
+      lacking[k] = fields.all().get(k).lacks(row);
+      any |= lacking[k];
+    }
+    if (any && missing == TableInputs.Missing.DROP) {
+      dropped++;
+      return;
+    }
+    double[] values = new double[lacking.length];
+    for (int k = 0; k < values.length; k++) {
+      Field field = fields.all().get(k);
+      boolean label = k == values.length - 1;
+      values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
+    }
+    if (mistakes == 0) {
+      rows.add(values);
+      checkRoom(rows.size(), values.length, notes);
+    }
+  }
+
+  private double gap(Row row, Field field, boolean label) throws Mistake {
+    if (missing == TableInputs.Missing.MEAN && !label) {
+      return Double.NaN;
+    }
+    String cell = field.cell(row);
+    throw new Mistake(
+        row,
+        () ->
+            "%s: %s%s; fill it in, or say %smissing:drop%s"
+                .formatted(
+                    field,
+                    label ? "the label " : "",
+                    cell.isEmpty()
+                        ? "is empty"
+                        : Notes.quoted(cell) + " stands for a missing value",
+                    label ? "" : "missing:mean or ",
+                    cell.isEmpty() || !field.learns()
+                        ? ""
+                        : ", or %s if it is a real value"
+                            .formatted(
+                                label ? "missing-values:()" : field.argument(Kind.CATEGORY))));
+  }
+
+  private double value(Row row, Field field, boolean label) throws Mistake {
+    double value = field.read(row);
+    if (label && Double.isNaN(value)) {
+      throw new Mistake(
+          row,
+          () ->
+              "%s: class %s is not among the schema's classes, %s; correct it, or add the class to the training rows or the schema"
+                  .formatted(
+                      field,
+                      Notes.quoted(field.cell(row)),
+                      Notes.some(field.vocabulary().words())));
+    }
+    // An input's limit is on the training rows, which are at least a hundredth of all
+    if (field.learns() && field.kind() == Kind.CATEGORY && value >= TableLimits.CLASSES) {
+      throw label
+          ? notes.refusal(
+              "%s: has more classes than the limit of %d; name another column as label"
+                  .formatted(field, TableLimits.CLASSES))
+          : ColumnAdvice.tooMany(field, "more than " + TableLimits.CLASSES, notes);
+    }
+    return value;
+  }
+}

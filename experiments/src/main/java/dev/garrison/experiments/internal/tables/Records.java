@@ -1,0 +1,176 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.UserText;
+import dev.garrison.experiments.internal.TableLimits;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+
+/** Splits a file into rows of cells by RFC 4180, in one pass and bounded memory. One thread. */
+final class Records implements AutoCloseable {
+  private static final Pattern SEP_LINE =
+      Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[,; \\t]*+\\R");
+  private static final Pattern LINE = Pattern.compile("[^\\r\\n]*+(?:\\r\\n?|\\n)");
+  private static final int CHUNK = 1 << 16;
+
+  private final UserText text;
+  private final Notes notes;
+  private final boolean literal;
+  private final char separator;
+  private final CSVParser parser;
+  private final Iterator<CSVRecord> records;
+  private long rowLength;
+  private long line;
+
+  private Records(UserText text, TableFormat format, Notes notes) {
+    this.text = text;
+    this.notes = notes;
+    literal = format.literal();
+    String head = blanked(head(format.skipLines()), format.skipLines());
+    Matcher declared = SEP_LINE.matcher(head);
+    if (declared.lookingAt()) {
+      separator = format.separator().orElse(declared.group(1).charAt(0));
+      head = blanked(head, 1);
+    } else {
+      separator =
+          format.separator().orElse(literal ? Separators.ofFirstLine(head) : Separators.of(head));
+    }
+    parser = Separators.parser(new Source(head), separator);
+    records = parser.iterator();
+  }
+
+  static Records open(Path file, TableFormat format, Notes notes) {
+    UserText text;
+    try {
+      text = UserText.open(file, format.encoding());
+    } catch (UserException e) {
+      throw new UserException("csv: " + e.getMessage(), e);
+    }
+    try {
+      return new Records(text, format, notes);
+    } catch (RuntimeException e) {
+      text.close();
+      throw e;
+    }
+  }
+
+  char separator() {
+    return separator;
+  }
+
+  /** The next row, or null at the end. */
+  Row next() {
+    try {
+      rowLength = 0;
+      if (!records.hasNext()) {
+        text.guess()
+            .ifPresent(
+                guess ->
+                    notes.warn(
+                        "is not UTF-8, and is read as "
+                            + guess
+                            + "; if letters look wrong, say encoding:NAME"));
+        return null;
+      }
+    } catch (UncheckedIOException e) {
+      throw notes
+          .refusal("cannot be read: " + Reason.of(e.getCause()))
+          .withRemedy(
+              "check the quotes from line %d on (a quote within a cell is doubled)"
+                  .formatted(line + 1))
+          .because(e);
+    }
+    List<String> cells = Separators.cells(records.next(), separator);
+    line = parser.getCurrentLineNumber();
+    if (cells.size() > TableLimits.COLUMNS) {
+      throw notes.refusal(
+          "line %d has %d cells, more than the limit of %d columns; store such data as arrays (npz)"
+              .formatted(line, cells.size(), TableLimits.COLUMNS));
+    }
+    if (!literal) {
+      cells.replaceAll(Words::tidy);
+    }
+    return new Row(line, cells);
+  }
+
+  @Override
+  public void close() {
+    text.close();
+  }
+
+  /** Enough of the beginning to find the separator. */
+  private String head(int skipped) {
+    StringBuilder head = new StringBuilder();
+    char[] chunk = new char[CHUNK];
+    long lines = 0;
+    while (lines - skipped < Separators.ROWS && head.length() < TableLimits.ROW_LENGTH) {
+      int count = decode(chunk, 0, CHUNK);
+      if (count < 0) {
+        break;
+      }
+      String piece = new String(chunk, 0, count);
+      head.append(piece);
+      lines += piece.lines().count() - 1;
+    }
+    return head.toString();
+  }
+
+  /** Empties the first lines, so that the others keep their numbers. */
+  private String blanked(String head, int lines) {
+    Matcher next = LINE.matcher(head);
+    for (int k = 0; k < lines; k++) {
+      if (!next.lookingAt()) {
+        throw notes.refusal(
+            "skip-lines:%d: at most %d lines can be skipped here".formatted(lines, k));
+      }
+      next.region(next.end(), head.length());
+    }
+    return "\n".repeat(lines) + head.substring(next.regionStart());
+  }
+
+  private int decode(char[] target, int offset, int length) {
+    try {
+      return text.read(target, offset, length);
+    } catch (UserException e) {
+      throw new UserException(
+          "csv: " + e.getMessage() + (e.remedy().isPresent() ? ", or say encoding:NAME" : ""), e);
+    }
+  }
+
+  /** The head, then the rest of the file. Stops a row that has no end. */
+  private final class Source extends Reader {
+    private final Reader head;
+
+    Source(String head) {
+      this.head = new StringReader(head);
+    }
+
+    @Override
+    public int read(char[] target, int offset, int length) throws IOException {
+      if (rowLength > TableLimits.ROW_LENGTH) {
+        throw notes.refusal(
+            "line %d: the row is longer than the limit of %d characters; check that its quotes are closed"
+                .formatted(line + 1, TableLimits.ROW_LENGTH));
+      }
+      int early = head.read(target, offset, length);
+      int count = early < 0 ? decode(target, offset, length) : early;
+      rowLength += count;
+      return count;
+    }
+
+    @Override
+    public void close() {
+      text.close();
+    }
+  }
+}

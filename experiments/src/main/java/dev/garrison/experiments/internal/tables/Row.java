@@ -1,0 +1,24 @@
+package dev.garrison.experiments.internal.tables;
+
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * A row of a file.
+ *
+ * @param line from 1 on; the last one if a quoted cell has line breaks
+ */
+record Row(long line, List<String> cells) {
+  int width() {
+    return cells.size();
+  }
+
+  /** Empty beyond the row's end. */
+  String cell(int position) {
+    return position < cells.size() ? cells.get(position) : "";
+  }
+
+  int filled() {
+    return cells.size() - Collections.frequency(cells, "");
+  }
+}

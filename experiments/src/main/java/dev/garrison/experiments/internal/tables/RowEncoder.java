@@ -1,0 +1,53 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.TableInputs;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** Turns a row's raw values into a model's inputs, alike for training and prediction. Immutable. */
+final class RowEncoder {
+  private final Column[] columns;
+  private final int width;
+
+  RowEncoder(TableInputs table) {
+    columns = table.columns().toArray(Column[]::new);
+    width = table.width();
+  }
+
+  int width() {
+    return width;
+  }
+
+  /** Writes {@link #width} inputs from an offset on. */
+  void write(double[] raw, float[] inputs, int offset) {
+    int at = offset;
+    for (int k = 0; k < columns.length; k++) {
+      if (columns[k] instanceof Column.Numeric numeric) {
+        inputs[at++] = numeric.scaling().apply(Double.isNaN(raw[k]) ? numeric.fill() : raw[k]);
+      } else {
+        int end = at + columns[k].width();
+        Arrays.fill(inputs, at, end, 0);
+        if (!Double.isNaN(raw[k])) {
+          inputs[at + (int) raw[k]] = 1;
+        }
+        at = end;
+      }
+    }
+  }
+
+  /** Names a value that would become an infinite input. */
+  Optional<String> overflow(double[] raw) {
+    for (int k = 0; k < columns.length; k++) {
+      if (columns[k] instanceof Column.Numeric numeric
+          && Float.isInfinite(numeric.scaling().apply(raw[k]))) {
+        return Optional.of(tooLarge(numeric.name(), raw[k]));
+      }
+    }
+    return Optional.empty();
+  }
+
+  static String tooLarge(String column, double value) {
+    return "column %s: %s is too large to compute with; correct it".formatted(column, value);
+  }
+}

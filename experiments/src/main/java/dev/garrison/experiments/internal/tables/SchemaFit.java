@@ -1,0 +1,172 @@
+package dev.garrison.experiments.internal.tables;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Notation;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/**
+ * Learns a schema from training rows: scalings, categories in their order of appearance, and
+ * classes, which come from all rows and are sorted. It renumbers the rows' words to match.
+ */
+final class SchemaFit {
+  private final TableFile file;
+  private final Fields fields;
+  private final TableRequest request;
+  private final List<double[]> train;
+  private final List<double[]> all;
+  private final Notes notes;
+
+  /**
+   * @param all the file's rows, the training rows among them
+   */
+  SchemaFit(
+      TableFile file,
+      Fields fields,
+      TableRequest request,
+      List<double[]> train,
+      List<double[]> all) {
+    this.file = file;
+    this.fields = fields;
+    this.request = request;
+    this.train = train;
+    this.all = all;
+    notes = file.notes();
+  }
+
+  Schema schema() {
+    int inputs = fields.all().size() - 1;
+    ImmutableList<Column> columns =
+        IntStream.range(0, inputs).mapToObj(this::column).collect(toImmutableList());
+    int width = columns.stream().mapToInt(Column::width).sum();
+    if (width == 0) {
+      throw notes.refusal("no column is left as an input; it needs one beside the label");
+    } else if (width > TableLimits.INPUTS) {
+      throw notes.refusal(
+          "its columns make %d inputs, more than the limit of %d; leave some out with drop:NAME"
+              .formatted(width, TableLimits.INPUTS));
+    }
+    Notation notation =
+        new Notation(
+            file.names().hasHeader(),
+            ValueParser.shared(fields.parsers(), false).decimal(),
+            ValueParser.shared(fields.parsers(), true).dateOrder(),
+            request.missingValues());
+    return new Schema(
+        new TableInputs(columns, fields.ignored(), request.missing(), notation), label(inputs));
+  }
+
+  private Column column(int k) {
+    Field field = fields.all().get(k);
+    double[] values = values(k);
+    if (field.kind() != Kind.CATEGORY) {
+      ColumnAdvice.onNumbers(field, values, notes);
+      return new Column.Numeric(
+          field.name(), field.kind() == Kind.DATE, scaling(field, values), mean(values));
+    }
+    List<String> words = field.vocabulary().words();
+    ImmutableList<String> categories =
+        DoubleStream.of(values)
+            .mapToObj(word -> words.get((int) word))
+            .distinct()
+            .collect(toImmutableList());
+    if (categories.size() > TableLimits.CATEGORIES) {
+      throw ColumnAdvice.tooMany(field, Integer.toString(categories.size()), notes);
+    }
+    ColumnAdvice.onWords(field, all.size(), false, notes);
+    renumber(k, categories);
+    return new Column.Categorical(field.name(), categories);
+  }
+
+  private Label label(int k) {
+    Field field = fields.label();
+    if (field.kind() == Kind.NUMBER) {
+      return new Label.Value(field.name(), scaling(field, values(k)));
+    }
+    List<String> words = field.vocabulary().words();
+    if (words.size() < 2) {
+      throw notes.refusal(
+          "%s: all rows are of class %s, at least 2 classes are needed; name another column as label, or add rows of another class"
+              .formatted(field, Notes.quoted(words.get(0))));
+    }
+    ColumnAdvice.onWords(field, all.size(), true, notes);
+    ToDoubleFunction<String> value = word -> Numbers.literal(word, file.separator());
+    Comparator<String> order =
+        words.stream().mapToDouble(value).noneMatch(Double::isNaN)
+            ? Comparator.comparingDouble(value).thenComparing(Comparator.naturalOrder())
+            : Comparator.naturalOrder();
+    ImmutableList<String> classes = ImmutableList.sortedCopyOf(order, words);
+    renumber(k, classes);
+    return new Label.Classes(field.name(), classes);
+  }
+
+  private void renumber(int k, List<String> order) {
+    Field field = fields.all().get(k);
+    List<String> words = field.vocabulary().words();
+    int[] numbers =
+        words.stream().mapToInt(new Vocabulary(order, file.format().literal())::find).toArray();
+    int unseen = Ints.indexOf(numbers, Vocabulary.UNKNOWN);
+    if (unseen >= 0) {
+      notes.warn(
+          "%s: test rows have words that no training row has, such as %s; they count as none"
+              .formatted(field, Notes.quoted(words.get(unseen))));
+    }
+    for (double[] row : all) {
+      if (!Double.isNaN(row[k])) {
+        int number = numbers[(int) row[k]];
+        row[k] = number == Vocabulary.UNKNOWN ? Double.NaN : number;
+      }
+    }
+  }
+
+  private double[] values(int k) {
+    double[] values = new double[train.size()];
+    int count = 0;
+    for (double[] row : train) {
+      if (!Double.isNaN(row[k])) {
+        values[count++] = row[k];
+      }
+    }
+    return count == values.length ? values : Arrays.copyOf(values, count);
+  }
+
+  /** The population's deviation, or 1 for a constant. Stored runs depend on these sums' order. */
+  private Scaling scaling(Field field, double[] values) {
+    double mean = mean(values);
+    double variance = 0;
+    boolean varies = false;
+    for (double value : values) {
+      variance += (value - mean) * (value - mean) / values.length;
+      varies |= value != values[0];
+    }
+    if (request.scale() ? !Double.isFinite(variance) : !Float.isFinite((float) mean)) {
+      throw notes.refusal(
+          field
+              + ": its numbers are too large to compute with; correct them, or list placeholders in missing-values");
+    }
+    return request.scale()
+        ? new Scaling(mean, varies && variance > 0 ? Math.sqrt(variance) : 1)
+        : Scaling.NONE;
+  }
+
+  private static double mean(double[] values) {
+    double mean = 0;
+    for (double value : values) {
+      mean += value / values.length;
+    }
+    return mean;
+  }
+}

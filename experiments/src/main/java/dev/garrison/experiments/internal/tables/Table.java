@@ -1,0 +1,21 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.schema.Schema;
+
+/**
+ * A table in memory, ready for training. Immutable.
+ *
+ * @param notes what was guessed or left out, as it was logged
+ */
+public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<String> notes) {
+  /**
+   * Reads a table: twice if there is no schema, first to see what its columns hold.
+   *
+   * @throws UserException naming file, line and column of a mistake, and what to do
+   */
+  public static Table load(TableRequest request) {
+    return new TableLoader(request).load();
+  }
+}

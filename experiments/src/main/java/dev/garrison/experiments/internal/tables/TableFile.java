@@ -1,0 +1,187 @@
+package dev.garrison.experiments.internal.tables;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One pass over the examples of a table's file, without titles, header and empty rows. */
+final class TableFile implements AutoCloseable {
+  private static final int SAMPLE_ROWS = 1000;
+  private static final int SAMPLE_BYTES = 16 << 20;
+  private static final int BYTES_PER_CELL = 50;
+  private static final Pattern FENCE = Pattern.compile("```\\w*");
+  private static final Pattern TOTAL = Pattern.compile("(?i)(grand )?(totals?|sum|summe|gesamt):?");
+
+  private final Records records;
+  private final TableFormat format;
+  private final Notes notes;
+  private final Optional<Row> header;
+  private final ColumnNames names;
+  private final List<Row> sample;
+  private final Iterator<Row> ahead;
+  private boolean narrow = true;
+  private Row last;
+  private long skipped;
+  private long firstSkipped = Long.MAX_VALUE;
+
+  private TableFile(Records records, TableFormat format, List<String> expected, Notes notes) {
+    this.records = records;
+    this.format = format;
+    this.notes = notes;
+    List<Row> first = firstRows();
+    if (first.isEmpty()) {
+      throw notes.refusal("is empty; it needs a row per example");
+    }
+    Layout layout = new Layout(first, notes);
+    Layout.Start start =
+        format.literal()
+            ? layout.literal(format.header(), expected, separator())
+            : layout.find(format.header(), expected);
+    Row top = first.get(start.titles());
+    if (start.titles() > 0) {
+      notes.info("the table begins in line %d; the text above it is skipped".formatted(top.line()));
+    }
+    header = start.header() ? Optional.of(top) : Optional.empty();
+    sample = first.subList(start.titles() + (start.header() ? 1 : 0), first.size());
+    ahead = sample.iterator();
+    names = new ColumnNames(header, width(top), notes);
+  }
+
+  /**
+   * Opens a file and finds its layout.
+   *
+   * @param expected names that help to find the header
+   */
+  static TableFile open(Path file, TableFormat format, List<String> expected, Notes notes) {
+    Records records = Records.open(file, format, notes);
+    try {
+      return new TableFile(records, format, expected, notes);
+    } catch (RuntimeException e) {
+      records.close();
+      throw e;
+    }
+  }
+
+  private List<Row> firstRows() {
+    List<Row> rows = new ArrayList<>();
+    long bytes = 0;
+    for (Row row = nextFilled(); row != null; row = nextFilled()) {
+      rows.add(row);
+      bytes += row.cells().stream().mapToLong(cell -> cell.length() + BYTES_PER_CELL).sum();
+      if (rows.size() == SAMPLE_ROWS || bytes > SAMPLE_BYTES) {
+        break;
+      }
+    }
+    if (!narrow && !format.literal()) {
+      rows.removeIf(row -> row.filled() == 0);
+    }
+    return rows.stream().dropWhile(row -> row.filled() == 0 && !format.literal()).toList();
+  }
+
+  /** Only the header, or only the other rows, may end with spare separators. */
+  private int width(Row top) {
+    int usual = Separators.commonest(sample.stream().map(Row::width).toList());
+    int common = Math.min(usual, top.width());
+    boolean spare =
+        Stream.concat(Stream.of(top), sample.stream())
+            .allMatch(row -> row.cells().stream().skip(common).allMatch(String::isEmpty));
+    return header.isPresent() && spare ? usual : top.width();
+  }
+
+  /** The next example, or null at the end. Its width is not checked. */
+  Row next() {
+    while (true) {
+      Row row = ahead.hasNext() ? ahead.next() : nextFilled();
+      if (row == null) {
+        tellAtEnd();
+        return null;
+      } else if (!repeatsHeader(row)) {
+        last = row;
+        return row;
+      }
+      skip(row);
+    }
+  }
+
+  /** As where files were concatenated. Numbers as names, or one name, could be an example too. */
+  private boolean repeatsHeader(Row row) {
+    return !format.literal()
+        && !narrow
+        && header.isPresent()
+        && row.cells().equals(header.get().cells())
+        && !Numbers.read(row.cell(1)).isValid();
+  }
+
+  private Row nextFilled() {
+    for (Row row = records.next(); row != null; row = records.next()) {
+      narrow &= row.width() <= 1;
+      // In a table of one column, "" is an example with a missing cell
+      boolean empty =
+          row.filled() == 0 ? !narrow : row.width() == 1 && FENCE.matcher(row.cell(0)).matches();
+      if (format.literal() || !empty) {
+        return row;
+      }
+      skip(row);
+    }
+    return null;
+  }
+
+  private void skip(Row row) {
+    skipped++;
+    firstSkipped = Math.min(firstSkipped, row.line());
+  }
+
+  private void tellAtEnd() {
+    if (skipped > 0) {
+      notes.info(
+          "skipped %s without data (the first in line %d)"
+              .formatted(Notes.count(skipped, "row"), firstSkipped));
+    }
+    if (last != null && TOTAL.matcher(last.cell(0)).matches()) {
+      notes.warn(
+          "line %d begins with %s and is read as an example; if it holds totals, delete it"
+              .formatted(last.line(), Notes.quoted(last.cell(0))));
+    }
+  }
+
+  /** Refuses a row with too many or too few cells. */
+  void checkWidth(Row row) throws Mistake {
+    if (row.width() != names.size()) {
+      throw new Mistake(
+          row,
+          () ->
+              "expected %d cells, as in the first line, got %d; correct it (a cell with a separator in it needs quotes)"
+                  .formatted(names.size(), row.width()));
+    }
+  }
+
+  /** The first examples, which {@link #next} gives too. */
+  List<Row> sample() {
+    return sample;
+  }
+
+  ColumnNames names() {
+    return names;
+  }
+
+  TableFormat format() {
+    return format;
+  }
+
+  char separator() {
+    return records.separator();
+  }
+
+  Notes notes() {
+    return notes;
+  }
+
+  @Override
+  public void close() {
+    records.close();
+  }
+}

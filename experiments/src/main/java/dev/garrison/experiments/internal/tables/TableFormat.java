@@ -1,0 +1,97 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.UserText;
+import dev.garrison.experiments.schema.Notation;
+import java.nio.charset.Charset;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a user says about how a table's file is written. The rest is found out.
+ *
+ * @param separator between cells; a space stands for any number of them
+ * @param header whether a row holds the columns' names
+ * @param skipLines at the top of the file
+ * @param literal whether only plain numbers are understood, and nothing is tidied or left out
+ */
+public record TableFormat(
+    Optional<Character> separator,
+    Optional<Boolean> header,
+    Notation.Decimal decimal,
+    Notation.DateOrder dates,
+    Optional<Charset> encoding,
+    int skipLines,
+    boolean literal) {
+  /** Nothing is said. */
+  public static final TableFormat AUTO = parse("");
+
+  /**
+   * Reads {@code separator:tab,decimal:comma}: arguments as the experiment csv takes them.
+   *
+   * @throws UserException for an unknown key or value
+   */
+  public static TableFormat parse(String text) {
+    Map<String, String> given =
+        new LinkedHashMap<>(PluginSpec.parse(text.isBlank() ? "table" : "table," + text).args());
+    String skip = Optional.ofNullable(given.remove("skip-lines")).orElse("0");
+    if (!skip.matches("\\d{1,9}")) {
+      throw new UserException("skip-lines: expected a number from 0 on, got \"" + skip + "\"");
+    }
+    TableFormat format =
+        new TableFormat(
+            take(given, "separator", Separators.BY_NAME),
+            take(given, "header", ImmutableMap.of("true", true, "false", false)),
+            take(
+                    given,
+                    "decimal",
+                    ImmutableMap.of(
+                        "point", Notation.Decimal.POINT, "comma", Notation.Decimal.COMMA))
+                .orElse(Notation.Decimal.AUTO),
+            take(
+                    given,
+                    "date-order",
+                    ImmutableMap.of(
+                        "day-first",
+                        Notation.DateOrder.DAY_FIRST,
+                        "month-first",
+                        Notation.DateOrder.MONTH_FIRST))
+                .orElse(Notation.DateOrder.AUTO),
+            Optional.ofNullable(given.remove("encoding")).map(UserText::encoding),
+            Integer.parseInt(skip),
+            false);
+    if (!given.isEmpty()) {
+      throw new UserException(
+          "unknown argument \"%s\"; known: separator, header, decimal, date-order, encoding, skip-lines"
+              .formatted(given.keySet().iterator().next()));
+    }
+    return format;
+  }
+
+  private static <T> Optional<T> take(
+      Map<String, String> given, String key, Map<String, T> values) {
+    Optional<String> word =
+        Optional.ofNullable(given.remove(key)).filter(one -> !one.equals("auto"));
+    if (word.isPresent() && !values.containsKey(word.get())) {
+      throw new UserException(
+          "%s: expected one of auto, %s, got \"%s\""
+              .formatted(key, String.join(", ", values.keySet()), word.get()));
+    }
+    return word.map(values::get);
+  }
+
+  /** The same with the header settled, unless the user has settled it. */
+  TableFormat orHeader(boolean present) {
+    return new TableFormat(
+        separator,
+        header.or(() -> Optional.of(present)),
+        decimal,
+        dates,
+        encoding,
+        skipLines,
+        literal);
+  }
+}

@@ -1,0 +1,90 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.schema.Schema;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Encodes a table under a schema, in one pass and constant memory. It needs no labels, and gives an
+ * example for each row that is not empty: missing cells are filled in and unknown categories count
+ * as none, with a warning at the end. One thread.
+ */
+public final class TableReader implements AutoCloseable {
+  private final TableFile file;
+  private final Fields fields;
+  private final RowEncoder encoder;
+  private final double[] raw;
+
+  private TableReader(TableFile file, Schema schema) {
+    this.file = file;
+    fields = new Matching(file, schema).fields(false);
+    encoder = new RowEncoder(Matching.table(schema, file.notes()));
+    raw = new double[fields.all().size()];
+  }
+
+  /** Opens a file, or a pipe, and finds out how it is written. */
+  public static TableReader open(Path path, Schema schema) {
+    return open(path, schema, TableFormat.AUTO);
+  }
+
+  /**
+   * Opens a file, or a pipe.
+   *
+   * @throws UserException if it cannot be read, or lacks an input column
+   */
+  public static TableReader open(Path path, Schema schema, TableFormat format) {
+    TableFile file = Matching.open(path, format, schema, new Notes(path));
+    try {
+      return new TableReader(file, schema);
+    } catch (RuntimeException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Encodes the next rows, one after the other.
+   *
+   * @return how many; fewer than asked for only at the end
+   * @throws UserException naming line and column of a mistake
+   */
+  public int read(float[] inputs, int maxRows) {
+    for (int count = 0; count < maxRows; count++) {
+      Row row = file.next();
+      if (row == null) {
+        fields.tell(file.notes(), true);
+        return count;
+      }
+      try {
+        parse(row);
+      } catch (Mistake e) {
+        throw file.notes().refusal(e.getMessage()).because(e);
+      }
+      encoder.write(raw, inputs, count * encoder.width());
+    }
+    return maxRows;
+  }
+
+  private void parse(Row row) throws Mistake {
+    file.checkWidth(row);
+    for (int k = 0; k < raw.length; k++) {
+      Field field = fields.all().get(k);
+      raw[k] = field.lacks(row) ? Double.NaN : field.read(row);
+    }
+    Optional<String> overflow = encoder.overflow(raw);
+    if (overflow.isPresent()) {
+      throw new Mistake(row, overflow::get);
+    }
+  }
+
+  /** What was guessed, filled in or left out so far, as it was logged. */
+  public ImmutableList<String> notes() {
+    return file.notes().all();
+  }
+
+  @Override
+  public void close() {
+    file.close();
+  }
+}

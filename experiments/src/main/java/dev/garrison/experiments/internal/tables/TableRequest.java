@@ -1,0 +1,32 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * A table to train on.
+ *
+ * @param testShare of the rows, unless there is a test file
+ * @param label its column's name, position, or {@code last}; absent only with a schema
+ * @param classes whether the label is a class, if the user says
+ * @param kinds the columns that the user lists for each kind, as typed
+ * @param missingValues what stands for a missing value, if not the usual spellings
+ * @param schema imposed in place of one that is learnt from the training rows
+ */
+public record TableRequest(
+    Path file,
+    TableFormat format,
+    Optional<Path> testFile,
+    double testShare,
+    long dataSeed,
+    Optional<String> label,
+    Optional<Boolean> classes,
+    ImmutableMap<Kind, String> kinds,
+    TableInputs.Missing missing,
+    Optional<ImmutableList<String>> missingValues,
+    boolean scale,
+    Optional<Schema> schema) {}

@@ -1,0 +1,160 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.experiments.schema.Notation;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+
+/**
+ * Reads the numbers or dates of one column. An ambiguous cell is decided by the user's argument,
+ * else by the column's other cells, the other columns, or the schema. Failing all, a number is
+ * guessed and a date refused. One thread.
+ */
+final class ValueParser {
+  private final TableFile file;
+  private final String column;
+  private final boolean date;
+  private final Convention ordered;
+  private Convention proven = Convention.OPEN;
+  private Convention suggested = Convention.OPEN;
+
+  /** How ambiguous cells have been read. */
+  private Convention applied = Convention.OPEN;
+
+  private boolean bareIntegers;
+  private String unit = "";
+
+  ValueParser(TableFile file, String column, boolean date) {
+    this.file = file;
+    this.column = column;
+    this.date = date;
+    ordered = Convention.of(date, file.format().decimal(), file.format().dates());
+  }
+
+  /** Lets columns decide for each other, and then the notation for those that are left. */
+  static void confer(List<ValueParser> columns, Notation notation) {
+    Convention numbers = shared(columns, false);
+    Convention dates = shared(columns, true);
+    for (ValueParser one : columns) {
+      one.suggested =
+          (one.date ? dates : numbers)
+              .or(Convention.of(one.date, notation.decimal(), notation.dates()));
+    }
+  }
+
+  /** The convention of all columns of dates, or of numbers. */
+  static Convention shared(List<ValueParser> columns, boolean date) {
+    return columns.stream()
+        .filter(one -> one.date == date)
+        .map(one -> one.ordered.or(one.proven.and(one.applied)))
+        .reduce(Convention.OPEN, Convention::and);
+  }
+
+  /** Looks at a cell, and keeps what it proves. */
+  Readings observe(String cell) {
+    Readings readings =
+        date
+            ? Dates.read(cell)
+            : file.format().literal()
+                ? Readings.of(Numbers.literal(cell, file.separator()))
+                : Numbers.read(cell);
+    proven = proven.and(Convention.of(readings));
+    bareIntegers |= readings.first() == readings.second() && readings.first() != 0;
+    return readings;
+  }
+
+  double parse(Row row, String cell) throws Mistake {
+    Readings readings = observe(cell);
+    if (!readings.isValid()) {
+      return Double.NaN;
+    }
+    checkUnit(row, cell, readings.unit());
+    if (ordered.isDecided()) {
+      if (Double.isNaN(ordered.pick(readings))) {
+        throw mistake(
+            row, cell, "does not go with " + ordered.argument(date) + "; correct one of them");
+      }
+      return ordered.pick(readings);
+    }
+    if (readings.isAmbiguous() && applied == Convention.OPEN) {
+      applied = decide(row, cell, readings);
+    }
+    if (applied.and(Convention.of(readings)) == Convention.MIXED) {
+      throw mistake(row, cell, "contradicts how earlier cells were read; " + remedy());
+    }
+    return readings.isAmbiguous() ? applied.pick(readings) : readings.any();
+  }
+
+  private Convention decide(Row row, String cell, Readings readings) throws Mistake {
+    Convention known = proven.or(suggested);
+    if (proven == Convention.MIXED) {
+      throw mistake(
+          row,
+          cell,
+          "can be read in two ways, and the column has cells of both; "
+              + remedy()
+              + " to find the others");
+    } else if (date && !known.isDecided()) {
+      throw mistake(row, cell, "may begin with the day or with the month; " + remedy());
+    }
+    boolean point = cell.contains(".");
+    boolean decimalComma =
+        !point && (file.separator() == ';' || (file.separator() != ',' && !bareIntegers));
+    Convention chosen = known.or(decimalComma ? Convention.SECOND : Convention.FIRST);
+    boolean ordinary =
+        !date
+            && point
+            && chosen == Convention.FIRST
+            && (known.isDecided() || (file.separator() != ';' && !bareIntegers));
+    if (!ordinary) {
+      Convention other = chosen == Convention.FIRST ? Convention.SECOND : Convention.FIRST;
+      String reading = about(row, cell, chosen.pick(readings));
+      if (proven.isDecided()) {
+        file.notes().info(reading + ", like the column's other cells");
+      } else {
+        file.notes()
+            .warn(
+                "%s; if it means %s, say %s"
+                    .formatted(reading, show(other.pick(readings)), other.argument(date)));
+      }
+    }
+    return chosen;
+  }
+
+  private void checkUnit(Row row, String cell, String found) throws Mistake {
+    if (found.isEmpty() || found.equals(unit)) {
+      return;
+    }
+    if (!unit.isEmpty()) {
+      throw mistake(
+          row,
+          cell,
+          "has another unit than the " + unit + " of earlier cells; convert the column to one");
+    }
+    unit = found;
+    file.notes()
+        .info(
+            "column %s: cells like %s are read as %s"
+                .formatted(
+                    column, Notes.quoted(cell), unit.equals("%") ? "hundredths" : "numbers"));
+  }
+
+  private String about(Row row, String cell, double value) {
+    return "line %d: column %s: %s is read as %s"
+        .formatted(row.line(), column, Notes.quoted(cell), show(value));
+  }
+
+  private String show(double value) {
+    return date
+        ? LocalDate.ofEpochDay((long) Math.floor(value)).toString()
+        : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+  }
+
+  private String remedy() {
+    return "say " + Convention.FIRST.argument(date) + " or " + Convention.SECOND.argument(date);
+  }
+
+  private Mistake mistake(Row row, String cell, String problem) {
+    return new Mistake(row, () -> "column " + column + ": " + Notes.quoted(cell) + " " + problem);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.garrison.experiments.internal.tables;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Numbers the categories or classes of a column. One thread. */
+final class Vocabulary {
+  static final int UNKNOWN = -1;
+
+  private final boolean literal;
+  private final List<String> words = new ArrayList<>();
+  private final Map<String, Integer> spellings = new HashMap<>();
+  private final Map<String, Integer> keys = new HashMap<>();
+
+  /** Starts empty, for {@link #learn}. */
+  Vocabulary(boolean literal) {
+    this.literal = literal;
+  }
+
+  /** A schema's words, for {@link #find}. */
+  Vocabulary(List<String> known, boolean literal) {
+    this(literal);
+    for (String word : known) {
+      spellings.put(word, words.size());
+      keys.merge(Words.alike(word), words.size(), (first, second) -> UNKNOWN);
+      words.add(word);
+    }
+  }
+
+  /** A word's number; a new one gets the next. Its shortest spelling names it. */
+  int learn(String word) {
+    Integer known = spellings.get(word);
+    if (known != null) {
+      return known;
+    }
+    int number = keys.computeIfAbsent(literal ? word : Words.same(word), key -> words.size());
+    spellings.put(word, number);
+    if (number == words.size()) {
+      words.add(word);
+    } else if (word.length() < words.get(number).length()) {
+      words.set(number, word);
+    }
+    return number;
+  }
+
+  /** The number of this word, or of the only one that is spelt alike; else {@link #UNKNOWN}. */
+  int find(String word) {
+    Integer exact = spellings.get(word);
+    return exact != null
+        ? exact
+        : literal ? UNKNOWN : keys.getOrDefault(Words.alike(word), UNKNOWN);
+  }
+
+  boolean has(String spelling) {
+    return spellings.containsKey(spelling);
+  }
+
+  List<String> words() {
+    return Collections.unmodifiableList(words);
+  }
+
+  /** For each spelling that was merged into another, {@code 1.0 as 1}. */
+  List<String> merged() {
+    return spellings.keySet().stream()
+        .filter(word -> !word.equals(words.get(find(word))))
+        .sorted()
+        .map(word -> word + " as " + words.get(find(word)))
+        .toList();
+  }
+}
