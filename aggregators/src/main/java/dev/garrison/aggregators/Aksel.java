@@ -32,7 +32,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "aksel",
-    summary = "mean of the rows nearest to the coordinate-wise median",
+    summary = "mean of the proposals nearest to the coordinate-wise median",
     paper = "Boussetta et al. 2021, AKSEL: Fast Byzantine SGD, OPODIS")
 @Requires(perF = 2, plus = 1)
 public final class Aksel implements Aggregator {
@@ -54,7 +54,10 @@ public final class Aksel implements Aggregator {
    */
   public Aksel(
       Cohort cohort,
-      @Arg(name = "mode", value = "half", help = "rows that are averaged: half of them or n - f")
+      @Arg(
+              name = "mode",
+              value = "half",
+              help = "proposals that are averaged: half of them or n - f")
           Mode mode) {
     this.rows = new FiniteRows(Aksel.class, cohort);
     this.mode = mode;

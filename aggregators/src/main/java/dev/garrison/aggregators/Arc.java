@@ -26,7 +26,7 @@ import java.util.Arrays;
  */
 @Plugin(
     name = "arc",
-    summary = "scales the rows of greatest norm down to the greatest norm of the others",
+    summary = "scales the proposals of greatest norm down to the greatest norm of the others",
     paper = "Allouah et al. 2024, Adaptive Gradient Clipping for Robust Federated Learning")
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant

@@ -37,7 +37,8 @@ import java.util.Arrays;
 @Plugin(
     name = "bulyan",
     aliases = {"bulyan-co", "bulyan-py"},
-    summary = "rows selected by repeated Krum, then the mean of the values nearest their median",
+    summary =
+        "proposals selected by repeated Krum, then the mean of the values nearest their median",
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
 @Requires(perF = 4, plus = 3)
 public final class Bulyan implements Aggregator {
@@ -69,7 +70,8 @@ public final class Bulyan implements Aggregator {
       @Arg(
               name = "variant",
               value = "paper",
-              help = "paper: one row a round; multi-krum: a mean of rows a round, as AggregaThor")
+              help =
+                  "paper: one proposal a round; multi-krum: a mean of proposals a round, as AggregaThor")
           Variant variant) {
     this.rows = new MeasuredRows(Bulyan.class, cohort);
     this.variant = variant;

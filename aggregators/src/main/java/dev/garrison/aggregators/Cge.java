@@ -26,7 +26,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "cge",
-    summary = "mean of the n-f rows of least norm",
+    summary = "mean of the n-f proposals of least norm",
     paper = "Gupta et al. 2021, Norm-Based Comparative Gradient Elimination, DSN-W")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant

@@ -29,7 +29,8 @@ import java.util.OptionalDouble;
  */
 @Plugin(
     name = "clipped-average",
-    summary = "mean of the rows, long ones clipped; bounds an attacker's influence, no guarantee")
+    summary =
+        "mean of the proposals, long ones clipped; bounds an attacker's influence, no guarantee")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 public final class ClippedAverage implements Aggregator {
@@ -48,7 +49,7 @@ public final class ClippedAverage implements Aggregator {
       @Arg(
               name = "threshold",
               min = 0,
-              help = "greatest norm that is let through; the median of the norms when not given")
+              help = "clipping norm; the median of the norms when not given")
           OptionalDouble threshold) {
     this.rows = new FiniteRows(ClippedAverage.class, cohort, weights);
     if (threshold.isPresent() && !(threshold.getAsDouble() > 0)) {

@@ -18,7 +18,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "clipping",
-    summary = "scales rows whose norm is greater than a threshold down to it",
+    summary = "scales proposals whose norm is greater than a threshold down to it",
     paper = "Pascanu et al. 2013, On the Difficulty of Training Recurrent Neural Networks, ICML")
 @RotationEquivariant
 public final class Clipping implements PreAggregator {
@@ -29,8 +29,7 @@ public final class Clipping implements PreAggregator {
    * @param threshold greatest norm c that is let through, more than 0
    */
   public Clipping(
-      @Arg(name = "threshold", value = "2", min = 0, help = "greatest norm that is let through")
-          double threshold) {
+      @Arg(name = "threshold", value = "2", min = 0, help = "clipping norm") double threshold) {
     if (!(threshold > 0)) {
       throw new IllegalArgumentException("clipping: needs threshold > 0, got " + threshold);
     }

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Caution;
 import java.util.SplittableRandom;
 
 /**
@@ -29,9 +30,12 @@ import java.util.SplittableRandom;
  */
 @Plugin(
     name = "condense",
-    summary = "the median at most coordinates, the first row's value at the others",
+    summary = "the median at most coordinates, the first proposal's value at the others",
     paper = "Guerraoui et al. 2021, Garfield: System Support for Byzantine Machine Learning, DSN")
 @Requires(perF = 2, plus = 2)
+@Caution(
+    "It trusts the worker with the lowest id. If that one is Byzantine, it sets a share"
+        + " 1 - p of the coordinates at will, which is enough to ruin the model.")
 public final class Condense implements Aggregator {
   private final SortingStep step;
   private final double p;

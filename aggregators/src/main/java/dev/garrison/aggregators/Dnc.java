@@ -44,7 +44,8 @@ import java.util.stream.IntStream;
 @Plugin(
     name = "dnc",
     aliases = "divide-and-conquer",
-    summary = "mean of the rows that never stand out along the top singular vector of a sample",
+    summary =
+        "mean of the proposals that never stand out along the top singular vector of a sample",
     paper = "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS")
 @Requires(perF = 2, plus = 1)
 public final class Dnc implements Aggregator {
@@ -66,7 +67,7 @@ public final class Dnc implements Aggregator {
       Seed seed,
       @Arg(name = "rounds", value = "5", min = 1, max = 5, help = "samples to survive") int rounds,
       @Arg(name = "sample", value = "10000", min = 1, help = "coordinates of a sample") int sample,
-      @Arg(name = "c", value = "1", min = 0, help = "rows each round drops, in f") double c) {
+      @Arg(name = "c", value = "1", min = 0, help = "proposals each round drops, in f") double c) {
     this.rows = new FiniteRows(Dnc.class, cohort);
     if (!(c * cohort.f() < cohort.n())) {
       throw new IllegalArgumentException(

@@ -43,8 +43,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "fldetector",
-    summary =
-        "another rule, without the workers whose proposals are hard to predict; promises nothing",
+    summary = "another rule, without the workers whose proposals are hard to predict; no guarantee",
     paper = "Zhang et al. 2022, FLDetector, KDD")
 @Requires(perF = 2, plus = 1)
 public final class Fldetector implements Aggregator, Stateful {
@@ -74,7 +73,8 @@ public final class Fldetector implements Aggregator, Stateful {
       Seed seed,
       PluginRegistry registry,
       ServerParameters parameters,
-      @Arg(name = "rule", value = "median", help = "rule for the rows that stay") PluginSpec rule,
+      @Arg(name = "rule", value = "median", help = "rule for the proposals that stay")
+          PluginSpec rule,
       @Arg(name = "window", value = "10", min = 1, help = "steps that a score averages") int window,
       @Arg(name = "pairs", value = "10", min = 1, help = "steps that estimate the Hessian")
           int pairs,

@@ -31,7 +31,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "fltrust",
-    summary = "mean of the rows, scaled and weighted by the server's own gradient",
+    summary = "mean of the proposals, scaled and weighted by the server's own gradient",
     paper = "Cao et al. 2021, FLTrust: Byzantine-Robust Federated Learning, NDSS")
 public final class Fltrust implements Aggregator {
   private static final double LONGEST = Float.MAX_VALUE / 2;

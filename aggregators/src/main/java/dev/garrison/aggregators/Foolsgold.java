@@ -31,8 +31,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "foolsgold",
-    summary =
-        "little weight for workers with similar histories; catches sybils only, promises nothing",
+    summary = "little weight for workers with similar histories; catches sybils only, no guarantee",
     paper = "Fung et al. 2020, The Limitations of Federated Learning in Sybil Settings, RAID")
 @Requires(perF = 0, plus = 2)
 public final class Foolsgold implements Aggregator, Stateful {

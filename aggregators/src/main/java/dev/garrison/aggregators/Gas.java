@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "gas",
-    summary = "mean of the n-f rows nearest to another rule's results on random pieces",
+    summary = "mean of the n-f proposals nearest to another rule's results on random pieces",
     paper =
         "Liu et al. 2023, Byzantine-Robust Learning on Heterogeneous Data via Gradient Splitting, ICML")
 @Requires(perF = 2, plus = 1)

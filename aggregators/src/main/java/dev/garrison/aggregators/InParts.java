@@ -29,7 +29,7 @@ import java.util.Map;
  */
 @Plugin(
     name = "in-parts",
-    summary = "the mean of what another rule gives for each of a few random parts of the rows",
+    summary = "the mean of what another rule gives for each of a few random parts of the proposals",
     paper = "Rajput et al. 2019, DETOX, NeurIPS")
 public final class InParts implements Aggregator, Stateful {
   private final List<Aggregator> rules = new ArrayList<>();

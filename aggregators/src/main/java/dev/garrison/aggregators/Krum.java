@@ -26,7 +26,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "krum",
-    summary = "the row with the least sum of squared distances to its n-f-2 nearest rows",
+    summary = "the proposal with the least sum of squared distances to its n-f-2 nearest proposals",
     paper = "Blanchard et al. 2017, Machine Learning with Adversaries, NeurIPS")
 @Requires(perF = 2, plus = 3)
 @RotationEquivariant

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "lasa",
-    summary = "per layer, mean of the clipped rows with usual norm and signs",
+    summary = "per layer, mean of the clipped proposals with usual norm and signs",
     paper =
         "Xu et al. 2025, Achieving Byzantine-Resilient Federated Learning via Layer-Adaptive Sparsified Model Aggregation, WACV")
 @Requires(perF = 2, plus = 1)

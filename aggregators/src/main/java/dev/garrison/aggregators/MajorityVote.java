@@ -38,7 +38,7 @@ import java.util.Arrays;
 @Plugin(
     name = "majority-vote",
     aliases = "sign-sgd",
-    summary = "the sign that most rows have at each coordinate",
+    summary = "the sign that most proposals have at each coordinate",
     paper = "Bernstein et al. 2019, signSGD with Majority Vote, ICLR")
 @Requires(perF = 2, plus = 1)
 public final class MajorityVote implements SignAggregator {
@@ -71,9 +71,9 @@ public final class MajorityVote implements SignAggregator {
               name = "tie",
               value = "zero",
               help =
-                  "what as many votes for as against give: 0, 1, or -1 or 1 by chance; on the wire"
-                      + " the packed answer of positive and random takes one bit per coordinate,"
-                      + " that of zero two when there are ties")
+                  "result of a tie: 0, 1, or -1 or 1 by chance; on the wire the packed answer of"
+                      + " positive and random takes one bit per coordinate, that of zero two when there are"
+                      + " ties")
           Tie tie,
       Seed seed) {
     requirement.check(cohort);

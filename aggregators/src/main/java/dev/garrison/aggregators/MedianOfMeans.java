@@ -6,6 +6,7 @@ import dev.garrison.aggregators.kernels.RowMixtures;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Caution;
 import java.util.OptionalInt;
 
 /**
@@ -31,10 +32,14 @@ import java.util.OptionalInt;
  */
 @Plugin(
     name = "median-of-means",
-    summary = "median at each coordinate of the means of random groups of rows",
+    summary = "median at each coordinate of the means of random groups of proposals",
     paper = "Chen et al. 2017, Distributed Statistical Machine Learning in Adversarial Settings")
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
+@Caution(
+    "With the default of 2f + 1 groups, attackers can spoil nearly half of them, and the"
+        + " median becomes the most extreme honest mean. Simple attacks like reverse can then"
+        + " cost much accuracy; take more buckets, or median.")
 public final class MedianOfMeans implements Aggregator {
   private final Requirement requirement = Requirement.of(MedianOfMeans.class);
   private final int f;

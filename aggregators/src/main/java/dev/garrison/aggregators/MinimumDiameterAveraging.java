@@ -28,7 +28,7 @@ import dev.garrison.core.Plugin;
 @Plugin(
     name = "minimum-diameter-averaging",
     aliases = {"mda", "brute"},
-    summary = "mean of the n-f rows whose greatest distance is least",
+    summary = "mean of the n-f proposals whose greatest distance is least",
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant

@@ -33,7 +33,7 @@ import java.util.OptionalInt;
  */
 @Plugin(
     name = "monna",
-    summary = "mean of the n-f rows nearest to a trusted worker's",
+    summary = "mean of the n-f proposals nearest to a trusted worker's",
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning, ICML")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant

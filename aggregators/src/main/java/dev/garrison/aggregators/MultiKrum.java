@@ -30,7 +30,7 @@ import java.util.OptionalInt;
 @Plugin(
     name = "multi-krum",
     aliases = {"krum-co", "krum-py", "krum-tf"},
-    summary = "mean of the m rows with the least Krum scores",
+    summary = "mean of the m proposals with the least Krum scores",
     paper = "Blanchard et al. 2017, Machine Learning with Adversaries, NeurIPS")
 @Requires(perF = 2, plus = 3)
 @RotationEquivariant
@@ -44,7 +44,7 @@ public final class MultiKrum implements Aggregator {
    */
   public MultiKrum(
       Cohort cohort,
-      @Arg(name = "m", min = 1, help = "rows that are averaged; n - f - 2 when not given")
+      @Arg(name = "m", min = 1, help = "proposals that are averaged; n - f - 2 when not given")
           OptionalInt m) {
     this.rows = new MeasuredRows(MultiKrum.class, cohort);
     int most = cohort.n() - cohort.f() - 2;

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "nnm",
-    summary = "every row becomes the mean of the n-f rows nearest to it",
+    summary = "every proposal becomes the mean of the n-f proposals nearest to it",
     paper = "Allouah et al. 2023, Fixing by Mixing, AISTATS")
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant

@@ -52,13 +52,12 @@ public final class Scc implements Aggregator, Stateful {
   public Scc(
       Cohort cohort,
       Seed seed,
-      @Arg(name = "tau", value = "1", min = 1e-30, help = "longest difference that is let through")
-          double tau,
-      @Arg(name = "size", value = "3", min = 1, help = "rows in a bucket") int size,
+      @Arg(name = "tau", value = "1", min = 1e-30, help = "clipping radius") double tau,
+      @Arg(name = "size", value = "3", min = 1, help = "proposals in a bucket") int size,
       @Arg(
               name = "average",
               value = "false",
-              help = "clip the mean of a bucket, not each of its rows")
+              help = "clip the mean of a bucket, not each of its proposals")
           boolean average) {
     this.average = average;
     this.rows = new FiniteRows(Scc.class, cohort);

@@ -21,7 +21,7 @@ import java.util.Map;
  */
 @Plugin(
     name = "server-momentum",
-    summary = "every row becomes a running average of its worker's rows",
+    summary = "every proposal becomes a running average of its worker's proposals",
     paper = "Gupta et al. 2026, RoSDHB, AISTATS")
 public final class ServerMomentum implements PreAggregator, Stateful {
   private final float beta;
@@ -29,12 +29,7 @@ public final class ServerMomentum implements PreAggregator, Stateful {
 
   /** An absent worker's momentum waits. */
   public ServerMomentum(
-      @Arg(
-              name = "beta",
-              value = "0.9",
-              min = 0,
-              max = 0.9999,
-              help = "share of the momentum that stays")
+      @Arg(name = "beta", value = "0.9", min = 0, max = 0.9999, help = "momentum coefficient")
           float beta) {
     this.beta = beta;
   }

@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "signguard",
-    summary = "clipped mean of the rows of usual norm and usual signs",
+    summary = "clipped mean of the proposals of usual norm and usual signs",
     paper = "Xu et al. 2022, Collaborative Malicious Gradient Filtering, ICDCS")
 @Requires(perF = 2, plus = 1)
 public final class Signguard implements Aggregator {

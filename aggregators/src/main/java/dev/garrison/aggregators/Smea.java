@@ -31,7 +31,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "smea",
-    summary = "mean of the n-f rows whose covariance has the least top eigenvalue",
+    summary = "mean of the n-f proposals whose covariance has the least top eigenvalue",
     paper = "Allouah et al. 2023, On the Privacy-Robustness-Utility Trilemma, ICML")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant

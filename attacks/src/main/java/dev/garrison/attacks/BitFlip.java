@@ -17,8 +17,7 @@ import java.util.SplittableRandom;
  */
 @Plugin(
     name = "bit-flip",
-    summary =
-        "the worker's own gradient, now and then with one wrong bit, as broken hardware has it")
+    summary = "the worker's own gradient, occasionally with a flipped bit, as from faulty hardware")
 public final class BitFlip implements LocalAttack {
   /** The bits that may be wrong. */
   public enum Bits {

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.internal.Caution;
 
 /**
  * Goes a little beyond the most unusual honest row. It is not the backdoor of the same name.
@@ -16,7 +17,8 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "edge-case",
-    summary = "a little beyond the honest row that is farthest from the mean")
+    summary = "a little beyond the honest proposal that is farthest from the mean")
+@Caution("This is not the backdoor of the same name: it poisons no data.")
 public final class EdgeCase implements ColludingAttack {
   private final double epsilon;
   private final HonestSpread spread = new HonestSpread();
@@ -27,7 +29,7 @@ public final class EdgeCase implements ColludingAttack {
       @Arg(
               name = "epsilon",
               value = "0.1",
-              help = "how far beyond, as a share of that row's distance")
+              help = "how far beyond, as a share of that proposal's distance")
           double epsilon) {
     this.epsilon = epsilon;
   }

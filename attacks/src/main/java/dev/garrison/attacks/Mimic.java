@@ -29,7 +29,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "mimic",
-    summary = "copies of one honest row",
+    summary = "copies of one honest proposal",
     paper = "Karimireddy et al. 2022, Byzantine-Robust Learning via Bucketing, ICLR")
 public final class Mimic implements ColludingAttack {
   private static final int AUTO = -1;
@@ -44,7 +44,8 @@ public final class Mimic implements ColludingAttack {
       @Arg(
               name = "target",
               value = "auto",
-              help = "worker whose row is copied; auto: the one farthest along the top variance")
+              help =
+                  "worker whose proposal is copied; auto: the one farthest along the top variance")
           String target) {
     this.target = parse(target);
   }

@@ -14,7 +14,7 @@ public record SearchEffort(
             name = "evaluations",
             value = "20",
             min = 1,
-            help = "how many rows a search tries at each step")
+            help = "how many proposals a search tries at each step")
         int evaluations,
     @Arg(
             name = "columns",

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "sparse-opt",
-    summary = "as sparse, as far from the mean as the nearest honest row",
+    summary = "as sparse, as far from the mean as the nearest honest proposal",
     paper = "Özfatura et al. 2024, Aggressive or Imperceptible, or Both")
 public final class SparseOpt implements ColludingAttack {
   private final SparseMask how;

@@ -74,7 +74,7 @@ public final class CodecBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "benchmark --codecs [--d D] [--n N] [--steps STEPS]",
+        "garrison benchmark --codecs [--d D] [--n N] [--steps STEPS]",
         "Measures what each codec sends, and how long a step takes.",
         new Options()
             .addOption(flag("codecs", "this benchmark"))

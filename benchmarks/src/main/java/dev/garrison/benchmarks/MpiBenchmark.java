@@ -46,7 +46,7 @@ public final class MpiBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "mpirun -np 4 benchmark --mpi [--d D] [--steps STEPS]",
+        "mpirun -np 4 garrison benchmark --mpi [--d D] [--steps STEPS]",
         "Times MPI beside gRPC on this machine, with a worker for each rank but the first.",
         new Options()
             .addOption(flag("mpi", "this benchmark"))

@@ -41,13 +41,13 @@ public final class PeerBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "benchmark --peers [--d D] [--steps STEPS] [--insecure]",
+        "garrison benchmark --peers [--d D] [--steps STEPS] [--insecure]",
         "Times how two nodes without a server swap their models.",
         new Options()
             .addOption(flag("peers", "this benchmark"))
             .addOption(one("d", "D", "parameters; default 25000000"))
             .addOption(one("steps", "STEPS", "number of swaps; default 30"))
-            .addOption(flag("insecure", "plain text in place of TLS 1.3")),
+            .addOption(flag("insecure", "plain text instead of TLS 1.3")),
         arguments ->
             run(
                 arguments.integer("d", 25_000_000, 1),

@@ -41,7 +41,7 @@ public final class RuleBenchmark {
   /** Options that, as the first word, have {@code bin/benchmark} start another program. */
   private static final ImmutableMap<String, String> OTHERS =
       ImmutableMap.of(
-          "wire", "as the first word: time what travels between processes; see --wire --help",
+          "wire", "as the first word: time transfers between processes; see --wire --help",
           "peers", "as the first word: time how nodes without a server swap models",
           "signs", "as the first word: time packed signs; see --signs --help",
           "codecs", "as the first word: measure what codecs send; see --codecs --help");
@@ -72,7 +72,7 @@ public final class RuleBenchmark {
                 one(
                     "only",
                     "NAMES",
-                    "rules to time, between commas, or pipelines like nnm+median; default all"))
+                    "rules to time, comma-separated, or pipelines like nnm+median; default all"))
             .addOption(
                 one(
                     "save-rows",
@@ -86,7 +86,7 @@ public final class RuleBenchmark {
                     "go through many n and d, unless they are given, with f = n/5, and draw it: .png, .svg, or neither for both"));
     OTHERS.forEach((name, text) -> options.addOption(flag(name, text)));
     return new BenchmarkProgram(
-        "benchmark [--n N] [--f F] [--d D] [options]",
+        "garrison benchmark [--n N] [--f F] [--d D] [options]",
         "Times every rule and pre-aggregator.",
         options,
         arguments -> new RuleBenchmark().run(arguments));

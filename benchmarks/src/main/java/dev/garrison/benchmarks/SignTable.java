@@ -32,7 +32,7 @@ public final class SignTable {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "benchmark --signs [--d D]",
+        "garrison benchmark --signs [--d D]",
         "Times packing, unpacking, applying and voting on packed signs, in one thread.",
         new Options()
             .addOption(flag("signs", "this benchmark"))

@@ -69,14 +69,14 @@ public final class WireBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "benchmark --wire [--d D] [--nodes N] [--steps STEPS] [--insecure]",
-        "Times how parameters travel to nodes and proposals back, between processes here.",
+        "garrison benchmark --wire [--d D] [--nodes N] [--steps STEPS] [--insecure]",
+        "Times the transfer of parameters and proposals between local processes.",
         new Options()
             .addOption(flag("wire", "this benchmark"))
             .addOption(one("d", "D", "parameters; default 25000000"))
             .addOption(one("nodes", "N", "worker processes for steps per second; default 4"))
             .addOption(one("steps", "STEPS", "of each measurement; default 30"))
-            .addOption(flag("insecure", "plain text in place of TLS 1.3")),
+            .addOption(flag("insecure", "plain text instead of TLS 1.3")),
         arguments ->
             new WireBenchmark(!arguments.has("insecure"))
                 .run(

@@ -25,7 +25,7 @@ final class CloudHelp {
     }
     return HelpText.of(
         width,
-        "cloud VERB CONFIG [options]",
+        "garrison cloud VERB CONFIG [options]",
         verbs + "\nOptions:",
         OptionSet.withHelp().options(),
         FOOTER);

@@ -17,8 +17,8 @@ enum Verb {
   LAUNCH(
       "CONFIG",
       "asks Amazon for the machines that are missing, and waits until they run",
-      "Says first what it will ask for and what that costs. Given again, it asks for nothing twice.",
-      options -> options.flag("yes", "do not ask before it costs money")),
+      "First shows the request and its cost. Repeating the command launches no duplicates.",
+      options -> options.flag("yes", "launch without asking for confirmation")),
 
   /** Shows machines. */
   LIST("CONFIG", "shows the cluster's machines", "", options -> {}),
@@ -27,33 +27,33 @@ enum Verb {
   GET_HOSTS(
       "CONFIG",
       "writes the machines' addresses into a file, the master's first",
-      "The file is for bin/deploy --cluster @hosts_address.",
+      "The file is for garrison deploy --cluster @hosts_address.",
       options -> {
-        options.flag("private", "addresses by which the machines reach each other; the default");
-        options.flag("public", "addresses by which all others reach them");
+        options.flag("private", "private addresses, for use within the cluster; the default");
+        options.flag("public", "public addresses");
         options.one("out", "FILE", "another file than hosts_address");
       }),
 
   /** Runs a command. */
   RUN_COMMAND(
       "CONFIG COMMAND",
-      "runs a command on all machines at a time, over SSH",
-      "Every line that a machine says stands behind its address. Ctrl-C ends the connections; what"
-          + " runs on the machines may go on.",
+      "runs a command on all machines in parallel, over SSH",
+      "Each line of output is prefixed with its machine's address. Ctrl-C ends the"
+          + " connections; the commands may keep running.",
       Verb::ssh),
 
   /** Ends Garrison's processes. */
   KILL(
       "CONFIG",
       "ends Garrison's processes on the machines; the machines stay",
-      "Only processes of the user that it comes as. They have 30 s to end in order. A bin/deploy"
-          + " that runs elsewhere starts its nodes again: end that one first.",
+      "Only the SSH user's processes. They have 30 s to shut down gracefully. A garrison"
+          + " deploy that runs elsewhere starts its nodes again: end that one first.",
       Verb::ssh),
 
   /** Ends machines. */
   SHUTDOWN(
       "CONFIG",
-      "ends the cluster's machines for good, and no others",
+      "terminates the cluster's machines, and no others",
       "What is on their disks is lost.",
       options -> options.flag("yes", "do not ask before"));
 
@@ -74,7 +74,7 @@ enum Verb {
 
   private static void ssh(OptionSet options) {
     options.one("on", "MACHINES", "only on these: ids, addresses, master, worker, with commas");
-    options.flag("private", "by private addresses: from a machine in the same network of Amazon's");
+    options.flag("private", "use private addresses, from a machine in the same VPC");
     options.one("ssh", "PROGRAM", "the SSH client; default ssh");
   }
 

@@ -58,7 +58,7 @@ class MainTest {
     System.setProperty(WIDTH, "40");
     try {
       Outcome help = cloud(verb.toString(), "--help");
-      assertTrue(help.out().startsWith("usage: cloud " + verb + " CONFIG"), help.out());
+      assertTrue(help.out().startsWith("usage: garrison cloud " + verb + " CONFIG"), help.out());
       assertTrue(help.out().lines().allMatch(line -> line.length() <= 40), help.out());
     } finally {
       System.clearProperty(WIDTH);

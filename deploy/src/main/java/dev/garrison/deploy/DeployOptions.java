@@ -74,7 +74,7 @@ final class DeployOptions {
         "where hosts keep the distribution; %h is the host; default ~/.cache/garrison");
     set.one(
         "require", "all|quorum", "nodes that must come up: all, or most of every job; default all");
-    set.flag("no-restart", "do not start a node again that has ended");
+    set.flag("no-restart", "do not restart a node that has exited");
     set.many("env", "NAME=VALUE", "environment variables of the nodes");
     set.many(
         "plugins",

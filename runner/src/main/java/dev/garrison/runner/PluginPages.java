@@ -10,6 +10,7 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Provided;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Caution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,10 @@ final class PluginPages {
   private static String page(PluginKind<?> kind, PluginDescription plugin) {
     StringBuilder page = new StringBuilder();
     page.append("%s (%s)%n  %s%n".formatted(plugin.name(), kind.name(), plugin.summary()));
+    Caution caution = plugin.type().getAnnotation(Caution.class);
+    if (caution != null) {
+      page.append("  caution: %s%n".formatted(caution.value()));
+    }
     if (!plugin.aliases().isEmpty()) {
       page.append("  also called: %s%n".formatted(String.join(", ", plugin.aliases())));
     }

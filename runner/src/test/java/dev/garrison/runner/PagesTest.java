@@ -10,6 +10,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The pages of the command line. */
@@ -80,6 +81,21 @@ class PagesTest {
         assertTrue(outcome.out().contains("  paper: "), name);
       }
     }
+  }
+
+  @Test
+  void theShortHelpRefersOnlyToOptionsThatItLists() {
+    String help = Runs.run("--help").out();
+    assertTrue(help.contains("--from <"), help);
+    Pattern.compile("same as (--\\S+)")
+        .matcher(help)
+        .results()
+        .forEach(alias -> assertTrue(help.contains(alias.group(1) + " <"), alias.group()));
+  }
+
+  @Test
+  void aDescriptionHasThePluginsCaution() {
+    assertTrue(Runs.run("--describe", "condense").out().contains("  caution: It trusts"));
   }
 
   @Test

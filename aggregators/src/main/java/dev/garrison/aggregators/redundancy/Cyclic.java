@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "cyclic",
-    summary = "2s+1 batches per worker in one coded row, for the rule decode (DRACO)",
+    summary = "2s+1 batches per worker in one coded proposal, for the rule decode (DRACO)",
     paper = "Chen et al. 2018, DRACO, ICML")
 public final class Cyclic implements BatchAssignment {
   private final int colluding;
@@ -26,12 +26,11 @@ public final class Cyclic implements BatchAssignment {
    * @param plain whether to send a row per batch
    */
   public Cyclic(
-      @Arg(name = "s", value = "2", min = 1, help = "Byzantine workers that it stands")
-          int colluding,
+      @Arg(name = "s", value = "2", min = 1, help = "Byzantine workers tolerated") int colluding,
       @Arg(
               name = "plain",
               value = "false",
-              help = "whether workers send a row per batch, for a vote")
+              help = "whether workers send a proposal per batch, for a vote")
           boolean plain) {
     this.colluding = colluding;
     this.plain = plain;

@@ -38,7 +38,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "decode",
-    summary = "the mean of all batches from coded rows; needs --assignment cyclic",
+    summary = "the mean of all batches from coded proposals; needs --assignment cyclic",
     paper = "Chen et al. 2018, DRACO, ICML")
 public final class Decode implements Aggregator {
   private static final int VECTORS = 4;

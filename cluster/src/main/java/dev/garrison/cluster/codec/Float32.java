@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /** Lossless: four bytes per coordinate, in little-endian order. Immutable, any thread. */
-@Plugin(name = "float32", summary = "every bit as it is: 32 bits per coordinate")
+@Plugin(name = "float32", summary = "uncompressed: 32 bits per coordinate")
 public final class Float32 implements Codec {
   /** The codec. */
   public Float32() {}

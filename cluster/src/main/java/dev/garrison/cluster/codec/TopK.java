@@ -13,7 +13,7 @@ import java.util.Arrays;
  */
 @Plugin(
     name = "top-k",
-    summary = "the largest coordinates; a worker adds the rest to its next proposal",
+    summary = "the largest coordinates; error feedback adds the rest to the next proposal",
     paper = "Stich et al. 2018, Sparsified SGD with Memory, NeurIPS")
 public final class TopK extends SparseCodec {
   /** Above a half, the indices would cost more than is saved. */

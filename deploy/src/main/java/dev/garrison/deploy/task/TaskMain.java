@@ -17,9 +17,10 @@ import java.io.IOException;
 /** The program that every rank of a job runs. Rank 0 ends with the runner's status. */
 public final class TaskMain {
   private static final String HEADER =
-      "Runs as one process of srun, mpirun or Kubernetes. Rank 0 is the parameter server, every"
-          + " other rank a node. Takes the options of bin/runner but --server. With TF_CONFIG, --credentials names the"
-          + " folder with this slot's file.\n\nFurther options:";
+      "Runs as one process of srun, mpirun or Kubernetes. Rank 0 is the parameter server,"
+          + " every other rank a node. Takes the options of garrison train except --server."
+          + " With TF_CONFIG, --credentials names the folder with this slot's file.\n\nFurther"
+          + " options:";
 
   private TaskMain() {}
 
@@ -40,7 +41,7 @@ public final class TaskMain {
       System.out.print(
           HelpText.of(
               Terminal.pageWidth(),
-              "srun bin/garrison-task [options]",
+              "srun garrison task [options]",
               HEADER,
               TaskRequest.options().options(),
               ""));

@@ -57,7 +57,7 @@ record TaskRequest(
     set.one(
         RENDEZVOUS,
         "DIR",
-        "folder that all ranks see, in which they make one to meet; default: the working folder");
+        "shared folder in which the ranks find each other; default: the working folder");
     set.one(
         LEASE,
         "SECONDS",

@@ -10,7 +10,7 @@ import dev.garrison.experiments.datasets.GaussianClusters;
 /** Synthetic classes of several Gaussian clusters each. Immutable, any thread. */
 @Plugin(
     name = "blobs",
-    summary = "synthetic classes, each of several Gaussian clusters; own model mlp")
+    summary = "synthetic classes, each of several Gaussian clusters; default model mlp")
 public final class Blobs extends DatasetExperiment {
   /**
    * @param options the user's choices
@@ -26,7 +26,7 @@ public final class Blobs extends DatasetExperiment {
       @ArgGroup Options options,
       @Arg(name = "clusters", value = "30", min = 2, max = 10_000, help = "number of clusters")
           int clusters,
-      @Arg(name = "features", value = "64", min = 1, max = 10_000, help = "values of an example")
+      @Arg(name = "features", value = "64", min = 1, max = 10_000, help = "features per example")
           int features,
       @Arg(name = "classes", value = "10", min = 2, max = 10_000, help = "number of classes")
           int classes,
@@ -36,7 +36,7 @@ public final class Blobs extends DatasetExperiment {
               min = 0,
               help = "how far apart the clusters are, in standard deviations of an example")
           double spread,
-      @Arg(name = "data-seed", value = "1", help = "seed of the data, apart from the run's")
+      @Arg(name = "data-seed", value = "1", help = "seed of the data, independent of the run's")
           long dataSeed,
       PluginRegistry registry) {
     super(

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Small photographs of ten kinds of things, from files or downloaded. Immutable, any thread. */
 @Plugin(
     name = "cifar10",
-    summary = "32x32 colour photographs of ten kinds, downloaded if not found; own model cnn",
+    summary = "32x32 colour photographs in ten classes, downloaded if not found; default model cnn",
     paper = "Krizhevsky 2009, Learning Multiple Layers of Features from Tiny Images")
 public final class Cifar10 extends DatasetExperiment {
   /** How {@code data-dir} is explained. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Small photographs of a hundred kinds of things, as {@link Cifar10}. Immutable, any thread. */
 @Plugin(
     name = "cifar100",
-    summary = "32x32 colour photographs of a hundred kinds, downloaded if not found; own model cnn",
+    summary = "32x32 colour photographs in 100 classes, downloaded if not found; default model cnn",
     paper = "Krizhevsky 2009, Learning Multiple Layers of Features from Tiny Images")
 public final class Cifar100 extends DatasetExperiment {
   /**
@@ -26,10 +26,7 @@ public final class Cifar100 extends DatasetExperiment {
       @ArgGroup Options options,
       @ArgGroup ImageOptions images,
       @Arg(name = "data-dir", help = Cifar10.DATA_DIR) Optional<Path> dataDir,
-      @Arg(
-              name = "labels",
-              value = "fine",
-              help = "fine: the hundred kinds; coarse: twenty groups of five kinds each")
+      @Arg(name = "labels", value = "fine", help = "fine: 100 classes; coarse: 20 superclasses")
           CifarLabels labels,
       PluginRegistry registry) {
     super(

@@ -10,8 +10,8 @@ import dev.garrison.experiments.datasets.CsvTable;
 @Plugin(
     name = "csv",
     summary =
-        "the user's own table (CSV), a class or a value to tell; own model logistic, for values"
-            + " linregnet")
+        "the user's own table (CSV), for classification or regression; default model"
+            + " logistic, for values linregnet")
 public final class Csv extends DatasetExperiment {
   /**
    * @param options the user's choices

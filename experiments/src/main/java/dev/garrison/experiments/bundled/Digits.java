@@ -8,7 +8,7 @@ import dev.garrison.experiments.datasets.DrawnDigits;
 /** Drawn digits: needs no files and no network. Immutable, any thread. */
 @Plugin(
     name = "digits",
-    summary = "28x28 images of ten digits drawn on the spot; needs no files; own model cnn")
+    summary = "28x28 synthetic images of ten digits; needs no files; default model cnn")
 public final class Digits extends DatasetExperiment {
   /**
    * @param options the user's choices

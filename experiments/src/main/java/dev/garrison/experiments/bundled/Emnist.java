@@ -13,7 +13,8 @@ import java.util.Optional;
 @Plugin(
     name = "emnist",
     summary =
-        "28x28 images of handwritten digits and letters, downloaded if not found; own model mlp",
+        "28x28 images of handwritten digits and letters, downloaded if not found; default"
+            + " model mlp",
     paper = "Cohen et al. 2017, EMNIST: an Extension of MNIST to Handwritten Letters")
 public final class Emnist extends DatasetExperiment {
   /**

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Pieces of clothing in MNIST's format, from files or downloaded. Immutable, any thread. */
 @Plugin(
     name = "fashion-mnist",
-    summary = "28x28 images of clothes of ten kinds, downloaded if not found; own model mlp",
+    summary = "28x28 images of clothes in ten classes, downloaded if not found; default model mlp",
     paper =
         "Xiao et al. 2017, Fashion-MNIST: a Novel Image Dataset for Benchmarking Machine Learning"
             + " Algorithms")

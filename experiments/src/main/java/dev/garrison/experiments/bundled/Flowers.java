@@ -15,8 +15,8 @@ import java.util.Optional;
 @Plugin(
     name = "flowers",
     summary =
-        "3,670 photos of five kinds of flowers, downloaded if not found, read while training; own"
-            + " model resnet18")
+        "3,670 photos of five kinds of flowers, downloaded if not found, read while"
+            + " training; default model resnet18")
 public final class Flowers extends DatasetExperiment {
   /**
    * @param options the user's choices

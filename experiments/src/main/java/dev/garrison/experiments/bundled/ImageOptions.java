@@ -14,7 +14,8 @@ public record ImageOptions(
     @Arg(
             name = "augment",
             value = "standard",
-            help = "standard: training images are moved and mirrored at random; none: they are not")
+            help =
+                "standard: training images are shifted and flipped at random; none: they are not")
         Augment augment,
     @Arg(
             name = "preprocessing",

@@ -16,7 +16,8 @@ import java.util.Optional;
 @Plugin(
     name = "imagenet",
     summary =
-        "colour images in class folders or TFRecord files, read while training; own model resnet18",
+        "colour images in class folders or TFRecord files, read while training; default"
+            + " model resnet18",
     paper = "Russakovsky et al. 2015, ImageNet Large Scale Visual Recognition Challenge")
 public final class Imagenet extends DatasetExperiment {
   /**

@@ -8,7 +8,9 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.datasets.SyntheticRegression;
 
 /** A synthetic linear regression on 20 features, one real value. Immutable, any thread. */
-@Plugin(name = "linreg", summary = "y = x.w0 + noise on 20 synthetic features; own model linregnet")
+@Plugin(
+    name = "linreg",
+    summary = "y = x.w0 + noise on 20 synthetic features; default model linregnet")
 public final class Linreg extends DatasetExperiment {
   /**
    * @param options the user's choices
@@ -17,7 +19,7 @@ public final class Linreg extends DatasetExperiment {
    */
   public Linreg(
       @ArgGroup Options options,
-      @Arg(name = "data-seed", value = "1", help = "seed of the data, apart from the run's")
+      @Arg(name = "data-seed", value = "1", help = "seed of the data, independent of the run's")
           long dataSeed,
       PluginRegistry registry) {
     super(

@@ -10,7 +10,7 @@ import dev.garrison.experiments.datasets.SyntheticRegression;
 /** A synthetic logistic regression on 20 features, two classes. Immutable, any thread. */
 @Plugin(
     name = "logreg",
-    summary = "y ~ Bernoulli(sigmoid(x.w0)) on 20 synthetic features; own model logregnet")
+    summary = "y ~ Bernoulli(sigmoid(x.w0)) on 20 synthetic features; default model logregnet")
 public final class Logreg extends DatasetExperiment {
   /**
    * @param options the user's choices
@@ -19,7 +19,7 @@ public final class Logreg extends DatasetExperiment {
    */
   public Logreg(
       @ArgGroup Options options,
-      @Arg(name = "data-seed", value = "1", help = "seed of the data, apart from the run's")
+      @Arg(name = "data-seed", value = "1", help = "seed of the data, independent of the run's")
           long dataSeed,
       PluginRegistry registry) {
     super(

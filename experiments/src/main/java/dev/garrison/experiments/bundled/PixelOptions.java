@@ -12,9 +12,13 @@ import dev.garrison.experiments.datasets.Split;
  * @param std more than 0
  */
 public record PixelOptions(
-    @Arg(name = "mean", value = "0", help = "what is taken off every pixel, which is in [0, 1]")
+    @Arg(name = "mean", value = "0", help = "mean subtracted from every pixel, which is in [0, 1]")
         double mean,
-    @Arg(name = "std", value = "1", min = 1e-6, help = "what every pixel is then divided by")
+    @Arg(
+            name = "std",
+            value = "1",
+            min = 1e-6,
+            help = "standard deviation by which every pixel is then divided")
         double std) {
   Split of(Split split) {
     return mean == 0 && std == 1

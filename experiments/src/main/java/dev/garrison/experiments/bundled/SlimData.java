@@ -15,7 +15,8 @@ import java.util.Optional;
 @Plugin(
     name = "slim-data",
     summary =
-        "images in TFRecord files as TF-Slim writes them, read while training; own model resnet18")
+        "images in TFRecord files as TF-Slim writes them, read while training; default"
+            + " model resnet18")
 public final class SlimData extends DatasetExperiment {
   /**
    * @param options the user's choices

@@ -12,8 +12,8 @@ import java.util.Optional;
 @Plugin(
     name = "svhn",
     summary =
-        "32x32 colour images of digits of house numbers, downloaded if not found; own model"
-            + " cnn",
+        "32x32 colour images of digits of house numbers, downloaded if not found; default"
+            + " model cnn",
     paper =
         "Netzer et al. 2011, Reading Digits in Natural Images with Unsupervised Feature Learning")
 public final class Svhn extends DatasetExperiment {

@@ -8,7 +8,9 @@ import dev.garrison.experiments.datasets.TextFiles;
 import java.nio.file.Path;
 
 /** Tells the next byte of a text, at every position of an example. Immutable, any thread. */
-@Plugin(name = "text", summary = "tells the next byte of a text of yours; own model char-gru")
+@Plugin(
+    name = "text",
+    summary = "predicts the next byte of a text of yours; default model char-gru")
 public final class Text extends DatasetExperiment {
   /**
    * @param options the user's choices

@@ -21,9 +21,7 @@ import java.util.OptionalDouble;
  */
 public record CsvChoices(
     @Arg(name = "file", help = "the table: a row per line, UTF-8") Path file,
-    @Arg(
-            name = "label",
-            help = "column to tell from the others: its name, its number from 0 on, or last")
+    @Arg(name = "label", help = "column to predict: its name, its number from 0 on, or last")
         String label,
     @Arg(
             name = "header",
@@ -36,12 +34,12 @@ public record CsvChoices(
             name = "test-share",
             min = 0.01,
             max = 0.99,
-            help = "share of the rows that are for tests, drawn at random; unset: 0.2")
+            help = "share of the rows held out for testing, drawn at random; unset: 0.2")
         OptionalDouble testShare,
     @Arg(
             name = "data-seed",
             value = "1",
-            help = "draws the rows for tests, apart from the run's seed")
+            help = "seed of the test split, independent of the run's seed")
         long dataSeed,
     @Arg(
             name = "task",

@@ -30,7 +30,7 @@ import org.tensorflow.types.TFloat32;
  */
 @Plugin(
     name = "char-gru",
-    summary = "A gated recurrent unit that tells the next character",
+    summary = "A gated recurrent unit that predicts the next character",
     paper = "Cho et al. 2014, Learning Phrase Representations using RNN Encoder-Decoder, EMNLP")
 public final class CharGru implements Model {
   private final int units;

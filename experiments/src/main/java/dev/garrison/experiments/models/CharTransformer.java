@@ -22,7 +22,7 @@ import org.tensorflow.types.TFloat32;
  */
 @Plugin(
     name = "char-transformer",
-    summary = "A small transformer that tells the next character",
+    summary = "A small transformer that predicts the next character",
     paper = "Vaswani et al. 2017, Attention Is All You Need, NeurIPS")
 public final class CharTransformer implements Model {
   private static final int WIDER = 4;

@@ -17,7 +17,7 @@ import dev.garrison.experiments.models.ResidualStages.Block;
 @Plugin(
     name = "cifar-resnet",
     aliases = "cifar-resnet{depth}",
-    summary = "ResNets with a beginning for small images: cifar-resnet18, 34, 50, 101, 152",
+    summary = "ResNets with a stem for small images: cifar-resnet18, 34, 50, 101, 152",
     paper = "He, Zhang, Ren and Sun, CVPR 2016; this form: Rajput et al., NeurIPS 2019, DETOX")
 public final class CifarResnet extends AveragedModel {
   private static final ImmutableMap<Integer, ResidualStages> STAGES =

@@ -34,7 +34,8 @@ public final class Gossipnet extends LayeredModel {
               name = "pytorch-seed",
               min = 0,
               help =
-                  "take the first weights and unchanging masks that PyTorch draws with this seed; unset: our own")
+                  "take the initial weights and unchanging masks that PyTorch draws with this seed;"
+                      + " unset: our own")
           OptionalInt torchSeed) {
     if (masks.isPresent() && torchSeed.isPresent()) {
       throw new IllegalArgumentException("masks, pytorch-seed: give one of the two, not both");

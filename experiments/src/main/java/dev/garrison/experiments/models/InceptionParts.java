@@ -28,7 +28,7 @@ public record InceptionParts(
             value = "0.9997",
             min = 0,
             max = 1,
-            help = "how much of a running average stays at a step, below 1")
+            help = "decay of batch normalization's running averages, below 1")
         double decay) {
   private static final float EPSILON = 0.001f;
   private static final float SHARE = 0.4f;

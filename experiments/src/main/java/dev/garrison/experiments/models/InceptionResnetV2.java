@@ -25,10 +25,7 @@ public final class InceptionResnetV2 extends AveragedModel {
    */
   public InceptionResnetV2(
       @ArgGroup InceptionParts parts,
-      @Arg(
-              name = "aux",
-              value = "true",
-              help = "whether outputs in the middle of the net are trained too")
+      @Arg(name = "aux", value = "true", help = "whether to train the auxiliary classifier too")
           boolean auxiliary) {
     super(parts.decay());
     this.parts = parts;

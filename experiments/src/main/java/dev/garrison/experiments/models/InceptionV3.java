@@ -34,10 +34,7 @@ public final class InceptionV3 extends AveragedModel {
    */
   public InceptionV3(
       @ArgGroup InceptionParts parts,
-      @Arg(
-              name = "aux",
-              value = "true",
-              help = "whether outputs in the middle of the net are trained too")
+      @Arg(name = "aux", value = "true", help = "whether to train the auxiliary classifier too")
           boolean auxiliary) {
     super(parts.decay());
     this.parts = parts;

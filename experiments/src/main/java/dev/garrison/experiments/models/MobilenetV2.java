@@ -75,7 +75,7 @@ public final class MobilenetV2 extends AveragedModel {
               value = "0.997",
               min = 0,
               max = 1,
-              help = "how much of a running average stays at a step, below 1")
+              help = "decay of batch normalization's running averages, below 1")
           double decay) {
     super(decay);
     this.width = Choice.of("width", width, WIDTHS);

@@ -13,7 +13,7 @@ import dev.garrison.core.Plugin;
 @Plugin(
     name = "resnet_v2",
     aliases = "resnet_v2_{depth}",
-    summary = "TF-Slim's ResNets that normalize first: resnet_v2_50, 101, 152, 200",
+    summary = "TF-Slim's ResNets with pre-activation: resnet_v2_50, 101, 152, 200",
     paper = "He, Zhang, Ren and Sun, ECCV 2016, Identity Mappings; this form: TF-Slim")
 public final class ResnetV2 extends AveragedModel {
   private final SlimResnetParts parts;

@@ -24,7 +24,7 @@ public record SlimResnetParts(
             value = "0.997",
             min = 0,
             max = 1,
-            help = "how much of a running average stays at a step, below 1")
+            help = "decay of batch normalization's running averages, below 1")
         double decay) {
   /** Units of each block, by depth. */
   static final ImmutableMap<Integer, ImmutableList<Integer>> UNITS =

@@ -13,5 +13,5 @@ public record TorchAverages(
             value = "0.9",
             min = 0,
             max = 1,
-            help = "how much of a running average stays at a step, below 1")
+            help = "decay of batch normalization's running averages, below 1")
         double decay) {}

@@ -12,7 +12,7 @@ import org.tensorflow.types.TInt32;
  */
 @Plugin(
     name = "hinge",
-    summary = "for classes: what the right output lacks to be 1 above all others",
+    summary = "for classes: multiclass hinge loss with margin 1",
     paper = "Crammer and Singer 2001, On the Algorithmic Implementation of Multiclass SVMs")
 public final class Hinge implements Objective {
   /** No arguments. */

@@ -21,11 +21,7 @@ public final class Huber implements Objective {
    * @param delta error from which on the loss is a straight line
    */
   public Huber(
-      @Arg(
-              name = "delta",
-              value = "1",
-              min = 1e-6,
-              help = "error from which on the loss is a straight line")
+      @Arg(name = "delta", value = "1", min = 1e-6, help = "error beyond which the loss is linear")
           float delta) {
     this.delta = delta;
   }

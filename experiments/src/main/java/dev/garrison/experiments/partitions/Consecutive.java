@@ -19,7 +19,7 @@ public final class Consecutive extends Reordered {
    * @param of shares out the examples
    */
   public Consecutive(
-      @Arg(name = "of", value = "iid", help = "how the examples are shared out") PluginSpec of,
+      @Arg(name = "of", value = "iid", help = "the underlying partition") PluginSpec of,
       PluginRegistry registry) {
     super(Partition.create(registry, of), BatchOrder.CONSECUTIVE);
   }

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
  */
 @Plugin(
     name = "dirichlet",
-    summary = "each class shared out in Dirichlet(alpha) proportions: small alpha, unlike workers",
+    summary = "non-i.i.d.: each class is split in Dirichlet(alpha) proportions",
     paper = "Yurochkin et al. 2019, Bayesian Nonparametric Federated Learning of Neural Networks")
 public final class Dirichlet implements Partition {
   private final double alpha;
@@ -35,7 +35,7 @@ public final class Dirichlet implements Partition {
               value = "0.5",
               min = 1e-6,
               max = 1e6,
-              help = "concentration; the smaller, the more unlike the workers")
+              help = "concentration; the smaller, the more heterogeneous the workers' data")
           double alpha) {
     this.alpha = alpha;
   }

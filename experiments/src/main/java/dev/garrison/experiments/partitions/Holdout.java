@@ -34,7 +34,7 @@ public final class Holdout implements Partition {
               max = 1,
               help = "share of the examples that no worker gets")
           double share,
-      @Arg(name = "of", value = "iid", help = "how the examples are shared out") PluginSpec of,
+      @Arg(name = "of", value = "iid", help = "the underlying partition") PluginSpec of,
       PluginRegistry registry) {
     this.share = share;
     this.whole = Partition.create(registry, of);

@@ -17,7 +17,7 @@ public final class Replayed extends Reordered {
    * @param of shares out the examples
    */
   public Replayed(
-      @Arg(name = "of", value = "iid", help = "how the examples are shared out") PluginSpec of,
+      @Arg(name = "of", value = "iid", help = "the underlying partition") PluginSpec of,
       PluginRegistry registry) {
     super(Partition.create(registry, of), BatchOrder.REPLAYED);
   }

@@ -28,8 +28,8 @@ public final class CommandLineOptions {
     set.maybe("list", "KIND", "list every plugin, or those of one kind, and exit");
     set.flag(
         "check-data",
-        "read all of --experiment's data once, name every file that cannot be read, and exit with"
-            + " status 2 if there is any; what else is asked for is not done");
+        "read all of --experiment's data once, name every file that cannot be read, and"
+            + " exit with status 2 if there is any; does not train");
     set.flag(
         "describe-assignment",
         "show which worker computes which batches with --assignment, and how many batches colluding"
@@ -51,11 +51,11 @@ public final class CommandLineOptions {
     set.one(
         "swap-timeout",
         "SECONDS",
-        "with --peers: longest wait for a neighbour, which then is waited for no more until it keeps"
-            + " up again; default 10");
-    set.one("client", "HOST:PORT", "have the run made by a deployed cluster's parameter server");
-    set.maybe("attach", "RUN", "with --client: come back to a run; the latest by default");
-    set.maybe("stop-run", "RUN", "with --client: have a run stop in order; the latest by default");
+        "with --peers: longest wait for a neighbour, which is then skipped until it catches"
+            + " up; default 10");
+    set.one("client", "HOST:PORT", "submit the run to a deployed cluster's parameter server");
+    set.maybe("attach", "RUN", "with --client: reattach to a run; the latest by default");
+    set.maybe("stop-run", "RUN", "with --client: stop a run gracefully; the latest by default");
     plugin(
         "transport",
         "how parameters and proposals travel; default grpc with a cluster, else in-process");
@@ -68,8 +68,8 @@ public final class CommandLineOptions {
     set.one(
         "credentials",
         "DIR",
-        "folder of the clusters' credentials, with --client also of one; default: where bin/deploy"
-            + " puts them");
+        "folder of the clusters' credentials, with --client also of one; default: where"
+            + " garrison deploy puts them");
     set.flag("insecure", "plain text and no credentials; for nodes on this machine only");
     set.one(
         "resync",
@@ -78,11 +78,10 @@ public final class CommandLineOptions {
     set.one(
         "udp", "N", "proposals of the first N workers travel as UDP datagrams, which may be lost");
     set.one(
-        "udp-rate", "BYTES", "most that a node sends as datagrams per second; default 0, no limit");
-    set.one(
-        "udp-fill", "nan|zero|previous", "what stands for coordinates that were lost; default nan");
-    set.flag("MPI", "short for --transport mpi; with bin/deploy or bin/garrison-task");
-    set.one("address-book", "DIR", "where nodes with port 0 are now; bin/deploy prints it");
+        "udp-rate", "BYTES", "maximum bytes of datagrams per node and second; default 0, no limit");
+    set.one("udp-fill", "nan|zero|previous", "replacement for lost coordinates; default nan");
+    set.flag("MPI", "short for --transport mpi; with garrison deploy or garrison task");
+    set.one("address-book", "DIR", "where nodes with port 0 are now; garrison deploy prints it");
   }
 
   private void plugins() {
@@ -99,13 +98,13 @@ public final class CommandLineOptions {
     plugin("assignment", "which worker computes which batches; default distinct");
     plugin(
         "state-aggregator", "rule for the running averages of batch normalization; default median");
-    plugin("trainer", "who has a model and who computes; default parameter-server");
-    plugin("optimizer", "how parameters follow the aggregate; default sgd");
+    plugin("trainer", "training mode; default parameter-server");
+    plugin("optimizer", "update rule applied to the aggregate; default sgd");
     plugin("learning-rate", "a number, or a schedule; default 0.001");
     set.alias("lr", "learning-rate");
-    plugin("codec", "how proposals travel; default float32");
-    plugin("attack", "what the real Byzantine workers do");
-    plugin("local-attack", "what other workers do, each by itself, beside --attack");
+    plugin("codec", "encoding or compression of proposals; default float32");
+    plugin("attack", "attack of the simulated Byzantine workers");
+    plugin("local-attack", "a second attack, by other workers that do not collude");
     set.many(
         "pre-aggregators", "SPEC", "transformations of the proposals before the rule, in order");
     set.many("plugins", "PATH", "jars or class folders with plugins of your own");
@@ -133,7 +132,7 @@ public final class CommandLineOptions {
         "exclude-after",
         "K",
         "with --audit: leave a worker out of the run once it was proven wrong at K steps");
-    set.one("nb-local-byz-workers", "K", "number of workers that --local-attack is in; default 0");
+    set.one("nb-local-byz-workers", "K", "number of workers that run --local-attack; default 0");
     set.one("local-attack-ids", "IDS", "which workers they are; default: chosen by the seed");
     set.one(
         "trusted-workers", "IDS", "workers known to be honest, like 0,3, never drawn as Byzantine");
@@ -144,13 +143,12 @@ public final class CommandLineOptions {
     set.one(
         "local-steps",
         "K",
-        "each worker makes K SGD steps of its own and sends how far they led, in place of a"
-            + " gradient");
-    plugin("local-learning-rate", "schedule of the rate of --local-steps");
+        "each worker makes K local SGD steps and sends the model delta instead of a gradient");
+    plugin("local-learning-rate", "learning rate of --local-steps");
     set.one(
         "participation",
         "M|SHARE",
-        "number of workers, or their share like 0.3, drawn anew for each step; default: all");
+        "client sampling: number of workers per step, or their share like 0.3; default: all");
     set.one(
         "buffer",
         "B",
@@ -159,7 +157,7 @@ public final class CommandLineOptions {
     set.one(
         "max-staleness",
         "STEPS",
-        "with --trainer asynchronous: leave out what was computed at older parameters");
+        "with --trainer asynchronous: drop proposals that are more steps old than this");
     set.one(
         "staleness-power",
         "A",
@@ -172,18 +170,18 @@ public final class CommandLineOptions {
     set.one(
         "round-f",
         "T",
-        "with --participation: Byzantine workers among those drawn that the rule must withstand;"
-            + " default: as many as there may be");
+        "with --participation: Byzantine workers in a sample that the rule must tolerate;"
+            + " default: the worst case");
     set.one(
         "weights",
         "examples|equal",
-        "whether a worker counts as much as it has examples; default equal");
-    set.one("weight-cap", "C", "most that a worker may count with --weights examples");
+        "weight workers by their number of examples, or equally; default equal");
+    set.one("weight-cap", "C", "maximum weight of a worker with --weights examples");
     set.one("worker-momentum", "BETA", "momentum kept by each worker, in [0, 1); default 0");
     set.one(
         "worker-clip",
         "NORM",
-        "workers shorten gradients to this, before their momentum; non-positive for none");
+        "workers clip gradients to this norm, before their momentum; non-positive for none");
     set.one("worker-threads", "T", "TensorFlow threads per logical worker; default 1");
     set.one("aggregation-threads", "T", "threads of the rule; default: one per core");
     set.one(
@@ -209,15 +207,15 @@ public final class CommandLineOptions {
     set.one(
         "until-step",
         "STEPS",
-        "total number of steps, those made before included, in place of --max-step: the same command"
-            + " ends at once when they are done");
-    set.one("max-epoch", "EPOCHS", "additional epochs to perform, in place of --max-step");
+        "total number of steps, including earlier ones, instead of --max-step: the same"
+            + " command ends at once when they are done");
+    set.one("max-epoch", "EPOCHS", "additional epochs to perform, instead of --max-step");
     set.alias("epochs", "max-epoch");
     set.one("l1-regularize", "S", "adds S times the l1 norm to the loss, non-positive for none");
     set.one("l2-regularize", "S", "adds S times the l2 norm to the loss, non-positive for none");
     cadence("evaluation", "evaluate", "about twenty times a run, at even steps");
     set.one("evaluation-epoch", "EPOCHS", "evaluate every so many epochs");
-    set.flag("evaluation-wait", "wait for evaluations rather than put off what cannot keep up");
+    set.flag("evaluation-wait", "wait for slow evaluations instead of postponing them");
     set.one("checkpoint-delta", "STEPS", every("save a checkpoint", "steps") + "; default -1");
     set.one(
         "checkpoint-period", "SECONDS", every("save a checkpoint", "seconds") + "; default 120");
@@ -230,7 +228,7 @@ public final class CommandLineOptions {
   }
 
   private static String every(String verb, String unit) {
-    return verb + " every so many " + unit + ", negative for unused";
+    return verb + " every so many " + unit + ", negative to disable";
   }
 
   private void files() {
@@ -238,14 +236,13 @@ public final class CommandLineOptions {
     set.one(
         "config",
         "FILE",
-        "options in JSON, like those in another run's run.json; what is given beside it counts"
-            + " more");
+        "options in JSON, like those in another run's run.json; the command line takes"
+            + " precedence");
     set.alias("from", "config");
     set.one("checkpoint-dir", "DIR", "the run's folder, '-' for none; default runs/<time>-<names>");
     set.flag(
-        "resume-with-changes",
-        "go on in --checkpoint-dir with other arguments or data than before");
-    set.flag("overwrite", "begin anew in --checkpoint-dir, in the place of the run that is there");
+        "resume-with-changes", "resume in --checkpoint-dir even if arguments or data have changed");
+    set.flag("overwrite", "start over in --checkpoint-dir, replacing the existing run");
     set.one("init-from", "DIR", "start a new run from the weights of this run or export");
     set.one("checkpoint-keep", "K", "how many checkpoints are kept; default 3");
     set.one(
@@ -254,8 +251,11 @@ public final class CommandLineOptions {
         "evaluation-file", "FILE", "where evaluations go, '-' for none; default <run folder>/eval");
     set.one("export-dir", "DIR", "write the trained model as a SavedModel to this new folder");
     set.one(
-        "predictions", "FILE", "write what the trained model says of each test example, as CSV");
-    set.one("record-proposals", "EVERY", "keep all proposals every so many steps, for bin/replay");
+        "predictions",
+        "FILE",
+        "write the trained model's prediction for each test example, as CSV");
+    set.one(
+        "record-proposals", "EVERY", "keep all proposals every so many steps, for garrison replay");
     set.one(
         "record-limit",
         "MB",
@@ -271,7 +271,7 @@ public final class CommandLineOptions {
 
     set.flag("no-wait", "do not wait for a signal before exiting when --server is given");
     set.flag("no-progress", "no progress bar, no progress lines");
-    set.flag("end-with-stdin", "stop in order when standard input ends");
+    set.flag("end-with-stdin", "shut down gracefully when standard input ends");
     set.maybe(
         "trace",
         "FILE",

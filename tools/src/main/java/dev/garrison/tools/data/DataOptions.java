@@ -8,13 +8,14 @@ import org.apache.commons.cli.Options;
 final class DataOptions {
   private static final String USAGE = "garrison data NAME[,KEY:VALUE...] [--check]";
   private static final String HEADER =
-      "Fetches the data of an experiment if need be, and says what they are: how many examples, their"
-          + " shape and classes, where they lie, and a fingerprint that is the same wherever the data"
-          + " are the same. NAME is what bin/runner --experiment takes: mnist, or"
-          + " csv,file:PATH,label:NAME.\n\nOptions:";
+      "Downloads an experiment's data if needed, and describes them: the number of"
+          + " examples, their shape and classes, their location, and a fingerprint that is the"
+          + " same wherever the data are the same. NAME is what garrison train --experiment"
+          + " takes: mnist, or csv,file:PATH,label:NAME.\n\nOptions:";
   private static final String FOOTER =
-      "\nbin/runner --list experiments shows the names. Exit status: 0 done, 1 the machine failed, 2 a"
-          + " mistake in the command, or data that are missing or cannot be read.";
+      "\ngarrison train --list experiments shows the names. Exit status: 0 done, 1 the"
+          + " machine failed, 2 a mistake in the command, or data that are missing or cannot be"
+          + " read.";
 
   private DataOptions() {}
 

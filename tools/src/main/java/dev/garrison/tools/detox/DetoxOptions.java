@@ -19,13 +19,14 @@ final class DetoxOptions {
           "compress-grad");
 
   private static final String HEADER =
-      "Trains with DETOX, DRACO's repetition code or a rule without redundancy, some of the workers"
-          + " being adversaries. First prints the command of bin/runner that does the same."
-          + "\n\nOptions:";
+      "Trains with DETOX, DRACO's repetition code or a rule without redundancy, some of"
+          + " the workers being adversaries. First prints the equivalent garrison train"
+          + " command.\n\nOptions:";
   private static final String FOOTER =
-      "\nbin/evaluate says how good the checkpoints are. The same command goes on where it was"
-          + " stopped. Exit status: 0 done, or ended in order by a signal; 1 the machine failed; 2 a"
-          + " mistake in the command; 3 the model diverged; 130 ended at once by a second Ctrl-C.";
+      "\nbin/evaluate scores the checkpoints. The same command resumes a stopped run."
+          + " Exit status: 0 done, or shut down gracefully on a signal; 1 the machine failed; 2"
+          + " a mistake in the command; 3 the model diverged; 130 ended at once by a second"
+          + " Ctrl-C.";
 
   private final OptionSet set = OptionSet.withHelp();
 
@@ -53,7 +54,7 @@ final class DetoxOptions {
         "PROCESSES",
         "one parameter server and P workers, P + 1 in all; default: as many as --hostfile has"
             + " lines");
-    set.one("num-workers", "P", "the number of workers, in place of -n");
+    set.one("num-workers", "P", "the number of workers, instead of -n");
     set.one(
         "hostfile",
         "FILE",
@@ -67,15 +68,11 @@ final class DetoxOptions {
     set.one(
         "batch-size",
         "B",
-        "examples of a step, for all workers together and each counted once; default 128");
+        "examples of a step, over all workers, not counting redundant copies; default 128");
     set.one("lr", "RATE", "learning rate; default 0.01");
     set.one("momentum", "RHO", "momentum at the server; default 0.5");
-    set.one("max-steps", "N", "steps in all; default 10000");
-    set.one(
-        "epochs",
-        "N",
-        "how often a worker goes through the data at most, if that is over before --max-steps;"
-            + " default 100");
+    set.one("max-steps", "N", "total number of steps; default 10000");
+    set.one("epochs", "N", "maximum number of epochs, if reached before --max-steps; default 100");
     set.one("seed", "S", "seed of every random choice; default 1");
   }
 
@@ -102,9 +99,7 @@ final class DetoxOptions {
     set.one("worker-fail", "Q", "number of adversaries; default 2");
     set.one("err-mode", "NAME", "what they send: rev_grad, constant or random; default rev_grad");
     set.one(
-        "lis-simulation",
-        "simulate",
-        "\"a little is enough\" in place of --err-mode; default None");
+        "lis-simulation", "simulate", "\"a little is enough\" instead of --err-mode; default None");
   }
 
   private void files() {
@@ -113,12 +108,12 @@ final class DetoxOptions {
     set.one(
         "checkpoint-step",
         "K",
-        "go on from this checkpoint, which has to be the latest in --train-dir; default 0");
-    set.flag("overwrite", "begin anew in --train-dir, in the place of the run that is there");
+        "resume from this checkpoint, which has to be the latest in --train-dir; default 0");
+    set.flag("overwrite", "start over in --train-dir, replacing the existing run");
     set.one(
         "data-dir",
         "DIR",
-        "folder of the data's files; default: as for bin/runner, in $GARRISON_DATA_DIR");
+        "folder of the data's files; default: as for garrison train, in $GARRISON_DATA_DIR");
   }
 
   private void withoutEffect() {

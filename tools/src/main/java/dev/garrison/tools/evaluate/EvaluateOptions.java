@@ -7,9 +7,9 @@ import org.apache.commons.cli.Options;
 /** The options of {@code bin/evaluate}: those of DETOX's evaluator, and a few more. */
 final class EvaluateOptions {
   private static final String HEADER =
-      "Evaluates every checkpoint of a run on the test examples, the oldest first, and waits for the"
-          + " next one until the run is over. Runs are those of bin/detox and bin/runner."
-          + "\n\nOptions:";
+      "Evaluates every checkpoint of a run on the test examples, the oldest first, and"
+          + " waits for the next one until the run is over. Runs are those of garrison detox"
+          + " and garrison train.\n\nOptions:";
   private static final String FOOTER =
       "\nPrec@5 is the share of examples whose class is among the five with the greatest outputs. Exit"
           + " status: 0 all is evaluated, or ended by a signal; 1 the machine failed; 2 a mistake in the"

@@ -17,19 +17,20 @@ final class PeerOptions {
       ImmutableSet.of("cuda_device_no", "drop_rate", "last_drop_rate");
 
   private static final String HEADER =
-      "Trains as one node of a network without a server. First prints the command of bin/runner that"
-          + " does the same.\n\nOPTIMIZER is PdmmISVR, AdmmISVR or DSgd; or sgd or adam, for one node"
-          + " alone. NODE is a name in NODE_LIST, whose addresses are in HOSTS.\n\nOptions:";
+      "Trains as one node of a network without a server. First prints the equivalent"
+          + " garrison train command.\n\nOPTIMIZER is PdmmISVR, AdmmISVR or DSgd; or sgd or"
+          + " adam, for one node alone. NODE is a name in NODE_LIST, whose addresses are in"
+          + " HOSTS.\n\nOptions:";
   private static final String FOOTER =
-      "\nThe same command goes on where it was stopped. Exit status: 0 done, or ended in order by a"
-          + " signal; 1 the machine failed; 2 a mistake in the command; 3 the model diverged; 130 ended"
-          + " at once by a second Ctrl-C.";
+      "\nThe same command resumes a stopped run. Exit status: 0 done, or shut down"
+          + " gracefully on a signal; 1 the machine failed; 2 a mistake in the command; 3 the"
+          + " model diverged; 130 ended at once by a second Ctrl-C.";
 
   private PeerOptions() {}
 
   static String help(int width) {
     return HelpText.of(
-        width, "peer " + String.join(" ", OPERANDS) + " [options]", HEADER, all(), FOOTER);
+        width, "garrison peer " + String.join(" ", OPERANDS) + " [options]", HEADER, all(), FOOTER);
   }
 
   static Options all() {
@@ -49,10 +50,10 @@ final class PeerOptions {
     set.one(
         "credentials",
         "DIR",
-        "folder of the clusters' credentials; default: where bin/deploy puts them. Nodes on loopback"
-            + " addresses need none");
+        "folder of the clusters' credentials; default: where garrison deploy puts them."
+            + " Nodes on loopback addresses need none");
     set.one("swap-timeout", "SECONDS", "how long a neighbour may take to answer; default 10");
-    set.flag("overwrite", "begin anew in OUTPUT_DIR, in the place of the run that is there");
+    set.flag("overwrite", "start over in OUTPUT_DIR, replacing the existing run");
     for (String name : WITHOUT_EFFECT) {
       set.one(name, "X", "without effect");
     }

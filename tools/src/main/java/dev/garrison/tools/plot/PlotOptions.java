@@ -7,17 +7,18 @@ import org.apache.commons.cli.Options;
 /** The options of {@code bin/plot}. */
 final class PlotOptions {
   private static final String USAGE =
-      "plot NPROCS DATASET OPTIMIZERS METRICS [options] plot [-i N] [-b N]\n"
-          + "       plot NPROCS DATASET OPTIMIZERS METRICS [options] comparison"
-          + " [--blind-inv-list LIST | --byzantine-list LIST]\n"
-          + "       plot runs DIR... [--metrics LIST] [--labels LIST] [--title TEXT] [--out FILE]\n"
-          + "       plot redteams DIR... [--labels LIST] [--title TEXT] [--out FILE]";
+      "garrison plot runs DIR... [--metrics LIST] [--labels LIST] [--out FILE]\n"
+          + "       garrison plot redteams DIR... [--labels LIST] [--out FILE]\n"
+          + "       garrison plot NPROCS DATASET OPTIMIZERS METRICS plot [-i N] [-b N]\n"
+          + "       garrison plot NPROCS DATASET OPTIMIZERS METRICS comparison"
+          + " [--blind-inv-list LIST | --byzantine-list LIST]";
   private static final String HEADER =
-      "Draws what bin/signsgd has saved: rows are metrics, columns are optimizers. plot: training"
-          + " and test of one setting. comparison: test, for several numbers of adversaries of one"
-          + " kind. runs: any folders that bin/runner or bin/signsgd has filled. redteams: report"
-          + " folders of bin/redteam, a column per defence and a row per attack. OPTIMIZERS, METRICS:"
-          + " between commas, like distsgd,signsgd,signum and acc,loss.\n\nOptions:";
+      "runs: draws the curves of run folders in one figure.\n"
+          + "redteams: draws red teams' reports, a column per defence and a row per attack.\n"
+          + "The last two forms draw the results of garrison signsgd, a row per metric and a column"
+          + " per optimizer. plot shows training and test of one setting; comparison shows the test"
+          + " for several numbers of adversaries of one kind. OPTIMIZERS and METRICS are"
+          + " comma-separated, like distsgd,signsgd,signum and acc,loss.\n\nOptions:";
   private static final String FOOTER =
       "\nWhere runs differ by their seed alone, the mean of all seeds is drawn, and their range as a"
           + " band. Options may also begin with one hyphen, like -net. Exit status:"
@@ -32,7 +33,7 @@ final class PlotOptions {
         "net",
         "NET",
         "linregnet, logregnet, torchnet, mnistnet, resnet18 or resnet50;" + " default mnistnet");
-    all.one("model", "SPEC", "the model that bin/signsgd --model was given");
+    all.one("model", "SPEC", "the model that garrison signsgd --model was given");
     all.one(
         "title",
         "BOOL",
@@ -48,14 +49,14 @@ final class PlotOptions {
         "byzantine-list", "LIST", "comparison: numbers of Byzantine adversaries;" + " default 0");
     all.one("results", "DIR", "folder of the runs' folders; default runs/signsgd");
     for (String filter : RunFilter.NAMES) {
-      all.one(filter, "LIST", "only runs with one of these, where there are several");
+      all.one(filter, "LIST", "only runs with one of these values");
     }
-    all.flag("allow-missing", "draw what is there although runs are missing");
-    all.flag("unfinished", "draw runs that were stopped or go on, too, as far as they are saved");
+    all.flag("allow-missing", "draw the figure even if runs are missing");
+    all.flag("unfinished", "also draw stopped and running runs, as far as they are saved");
     all.one(
         "metrics",
         "LIST",
-        "runs: what is drawn, between commas: acc, loss, training-loss; default all there is");
+        "runs: what is drawn, comma-separated: acc, loss, training-loss; default all there is");
     all.one("xlim", "A,B", "draw steps or epochs A to B only, like 0,50");
     all.flag(
         "log", "losses on a logarithmic axis; default: if the greatest is 100 times the least");
@@ -66,8 +67,8 @@ final class PlotOptions {
     all.one(
         "labels",
         "LIST",
-        "runs, redteams: what they are called, between commas; default: for runs in what they"
-            + " differ, for red teams their folders' names");
+        "runs, redteams: legend labels, comma-separated; default: for runs the settings"
+            + " that differ, for red teams their folders' names");
     all.one(
         "out",
         "FILE",

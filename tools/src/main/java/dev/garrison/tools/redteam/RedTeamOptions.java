@@ -86,10 +86,11 @@ final class RedTeamOptions {
       "Runs every attack, with its search where it has one, against one defence for --max-step"
           + " steps and several seeds, and reports final and best accuracy.\n\nOptions of its own:";
   private static final String FOOTER =
-      "\nThe other options are the runner's, see bin/runner --help; a red team sets --attack itself"
-          + " and its runs write no files. Exit status: 0 done, 1 the worst final accuracy is below"
-          + " --require or the machine failed, 2 a mistake in the command, 130 interrupted (the"
-          + " report has the runs that were done). A run that diverges counts as accuracy 0.";
+      "\nThe other options are the runner's, see garrison train --help; a red team sets"
+          + " --attack itself and its runs write no files. Exit status: 0 done, 1 the worst"
+          + " final accuracy is below --require or the machine failed, 2 a mistake in the"
+          + " command, 130 interrupted (the report has the runs that were done). A run that"
+          + " diverges counts as accuracy 0.";
 
   private RedTeamOptions() {}
 
@@ -117,7 +118,7 @@ final class RedTeamOptions {
   static String help(int width) {
     return HelpText.of(
         width,
-        "redteam --aggregator NAME --nb-workers N --nb-decl-byz-workers F [options]",
+        "garrison redteam --aggregator NAME --nb-workers N --nb-decl-byz-workers F [options]",
         HEADER,
         OptionSet.withHelp().options().addOptions(own()),
         FOOTER);
@@ -127,22 +128,22 @@ final class RedTeamOptions {
     OptionSet own = new OptionSet();
     own.one("seeds", "K", "runs per attack, with seeds S to S + K - 1; default 1");
     own.one("seed", "S", "the first seed; default 1");
-    own.one("require", "ACCURACY", "least final accuracy of any run, in [0, 1]; default 0");
+    own.one("require", "ACCURACY", "minimum final accuracy of any run, in [0, 1]; default 0");
     own.one(
         "attacks",
         "LIST",
-        "attacks between commas, with their arguments, like none,little,z:1.5,empire; none is a run"
-            + " without Byzantine workers; default: none and all there are");
+        "comma-separated attacks, with their arguments, like none,little,z:1.5,empire; none"
+            + " is a run without Byzantine workers; default: none and every attack");
     own.one("nb-real-byz-workers", "B", "workers that attack; default --nb-decl-byz-workers");
     own.one(
         "processes",
         "K|auto",
-        "runs made at once, each in a process of its own; 1 is one after the other in this process;"
-            + " default auto: as many as cores and free memory allow");
+        "parallel runs, each in a process of its own; 1 is one after the other in this"
+            + " process; default auto: as many as cores and free memory allow");
     own.one("report-dir", "DIR", "where tables, picture and page go; default redteam");
     own.flag(
         "overwrite",
-        "begin anew where --report-dir has results; without it runs that are there are kept, and"
+        "start over if --report-dir has results; without it, finished runs are reused, and"
             + " another red team's results are left alone");
     return own.options();
   }

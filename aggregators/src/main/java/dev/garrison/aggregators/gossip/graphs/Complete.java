@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Every node has all others for neighbours. Immutable, any thread. */
-@Plugin(name = "complete", summary = "every node has all others for neighbours")
+@Plugin(name = "complete", summary = "every node is connected to all others")
 public final class Complete implements Topology {
   @Override
   public PeerGraph connect(int nodes, Seed seed) {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "malicious-ring",
-    summary = "a ring of g nodes, and the others hang on them in turn",
+    summary = "a ring of g nodes, and the others attached to them in turn",
     paper =
         "He, Karimireddy, Jaggi 2022, Byzantine-Robust Decentralized Learning via ClippedGossip")
 public final class MaliciousRing implements Topology {

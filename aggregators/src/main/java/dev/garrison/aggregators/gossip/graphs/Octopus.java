@@ -13,7 +13,7 @@ import java.util.List;
  */
 @Plugin(
     name = "octopus",
-    summary = "a complete half, and for each of its nodes one that knows it alone",
+    summary = "a complete half, with a leaf attached to each of its nodes",
     paper = "Wu, Chen, Ling 2023, IOS, IEEE Transactions on Signal Processing")
 public final class Octopus implements Topology {
   @Override

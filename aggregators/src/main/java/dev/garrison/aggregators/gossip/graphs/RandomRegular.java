@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A random graph in which all nodes have the same number of neighbours. Immutable, any thread. */
-@Plugin(
-    name = "random-regular",
-    summary = "a random graph in which every node has so many neighbours")
+@Plugin(name = "random-regular", summary = "a random graph in which every node has the same degree")
 public final class RandomRegular implements Topology {
   private final int degree;
 

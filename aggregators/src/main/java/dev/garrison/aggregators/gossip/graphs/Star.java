@@ -7,7 +7,7 @@ import dev.garrison.core.Seed;
 import java.util.stream.IntStream;
 
 /** Node 0 has all others for neighbours, which have it alone. Immutable, any thread. */
-@Plugin(name = "star", summary = "node 0 has all others for neighbours, which have it alone")
+@Plugin(name = "star", summary = "all other nodes are connected only to node 0")
 public final class Star implements Topology {
   @Override
   public PeerGraph connect(int nodes, Seed seed) {

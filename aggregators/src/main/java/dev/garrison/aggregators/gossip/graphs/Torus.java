@@ -12,7 +12,7 @@ import java.util.List;
  * Nodes in rows and columns, each with four neighbours; the last row touches the first, and so do
  * the columns. Immutable, any thread.
  */
-@Plugin(name = "torus", summary = "rows and columns that touch at their ends: four neighbours each")
+@Plugin(name = "torus", summary = "a grid that wraps around: four neighbours each")
 public final class Torus implements Topology {
   private static final int LEAST = 3;
 
@@ -22,7 +22,8 @@ public final class Torus implements Topology {
    * @param rows at least 3
    */
   public Torus(
-      @Arg(name = "rows", value = "3", min = LEAST, help = "number of rows of nodes") int rows) {
+      @Arg(name = "rows", value = "3", min = LEAST, help = "number of proposals of nodes")
+          int rows) {
     this.rows = rows;
   }
 

@@ -11,7 +11,7 @@ import dev.garrison.core.Seed;
  */
 @Plugin(
     name = "two-castle",
-    summary = "two complete halves; every node knows all of the other half but one",
+    summary = "two complete halves; every node is connected to all of the other half but one",
     paper = "Wu, Chen, Ling 2023, IOS, IEEE Transactions on Signal Processing")
 public final class TwoCastle implements Topology {
   @Override

@@ -11,7 +11,7 @@ import java.util.Arrays;
  */
 @Plugin(
     name = "ios",
-    summary = "without the b messages that are one after the other farthest from the mean",
+    summary = "drops the message farthest from the mean, b times",
     paper = "Wu, Chen, Ling 2023, IOS, IEEE Transactions on Signal Processing")
 public final class Ios implements WeightingRule {
   @Override

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "monna",
-    summary = "nna over the messages that come first, which are drawn",
+    summary = "nna over the first messages to arrive, a random sample",
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning with Linear Gradient Overhead")
 public final class Monna implements WeightingRule {
   /** Which nodes a Byzantine message reaches in time. */

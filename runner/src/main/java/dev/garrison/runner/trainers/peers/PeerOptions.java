@@ -25,8 +25,11 @@ import java.util.OptionalInt;
  * @param replay local steps after which a node starts again with its first batch; empty for never
  */
 public record PeerOptions(
-    @Arg(name = "graph", value = "ring", help = "who talks to whom") PluginSpec graph,
-    @Arg(name = "algorithm", value = "gossip", help = "what nodes make of their neighbours' models")
+    @Arg(name = "graph", value = "ring", help = "communication graph") PluginSpec graph,
+    @Arg(
+            name = "algorithm",
+            value = "gossip",
+            help = "how nodes aggregate their neighbours' models")
         PluginSpec algorithm,
     @Arg(
             name = "weights",
@@ -44,8 +47,8 @@ public record PeerOptions(
             name = "b",
             min = 0,
             help =
-                "Byzantine neighbours that each node stands; unset: --nb-decl-byz-workers, at most"
-                    + " what the algorithm stands there")
+                "Byzantine neighbours that each node tolerates; unset: --nb-decl-byz-workers, at"
+                    + " most what the algorithm tolerates there")
         OptionalInt bound,
     @Arg(
             name = "known-b",
@@ -80,7 +83,7 @@ public record PeerOptions(
             name = "spread",
             value = "0",
             min = 0,
-            help = "how far apart the nodes' first models are: a standard deviation")
+            help = "how far apart the nodes' initial models are: a standard deviation")
         double spread,
     @Arg(
             name = "pytorch-seed",

@@ -43,7 +43,7 @@ import java.util.Set;
  */
 @Plugin(
     name = "peer-to-peer",
-    summary = "no server: every node has a model and talks to its neighbours alone")
+    summary = "no server: every node has a model and communicates only with its neighbours")
 public final class PeerToPeerTrainer implements Trainer {
   private final TrainerParts run;
   private final PeerOptions options;

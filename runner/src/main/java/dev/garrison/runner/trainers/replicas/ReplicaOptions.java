@@ -17,15 +17,10 @@ import java.util.Optional;
 public record ReplicaOptions(
     @Arg(name = "servers", value = "5", min = 2, help = "number of servers, at least 3f + 2")
         int servers,
-    @Arg(
-            name = "f",
-            value = "1",
-            min = 0,
-            help = "number of lying servers that workers and servers stand")
+    @Arg(name = "f", value = "1", min = 0, help = "number of Byzantine servers tolerated")
         int declared,
-    @Arg(name = "lying", value = "0", min = 0, help = "number of servers that really lie")
-        int lying,
-    @Arg(name = "attack", help = "what lying servers send in place of their model")
+    @Arg(name = "lying", value = "0", min = 0, help = "real number of Byzantine servers") int lying,
+    @Arg(name = "attack", help = "what Byzantine servers send instead of their model")
         Optional<PluginSpec> attack,
     @Arg(
             name = "gather",

@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
  */
 @Plugin(
     name = "replicated-servers",
-    summary = "several parameter servers, some of which may lie as well",
+    summary = "several parameter servers, some of which may be Byzantine",
     paper =
         "El-Mhamdi et al. 2020, Genuinely Distributed Byzantine Machine Learning, PODC; Guerraoui et al. 2021, Garfield, DSN")
 public final class ReplicatedServersTrainer implements Trainer {

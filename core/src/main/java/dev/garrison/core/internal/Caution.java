@@ -1,0 +1,16 @@
+package dev.garrison.core.internal;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** What to know before choosing a plugin. {@code --describe} and the reference pages show it. */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Caution {
+  /** One or two sentences. */
+  String value();
+}
