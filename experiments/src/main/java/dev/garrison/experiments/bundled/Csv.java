@@ -1,10 +1,14 @@
 package dev.garrison.experiments.bundled;
 
+import com.google.common.base.Suppliers;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.datasets.CsvChoices;
+import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
+import dev.garrison.experiments.schema.Schema;
+import java.util.function.Supplier;
 
 /** Any table in a file, with a class or a real value to tell. Immutable, any thread. */
 @Plugin(
@@ -13,17 +17,45 @@ import dev.garrison.experiments.datasets.CsvTable;
         "the user's own table (CSV), for classification or regression; default model"
             + " logistic, for values linregnet")
 public final class Csv extends DatasetExperiment {
+  private final Schema schema;
+
   /**
    * @param options the user's choices
    * @param choices what the user says about the table
+   * @param reading how its columns and cells are read
    * @param registry finds model and partition
    */
-  public Csv(@ArgGroup Options options, @ArgGroup CsvChoices choices, PluginRegistry registry) {
+  public Csv(
+      @ArgGroup Options options,
+      @ArgGroup CsvChoices choices,
+      @ArgGroup CsvOptions reading,
+      PluginRegistry registry) {
+    this(options, registry, Suppliers.memoize(() -> CsvTable.read(choices, reading)));
+  }
+
+  /**
+   * With the default reading.
+   *
+   * @deprecated use the constructor that takes {@link CsvOptions}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Csv(Options options, CsvChoices choices, PluginRegistry registry) {
+    this(options, choices, CsvOptions.DEFAULTS, registry);
+  }
+
+  private Csv(Options options, PluginRegistry registry, Supplier<CsvTable> table) {
     super(
         "csv",
         shape -> shape.isClassification() ? "logistic" : "linregnet",
         options,
         registry,
-        () -> CsvTable.load(choices));
+        () -> table.get().split());
+    schema = table.get().schema();
+  }
+
+  @Override
+  public Schema schema() {
+    return schema;
   }
 }

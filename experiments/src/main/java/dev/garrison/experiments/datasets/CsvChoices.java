@@ -2,6 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.tables.TableRequest;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -20,8 +21,12 @@ import java.util.OptionalDouble;
  * @param separator between cells
  */
 public record CsvChoices(
-    @Arg(name = "file", help = "the table: a row per line, UTF-8") Path file,
-    @Arg(name = "label", help = "column to predict: its name, its number from 0 on, or last")
+    @Arg(name = "file", help = "the table: a row per line; may be packed with gzip") Path file,
+    @Arg(
+            name = "label",
+            value = TableRequest.SCHEMAS_LABEL,
+            help =
+                "column to predict: its name, its number from 0 on, or last; required without a schema")
         String label,
     @Arg(
             name = "header",
@@ -51,9 +56,10 @@ public record CsvChoices(
     @Arg(
             name = "missing",
             value = "refuse",
-            help = "empty cells: refuse the table, take the column's mean, or drop their rows")
+            help =
+                "missing cells: refuse the table (or do as a schema says), take the column's mean, or drop their rows")
         Missing missing,
-    @Arg(name = "separator", value = "auto", help = "between cells; auto looks at the first line")
+    @Arg(name = "separator", value = "auto", help = "between cells; auto looks at the first lines")
         Separator separator) {
   private static final double USUAL_TEST_SHARE = 0.2;
 
@@ -83,7 +89,9 @@ public record CsvChoices(
     AUTO,
     COMMA,
     SEMICOLON,
-    TAB
+    TAB,
+    PIPE,
+    SPACE
   }
 
   /** Refuses what would not act. */

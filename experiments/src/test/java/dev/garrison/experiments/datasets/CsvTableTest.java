@@ -152,7 +152,7 @@ class CsvTableTest {
     assertEquals(2, dropped.shape().classes());
     assertEquals(
         "csv: t.csv: line 2: column 0: is empty; fill it in, or say missing:mean or missing:drop"
-            + " (1 more row has a mistake; bin/data --check names them)",
+            + " (1 more row has a mistake; garrison data --check names them)",
         refusal(choices(table, "last")));
   }
 
@@ -206,7 +206,8 @@ class CsvTableTest {
   void everyMistakeHasItsLineAndWhatToDo() throws IOException {
     assertEquals("csv: t.csv: is empty; it needs a row per example", refusal(""));
     assertEquals(
-        "csv: t.csv: line 3: column 0: expected a number, got \"x\"; correct it",
+        "csv: t.csv: line 3: column 0: expected a number, got \"x\"; correct it, or say"
+            + " category:0 or drop:0, or list it in missing-values",
         refusal("1,a", "2,b", "x,a"));
     assertEquals(
         "csv: t.csv: line 1: column 0: expected a number, got \"size\"; correct it, or say"
@@ -254,12 +255,12 @@ class CsvTableTest {
   void testRowsHaveTheColumnsAndClassesOfTheTrainingRows() throws IOException {
     Path train = file("train.csv", "size,kind", "1,a", "2,b");
     assertEquals(
-        "csv: test.csv: line 2: column kind: class \"c\" has no training row; correct it, or add"
-            + " training rows of it",
+        "csv: test.csv: line 2: column kind: class \"c\" is not among the schema's classes, a, b;"
+            + " correct it, or add the class to the training rows or the schema",
         testRefusal(train, file("test.csv", "size,kind", "1,c")));
     assertEquals(
-        "csv: test.csv: line 1: expected the columns' names as in the other file, size,kind, got"
-            + " 1,a; give both the same",
+        "csv: test.csv: lacks the columns size, kind (line 1 names 1, a); give it the columns of"
+            + " the training table",
         testRefusal(train, file("test.csv", "1,a", "2,b")));
   }
 
@@ -289,8 +290,8 @@ class CsvTableTest {
                 .mapToObj(i -> "person" + i + "," + i % 2)
                 .toArray(String[]::new));
     assertEquals(
-        "csv: t.csv: column 0: has 1600 different words, at most 1000 can be inputs; remove the"
-            + " column, or group its words",
+        "csv: t.csv: column 0: has 1600 different words, such as \"person0\", and at most 1000"
+            + " can be inputs; leave it out with drop:0, or group its words",
         message);
   }
 }

@@ -53,14 +53,12 @@ final class ImposedSchema {
                         || file.sample().stream().anyMatch(row -> !row.cell(k).isEmpty()))
             .max()
             .orElse(0);
-    request
-        .label()
-        .ifPresent(
-            label ->
-                check(
-                    names.resolve("label", label, last) == fields.label().position(),
-                    "label:" + label,
-                    file.notes()));
+    String label = request.label();
+    check(
+        label.equals(TableRequest.SCHEMAS_LABEL)
+            || names.resolve("label", label, last) == fields.label().position(),
+        "label:" + label,
+        file.notes());
     request
         .kinds()
         .forEach(

@@ -87,7 +87,12 @@ final class Inference {
                 }
               }
             });
-    return names.resolve("label", request.label().orElseThrow(), last);
+    if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
+      throw notes.refusal(
+          "argument label is missing; name the column to predict with label:NAME or label:last (%s)"
+              .formatted(names.describe()));
+    }
+    return names.resolve("label", request.label(), last);
   }
 
   private void survey() {

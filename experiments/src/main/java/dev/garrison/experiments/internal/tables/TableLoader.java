@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -63,7 +64,8 @@ final class TableLoader {
 
   private TableFile open() {
     List<String> label =
-        request.label().filter(name -> request.format().literal() || !name.equals("last")).stream()
+        Stream.of(request.label())
+            .filter(name -> request.format().literal() || !name.equals("last"))
             .toList();
     return TableFile.open(request.file(), request.format(), label, notes);
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * A table to train on.
  *
  * @param testShare of the rows, unless there is a test file
- * @param label its column's name, position, or {@code last}; absent only with a schema
+ * @param label its column's name, position, {@code last} or {@link #SCHEMAS_LABEL}
  * @param classes whether the label is a class, if the user says
  * @param kinds the columns that the user lists for each kind, as typed
  * @param missingValues what stands for a missing value, if not the usual spellings
@@ -23,10 +23,13 @@ public record TableRequest(
     Optional<Path> testFile,
     double testShare,
     long dataSeed,
-    Optional<String> label,
+    String label,
     Optional<Boolean> classes,
     ImmutableMap<Kind, String> kinds,
     TableInputs.Missing missing,
     Optional<ImmutableList<String>> missingValues,
     boolean scale,
-    Optional<Schema> schema) {}
+    Optional<Schema> schema) {
+  /** Stands for the label that the schema names. */
+  public static final String SCHEMAS_LABEL = "from-schema";
+}
