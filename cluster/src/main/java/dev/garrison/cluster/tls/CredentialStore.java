@@ -7,6 +7,7 @@ import com.google.common.net.HostAndPort;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -87,6 +88,7 @@ public final class CredentialStore {
     if (!Files.isRegularFile(specification)) {
       return Optional.empty();
     }
+    checkFormat(folder);
     try {
       ClusterSpec cluster = ClusterSpec.parse(Files.readString(specification));
       return Optional.of(new CredentialStore(cluster, new PrivateFolder(folder)));
@@ -136,6 +138,7 @@ public final class CredentialStore {
    * @throws UserException if there are none, or they are damaged, expired or readable by others
    */
   public Credentials read(TaskId slot) {
+    checkFormat(folder.path());
     Path file = folder.path().resolve(name(slot));
     Credentials credentials;
     try {
@@ -207,6 +210,8 @@ public final class CredentialStore {
   }
 
   private CertificateAuthority authority() throws IOException {
+    checkFormat(folder.path());
+    folder.writeText(StoredFormat.KEY, StoredFormat.CREDENTIALS.current() + "\n");
     // Every time: a cluster with a name may have moved
     folder.write(SPECIFICATION, (cluster.canonical() + "\n").getBytes(StandardCharsets.UTF_8));
     Optional<byte[]> key = folder.read("authority-key.pem");
@@ -225,6 +230,18 @@ public final class CredentialStore {
     } catch (IllegalArgumentException e) {
       throw new UserException(
           folder.path() + ": " + e.getMessage() + "; remove the folder to start afresh", e);
+    }
+  }
+
+  /** Formats 1 and 2 lack only the mark, and so does a folder into which one file was copied. */
+  private static void checkFormat(Path folder) {
+    Path file = folder.resolve(StoredFormat.KEY);
+    try {
+      if (Files.exists(file)) {
+        StoredFormat.CREDENTIALS.check(file, Files.readString(file).strip());
+      }
+    } catch (IOException e) {
+      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
     }
   }
 

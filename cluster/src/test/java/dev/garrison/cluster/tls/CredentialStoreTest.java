@@ -61,6 +61,32 @@ class CredentialStoreTest {
   }
 
   @Test
+  void anUnmarkedFolderOfAnEarlierReleaseKeepsItsKeys() throws IOException {
+    Credentials issued = store.issue(WORKER);
+    Files.delete(store.folder().resolve("format"));
+    assertEquals(issued, store.read(WORKER));
+    assertTrue(Files.notExists(store.folder().resolve("format")));
+    assertEquals(issued, store.issue(WORKER));
+    assertEquals("3\n", read("format"));
+  }
+
+  @Test
+  void aFolderOfALaterReleaseIsRefusedAndKept() throws IOException {
+    store.issue(WORKER);
+    Files.writeString(store.folder().resolve("format"), "99\n");
+    for (Runnable use :
+        List.<Runnable>of(
+            () -> store.read(WORKER),
+            () -> store.issue(SERVER),
+            store::signer,
+            () -> CredentialStore.of(store.folder()))) {
+      assertTrue(
+          assertThrows(UserException.class, use::run).getMessage().contains("has format 99"));
+    }
+    assertEquals("99\n", read("format"));
+  }
+
+  @Test
   void nothingIsReadableByOthers() throws IOException {
     store.issue(WORKER);
     store.issue(new TaskId("a/b ../c", 1));
@@ -74,6 +100,7 @@ class CredentialStoreTest {
               "authority-key.pem",
               "authority.pem",
               "cluster.json",
+              "format",
               "lock",
               "workers-0.credentials"),
           all.stream().map(file -> file.getFileName().toString()).toList());
