@@ -87,7 +87,7 @@ class SlurmIT extends EngineSuite {
     run("scancel " + job);
     assertEndedInOrder(run);
     String log = Files.readString(folder.resolve("slurm-" + job + ".out"));
-    assertTrue(log.contains("going on from the checkpoint of step " + before), log);
+    assertTrue(log.contains("resuming from the checkpoint of step " + before), log);
     assertFalse(log.contains("sending the distribution"), log);
   }
 

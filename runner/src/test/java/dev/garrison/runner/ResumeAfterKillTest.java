@@ -202,7 +202,7 @@ class ResumeAfterKillTest {
     assertTrue(outcome.err().contains("model.ckpt-60"), outcome.err());
     assertTrue(before < STEPS, "the damage was not noticed");
     assertTrue(
-        outcome.err().contains("going on from the checkpoint of step " + before), outcome.err());
+        outcome.err().contains("resuming from the checkpoint of step " + before), outcome.err());
     assertEquals(STEPS, outcome.result("step"));
     Map<String, float[]> actual = vectors(dir);
     expected.forEach((name, values) -> assertArrayEquals(values, actual.get(name), name));

@@ -140,7 +140,7 @@ class ResumingTest {
             "  --aggregator: average" + then + "median now",
             "  --learning-rate-args: initial-rate:0.1" + then + "initial-rate:0.2 now",
             "  --seed: 0" + then + "3 now",
-            "give what it was made with, name another folder, or go on all the same with"
+            "give what it was made with, name another folder, or resume anyway with"
                 + " --resume-with-changes"),
         refused.err().lines().toList());
     assertEquals(before, content());

@@ -4,12 +4,13 @@ import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Ints;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.MetricsFile;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -36,14 +38,17 @@ public final class RunPage {
   private final Path dir;
   private final JsonObject run;
   private final JsonObject identity;
+  private final boolean earlierFormat;
   private final Map<Integer, BitSet> excluded = new HashMap<>();
   private int steps;
   private long skipped;
 
   private RunPage(Path dir) throws IOException {
     this.dir = dir;
-    this.run = JsonParser.parseString(Files.readString(dir.resolve("run.json"))).getAsJsonObject();
-    this.identity = run.getAsJsonObject("identity");
+    SavedRun saved = SavedRun.read(dir);
+    this.run = saved.json();
+    this.identity = saved.identity();
+    this.earlierFormat = saved.format() < StoredFormat.RUN.current();
     MetricsFile.read(
         dir.resolve("metrics.csv"),
         row -> {
@@ -82,7 +87,13 @@ public final class RunPage {
     workers.table(page);
     SettingsSection.add(page, identity);
     page.heading("To repeat this run");
-    page.paragraph(Html.code(RunOptions.command(OptionValues.of(run.getAsJsonObject("options")))));
+    // The stored options of an earlier release lack the arguments that were added since
+    page.paragraph(
+        Html.code(
+            RunOptions.command(
+                earlierFormat
+                    ? OptionValues.none().with("from", dir)
+                    : OptionValues.of(run.getAsJsonObject("options")))));
     page.heading("Files");
     page.paragraph(
         files(dir)
@@ -131,9 +142,10 @@ public final class RunPage {
   }
 
   private void figures(Html page, RunCurves curves) throws IOException {
-    if (run.has(Provenance.ENDED)) {
-      for (Path file :
-          files(dir.resolve("plots")).filter(one -> one.toString().endsWith(".svg")).toList()) {
+    List<Path> drawn =
+        files(dir.resolve("plots")).filter(one -> one.toString().endsWith(".svg")).toList();
+    if (run.has(Provenance.ENDED) && !(earlierFormat && drawn.isEmpty())) {
+      for (Path file : drawn) {
         page.figure(MoreFiles.getNameWithoutExtension(file), Files.readAllBytes(file));
       }
       return;

@@ -6,6 +6,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.internal.DurableFiles;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -40,7 +41,9 @@ public record RecordedStep(
   /** The folder of these files, in a run's folder. */
   public static final String FOLDER = "proposals";
 
-  private static final int FORMAT = 0x47505231;
+  /** The letters GPR0; the format's version is added. */
+  private static final int MAGIC = 0x47505230;
+
   private static final int CHUNK = 1 << 14;
   private static final Pattern NAME = Pattern.compile("step-(\\d{1,18})\\.gz");
 
@@ -79,7 +82,7 @@ public record RecordedStep(
   }
 
   private void write(DataOutputStream out) throws IOException {
-    out.writeInt(FORMAT);
+    out.writeInt(MAGIC + StoredFormat.PROPOSALS.current());
     out.writeLong(proposals.step());
     out.writeInt(proposals.count());
     out.writeInt(proposals.dimension());
@@ -109,7 +112,9 @@ public record RecordedStep(
   public static RecordedStep read(Path file) throws IOException {
     try (InputStream raw = Files.newInputStream(file);
         DataInputStream in = new DataInputStream(new GZIPInputStream(raw, CHUNK))) {
-      Preconditions.checkArgument(in.readInt() == FORMAT);
+      int version = in.readInt() - MAGIC;
+      Preconditions.checkArgument(version >= 1 && version <= 9);
+      StoredFormat.PROPOSALS.check(file, Integer.toString(version));
       RecordedStep step = read(in, Files.size(file));
       // Gzip checks its sum at the end
       Preconditions.checkArgument(in.read() < 0);

@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.provenance.Provenance;
@@ -18,7 +19,7 @@ import java.util.Optional;
 /** The run's folder, locked against other runs until this is closed. One thread. */
 final class RunFolder implements AutoCloseable {
   /** The file that describes the run. */
-  static final String DESCRIPTION = "run.json";
+  static final String DESCRIPTION = SavedRun.FILE;
 
   private final Outputs wanted;
   private Optional<FolderLock> lock = Optional.empty();
@@ -120,7 +121,7 @@ final class RunFolder implements AutoCloseable {
             "has the results of a run, %s; name another folder, or --overwrite puts this run in its place"
                 .formatted(
                     saving
-                        ? "and no checkpoint to go on from"
+                        ? "and no checkpoint to resume from"
                         : "and with checkpoints off (--checkpoint-delta, --checkpoint-period) this"
                             + " one would spoil them"));
       }

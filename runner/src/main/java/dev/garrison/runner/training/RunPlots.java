@@ -1,16 +1,15 @@
 package dev.garrison.runner.training;
 
-import com.google.gson.JsonParser;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.PlotException;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.records.RunCurves;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +32,7 @@ final class RunPlots {
    */
   static void draw(RunConfig config, Path dir, Path metrics, Optional<Path> evaluations) {
     try {
-      List<RunChange> changes =
-          RunChange.all(
-              JsonParser.parseString(Files.readString(dir.resolve(RunFolder.DESCRIPTION)))
-                  .getAsJsonObject());
+      List<RunChange> changes = SavedRun.read(dir).get(RunChange::all);
       new Plots(folder(dir), title(config) + since(changes), changes)
           .draw(RunCurves.read(metrics, evaluations));
     } catch (PlotException e) {

@@ -16,6 +16,7 @@ import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.EndOfInput;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
@@ -146,7 +147,8 @@ public final class Training implements AutoCloseable {
    * @throws UserException if the configuration is invalid
    */
   public static Training prepare(
-      PluginRegistry registry, RunConfig config, StopSignal stop, int terminalWidth) {
+      PluginRegistry registry, RunConfig asked, StopSignal stop, int terminalWidth) {
+    RunConfig config = UpgradedRun.config(registry, asked);
     Transport transport = transport(registry, config);
     if (config.behaviour().endWithInput()) {
       // Nothing else reads standard input from here on, and the run may begin much later
@@ -171,7 +173,8 @@ public final class Training implements AutoCloseable {
    * @param observer also shows the progress
    */
   public static Training observed(
-      PluginRegistry registry, RunConfig config, StopSignal stop, RunObserver observer) {
+      PluginRegistry registry, RunConfig asked, StopSignal stop, RunObserver observer) {
+    RunConfig config = UpgradedRun.config(registry, asked);
     Transport transport = transport(registry, config);
     return prepare(registry, config, transport, stop, 0, Optional.of(observer));
   }
@@ -255,13 +258,14 @@ public final class Training implements AutoCloseable {
     if (!changes.isEmpty() && !config.resuming().withChanges()) {
       throw inRunDir("the run there is another one:\n  " + String.join("\n  ", changes))
           .withRemedy(
-              "give what it was made with, name another folder, or go on all the same with"
+              "give what it was made with, name another folder, or resume anyway with"
                   + " --resume-with-changes");
     }
     restore(checkpoint, !changes.isEmpty());
     if (observer.isEmpty()) {
-      LOG.info("going on from the checkpoint of step {}", checkpoint.step());
+      LOG.info("resuming from the checkpoint of step {}", checkpoint.step());
     }
+    UpgradedRun.announce(config, before);
     changes.forEach(change -> LOG.warn("changed: {}", change));
     if (!Changes.knowsData(before)) {
       LOG.warn(
@@ -334,9 +338,9 @@ public final class Training implements AutoCloseable {
         && config
             .outputs()
             .runDir()
-            .flatMap(RunFolder::description)
-            .filter(json -> !json.contains('"' + Provenance.ENDED + '"'))
-            .isPresent();
+            .flatMap(SavedRun::findIntact)
+            .filter(SavedRun::hasEnded)
+            .isEmpty();
   }
 
   private boolean isDone() {
@@ -425,7 +429,7 @@ public final class Training implements AutoCloseable {
     try {
       if (!restored && !there.isEmpty()) {
         throw inRunDir(
-            "another run has saved there meanwhile; give the command again to go on from that, or"
+            "another run has saved there meanwhile; give the command again to resume from that, or"
                 + " name another folder");
       }
     } catch (IOException e) {

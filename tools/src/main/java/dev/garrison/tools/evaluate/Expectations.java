@@ -23,7 +23,8 @@ final class Expectations {
     this.registry = registry;
     this.folder = folder;
     this.run = run;
-    this.experiment = registry.spelled(Experiment.KIND, RunConfig.experiment(run.options()));
+    this.experiment =
+        registry.spelled(Experiment.KIND, RunConfig.experiment(run.saved().options(registry)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.garrison.tools.evaluate;
 
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.StopSignal;
@@ -107,8 +108,7 @@ final class Follower implements AutoCloseable {
   private void await() throws InterruptedException {
     String what =
         run.isEmpty()
-            ? "a run in %s, where there is no %s yet"
-                .formatted(request.modelDir(), RunDescription.FILE)
+            ? "a run in %s, where there is no %s yet".formatted(request.modelDir(), SavedRun.FILE)
             : "the next checkpoint";
     if (!what.equals(said)) {
       LOG.info("waiting for {}; Ctrl-C ends this", what);

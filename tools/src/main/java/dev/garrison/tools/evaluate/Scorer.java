@@ -1,6 +1,7 @@
 package dev.garrison.tools.evaluate;
 
 import dev.garrison.core.DataShape;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Evaluation;
@@ -34,21 +35,21 @@ final class Scorer implements AutoCloseable {
    */
   Scorer(EvaluateRequest request, RunDescription run, int threads, StopSignal stop) {
     this.stop = stop;
-    this.registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(run.options()));
+    this.registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(run.saved().options()));
     try {
+      OptionValues options = run.saved().options(registry);
       Expectations.check(request, run, registry);
       this.experiment =
-          Experiment.create(
-              registry, RunConfig.experiment(run.options()), RunConfig.seed(run.options()));
+          Experiment.create(registry, RunConfig.experiment(options), RunConfig.seed(options));
       this.shape = experiment.test().shape();
       if (!shape.isClassification() || experiment.model() instanceof ModelWithGradient) {
         throw UserException.option(
             "model-dir",
             "the run there trains %s, which has no outputs for classes; its own evaluations are in its file eval"
-                .formatted(RunConfig.experiment(run.options())));
+                .formatted(RunConfig.experiment(options)));
       }
       this.batchSize = request.batchSize().orElse(experiment.evalBatchSize());
-      boolean gpu = run.options().has("use-gpu") || run.options().has("reuse-gpu");
+      boolean gpu = options.has("use-gpu") || options.has("reuse-gpu");
       this.replica = new Replica(experiment.model(), shape, new ReplicaOptions(threads, gpu, 0, 0));
     } catch (RuntimeException e) {
       registry.close();

@@ -10,6 +10,7 @@ import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -64,27 +65,8 @@ public final class Replay {
       return 0;
     }
     Path dir = RunFolders.named(arguments);
-    // The folder may be a stranger's, so it chooses neither code nor files nor machines
-    OptionValues run =
-        RunOptions.repeatable(RunFolders.options(dir))
-            .without(RunOptions.ELSEWHERE)
-            .without(
-                Set.of(
-                    "plugins",
-                    "record-proposals",
-                    "record-limit",
-                    "trace",
-                    "step-timeout",
-                    "evaluation-delta",
-                    "evaluation-epoch",
-                    "evaluation-wait",
-                    "summary-delta",
-                    "summary-period",
-                    "checkpoint-delta",
-                    "checkpoint-period",
-                    "checkpoint-keep"))
-            .with("checkpoint-dir", "-");
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(arguments))) {
+      OptionValues run = local(RunOptions.check(SavedRun.read(dir).options(registry)));
       if (!arguments.has("verify")) {
         return new RuleReplay(registry, dir, run, arguments).run(stop);
       }
@@ -96,5 +78,27 @@ public final class Replay {
               });
       return new Verification(registry, dir, run).run(arguments.text("verify").orElseThrow(), stop);
     }
+  }
+
+  /** The folder may be a stranger's, so it chooses neither code nor files nor machines. */
+  private static OptionValues local(OptionValues stored) {
+    return RunOptions.repeatable(RunOptions.anew(stored))
+        .without(RunOptions.ELSEWHERE)
+        .without(
+            Set.of(
+                "plugins",
+                "record-proposals",
+                "record-limit",
+                "trace",
+                "step-timeout",
+                "evaluation-delta",
+                "evaluation-epoch",
+                "evaluation-wait",
+                "summary-delta",
+                "summary-period",
+                "checkpoint-delta",
+                "checkpoint-period",
+                "checkpoint-keep"))
+        .with("checkpoint-dir", "-");
   }
 }

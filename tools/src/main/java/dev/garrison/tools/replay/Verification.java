@@ -1,14 +1,13 @@
 package dev.garrison.tools.replay;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.garrison.core.Failure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.Corrections;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
@@ -25,8 +24,10 @@ import dev.garrison.tools.common.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,24 +52,15 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
     if (!readable || from >= to || to > last) {
       throw UserException.expected("verify", "a stretch within 0.." + last, stretch);
     }
-    JsonObject run =
-        JsonParser.parseString(Files.readString(dir.resolve("run.json"))).getAsJsonObject();
+    SavedRun run = SavedRun.read(dir);
     CheckpointStore store = new CheckpointStore(dir, Integer.MAX_VALUE, 1);
     long start = Objects.requireNonNullElse(store.steps().floor(from), 0L);
-    if (options(run).has("peers")
-        || RunChange.all(run).stream().anyMatch(change -> change.step() >= start)
-        || claimed.higherEntry(start).getValue().checksum().isEmpty()) {
-      throw UserException.option(
-          "verify",
-          stretch,
-          "the steps after the checkpoint of step %d have changed settings, no checksums, or were one peer's; try a later stretch"
-              .formatted(start));
-    }
+    refuseUnverifiable(run, stretch, start, claimed, store.steps());
     System.out.printf(
         "then: Garrison %s (%s), %s%nnow:  Garrison %s (%s), %s%n",
-        run.get("garrison").getAsString(),
-        run.get("git-revision").getAsString(),
-        Provenance.machineText(run.getAsJsonObject("machine")),
+        run.get(json -> json.get("garrison").getAsString()),
+        run.get(json -> json.get("git-revision").getAsString()),
+        run.get(json -> Provenance.machineText(json.getAsJsonObject("machine"))),
         Build.read().version(),
         Build.read().revision(),
         Provenance.machineText(Provenance.machine()));
@@ -81,8 +73,15 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
             .mapToObj(step -> difference(step, claimed.get(step), again.get(step)))
             .flatMap(Optional::stream)
             .findFirst();
+    List<String> corrected = Corrections.since(run.format(), run.identity());
+    if (difference.isPresent() && !corrected.isEmpty()) {
+      throw UserException.option("verify", stretch, "since this run, " + corrected.get(0))
+          .withRemedy("verify it with Garrison " + run.build());
+    }
     for (long step : store.steps().subSet(Math.max(1, start), true, to, true)) {
-      if (difference.isEmpty() && !holds(store, step, claimed)) {
+      if (step == start && step == lastWithoutChecksum(claimed)) {
+        System.out.printf("not checked: the checkpoint of step %d is older than checksums%n", step);
+      } else if (difference.isEmpty() && !holds(store, step, claimed)) {
         difference =
             Optional.of("the checkpoint of step %d is not the model of that step".formatted(step));
       }
@@ -99,8 +98,48 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
     return difference.isPresent() ? Failure.STATUS : 0;
   }
 
-  private static JsonObject options(JsonObject run) {
-    return run.getAsJsonObject(ConfigFile.OPTIONS);
+  /**
+   * @param start the step from which the run would be computed again
+   * @param saved the steps that have a checkpoint
+   */
+  private static void refuseUnverifiable(
+      SavedRun run,
+      String stretch,
+      long start,
+      NavigableMap<Long, StepMetrics> claimed,
+      NavigableSet<Long> saved) {
+    if (run.options().has("peers")) {
+      throw UserException.option("verify", stretch, "one peer's steps depend on its neighbours")
+          .withRemedy("verify a run that has all nodes in one process");
+    }
+    long old = lastWithoutChecksum(claimed);
+    if (start < old) {
+      Long later = saved.ceiling(old);
+      throw UserException.option(
+              "verify",
+              stretch,
+              "steps 1 to %d are older than checksums, so they cannot be verified".formatted(old))
+          .withRemedy(
+              later == null || later >= claimed.lastKey()
+                  ? "resume the run, and verify the new steps"
+                  : "try --verify " + later + "..");
+    }
+    if (run.get(RunChange::all).stream().anyMatch(change -> change.step() >= start)) {
+      throw UserException.option(
+              "verify",
+              stretch,
+              "the steps after the checkpoint of step %d have changed settings".formatted(start))
+          .withRemedy("try a later stretch");
+    }
+  }
+
+  /** The last of the steps that format 1 recorded, at the start of a run; 0 if there are none. */
+  private static long lastWithoutChecksum(NavigableMap<Long, StepMetrics> claimed) {
+    return claimed.values().stream()
+        .takeWhile(row -> row.checksum().isEmpty())
+        .mapToLong(StepMetrics::step)
+        .max()
+        .orElse(0);
   }
 
   private static Optional<String> difference(long step, StepMetrics then, StepMetrics now) {

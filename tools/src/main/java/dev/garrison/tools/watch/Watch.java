@@ -41,7 +41,7 @@ public final class Watch {
           HelpText.of(
               Terminal.pageWidth(),
               "watch DIR",
-              "Shows the run in a folder in the browser, while it goes on. Every user of this machine can open the page.\n\nOptions:",
+              "Shows the run in a folder in the browser, while it trains or afterwards. Every user of this machine can open the page.\n\nOptions:",
               options.options(),
               ""));
       return 0;

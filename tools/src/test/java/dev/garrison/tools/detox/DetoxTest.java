@@ -96,7 +96,7 @@ class DetoxTest {
         earlier.err());
     Outcome latest = run("--max-steps 6 --checkpoint-step 4");
     assertEquals(0, latest.status(), latest.err());
-    assertTrue(latest.err().contains("going on from the checkpoint of step 4"), latest.err());
+    assertTrue(latest.err().contains("resuming from the checkpoint of step 4"), latest.err());
     assertEquals(6, latest.result("step"));
   }
 

@@ -228,7 +228,7 @@ class EvaluateTest {
     Outcome outcome = evaluate(folder);
     assertEquals(2, outcome.status());
     assertEquals(
-        "error: %s: not what bin/runner writes; name another folder\n"
+        "error: %s: damaged, or not a run's; restore it, or name another folder\n"
             .formatted(folder.resolve("run.json")),
         outcome.err());
   }
