@@ -6,6 +6,7 @@ import dev.garrison.runner.figures.Axes;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.Means;
 import dev.garrison.runner.figures.Panel;
+import dev.garrison.tools.internal.EarlierResults;
 import dev.garrison.tools.signsgd.DataName;
 import dev.garrison.tools.signsgd.Method;
 import java.nio.file.Files;
@@ -51,6 +52,11 @@ final class GridFigure {
       columns.add(cells(optimizer));
     }
     refuseMissing(columns);
+    EarlierResults.warnOfMixedRuns(
+        columns.stream()
+            .flatMap(List::stream)
+            .flatMap(curve -> curve.folders().values().stream())
+            .toList());
     ImmutableList.Builder<ImmutableList<Panel>> rows = ImmutableList.builder();
     for (Metric metric : request.metrics()) {
       rows.add(row(metric, columns));

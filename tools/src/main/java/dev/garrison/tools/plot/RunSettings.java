@@ -7,13 +7,9 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.RunChange;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -39,26 +35,21 @@ record RunSettings(
    * @throws UserException if the file has another format
    */
   static RunSettings read(Path folder) {
-    Path file = folder.resolve("run.json");
-    if (!Files.exists(file)) {
-      return new RunSettings(ImmutableMap.of(), ImmutableList.of(), "");
-    }
-    try {
-      JsonObject run = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
-      JsonObject identity = run.getAsJsonObject("identity");
-      Map<String, String> values = new LinkedHashMap<>();
-      identity.entrySet().stream()
-          .filter(setting -> !OF_THE_SEED.contains(setting.getKey()))
-          .forEach(setting -> add(values, setting.getKey(), setting.getValue()));
-      return new RunSettings(
-          ImmutableMap.copyOf(values),
-          RunChange.all(run),
-          OF_THE_SEED.stream().map(name -> name + identity.get(name)).collect(joining()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (JsonParseException | IllegalStateException | NullPointerException e) {
-      throw new UserException(file + ": not what bin/runner writes; move it away", e);
-    }
+    return SavedRun.find(folder)
+        .map(run -> run.get(RunSettings::of))
+        .orElseGet(() -> new RunSettings(ImmutableMap.of(), ImmutableList.of(), ""));
+  }
+
+  private static RunSettings of(JsonObject run) {
+    JsonObject identity = run.getAsJsonObject("identity");
+    Map<String, String> values = new LinkedHashMap<>();
+    identity.entrySet().stream()
+        .filter(setting -> !OF_THE_SEED.contains(setting.getKey()))
+        .forEach(setting -> add(values, setting.getKey(), setting.getValue()));
+    return new RunSettings(
+        ImmutableMap.copyOf(values),
+        RunChange.all(run),
+        OF_THE_SEED.stream().map(name -> name + identity.get(name)).collect(joining()));
   }
 
   private static void add(Map<String, String> values, String name, JsonElement value) {
@@ -69,7 +60,7 @@ record RunSettings(
           .getAsJsonObject("args")
           .entrySet()
           .forEach(arg -> add(values, name + " " + arg.getKey(), arg.getValue()));
-    } else if (name.endsWith("-ids")) {
+    } else if (name.endsWith("-ids") && value.isJsonArray()) {
       values.put(name, Integer.toString(value.getAsJsonArray().size()));
     } else if (value.isJsonArray()) {
       values.put(

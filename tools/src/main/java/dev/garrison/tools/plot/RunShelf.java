@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.records.RunCurves;
+import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ final class RunShelf {
       settings.add(RunSettings.read(folder));
     }
     names = new RunNames(settings);
+    EarlierResults.warnOfMixedRuns(request.folders());
   }
 
   private static RunCurves read(Path folder) {

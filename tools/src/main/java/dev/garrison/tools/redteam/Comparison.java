@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.HeatMap;
+import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,14 @@ public final class Comparison {
    * @throws UserException if a folder has no red team's report
    */
   public static Figure draw(List<Path> folders, List<String> names, String note) {
+    EarlierResults.warnOfMixed(
+        folders.stream()
+            .filter(
+                folder ->
+                    Files.exists(folder.resolve(Report.RUNS))
+                        || Files.exists(folder.resolve(Setting.FILE)))
+            .toList(),
+        folder -> Optional.of(Setting.read(folder).map(Setting::build).orElse("not recorded")));
     List<Column> columns = new ArrayList<>();
     Set<String> attacks = new LinkedHashSet<>();
     for (int i = 0; i < folders.size(); i++) {

@@ -10,6 +10,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +24,8 @@ import java.util.Set;
 /**
  * The completed runs of a red team, in its report folder. Each run is added to {@code redteam.csv}
  * as soon as it ends, so that repeating the command after any interruption makes only the missing
- * runs. The folder is locked until this is closed. Any thread.
+ * runs. Runs of another build are not reused, and move to a subfolder. The folder is locked until
+ * this is closed. Any thread.
  */
 final class KeptTrials implements AutoCloseable {
   private static final String REMEDY =
@@ -35,6 +37,7 @@ final class KeptTrials implements AutoCloseable {
   private final ImmutableList<Trial> found;
   private Optional<FolderLock> lock;
   private boolean open;
+  private Optional<Path> earlier = Optional.empty();
 
   /**
    * Reads the existing runs; writes nothing.
@@ -72,23 +75,21 @@ final class KeptTrials implements AutoCloseable {
   }
 
   private ImmutableList<Trial> find(Plan plan) {
+    Optional<Setting> there = Setting.read(dir);
     if (!Files.exists(file)) {
       return ImmutableList.of();
     }
-    Setting there =
-        Setting.read(dir)
-            .orElseThrow(
-                () ->
-                    new UserException(
-                        "--report-dir %s: holds results of an older Garrison%s"
-                            .formatted(dir, REMEDY)));
-    String differences = setting.get().differences(there);
+    String differences = there.map(other -> setting.get().differences(other)).orElse("");
     if (!differences.isEmpty()) {
       throw new UserException(
           "--report-dir %s: holds results of another red team: %s%s"
               .formatted(dir, differences, REMEDY));
     }
     List<Trial> trials = read();
+    if (there.isEmpty() || !setting.get().isOfSameBuild(there.get())) {
+      earlier = Optional.of(EarlierResults.freeFolder(dir.resolve("earlier")));
+      return ImmutableList.of();
+    }
     Set<TrialKey> planned = new HashSet<>(plan.keys());
     trials.stream()
         .map(Trial::key)
@@ -110,6 +111,11 @@ final class KeptTrials implements AutoCloseable {
       throw new UserException(
           "%s: cannot be read (%s)%s".formatted(file, e.getMessage(), REMEDY), e);
     }
+  }
+
+  /** Where the results of another build go when the first run ends; empty if there are none. */
+  Optional<Path> earlier() {
+    return earlier;
   }
 
   /** The runs that existed before. */
@@ -138,6 +144,9 @@ final class KeptTrials implements AutoCloseable {
     try {
       if (!open) {
         if (found.isEmpty()) {
+          if (earlier.isPresent()) {
+            EarlierResults.copy(Report.files(dir), earlier.get());
+          }
           Report.delete(dir);
           setting.get().write(dir);
         }

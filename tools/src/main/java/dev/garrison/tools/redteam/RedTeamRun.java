@@ -62,6 +62,12 @@ final class RedTeamRun implements AutoCloseable {
     }
     if (!stop.isAsked()) {
       kept.prepare();
+      kept.earlier()
+          .ifPresent(
+              dir ->
+                  err.println(
+                      "another build of Garrison made the results there; running again, and keeping them in "
+                          + dir));
       makeRuns(processes(config));
     }
     return conclusion.draw(tally.trials(), err);
@@ -74,7 +80,7 @@ final class RedTeamRun implements AutoCloseable {
           "attacks: %d, seeds: %d, runs: %d, processes: %d%n",
           plan.attacks().size(), plan.seeds().size(), tally.total(), processes);
       if (tally.done() > 0) {
-        err.printf("%d runs are there already; going on with the others%n", tally.done());
+        err.printf("%d runs are there already; resuming with the others%n", tally.done());
       }
     }
     return processes;

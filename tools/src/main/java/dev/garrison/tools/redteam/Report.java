@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Writes the results of a red team: {@code redteam.csv} with a line per run, {@code
@@ -28,10 +29,15 @@ record Report(Findings findings, String command, DefenceText defence) {
   private static final String SVG = PICTURE + ".svg";
   private static final String PAGE = "redteam.html";
 
+  /** The files that a report may have, that of the runs first. */
+  static List<Path> files(Path dir) {
+    return Stream.of(RUNS, ATTACKS, PNG, SVG, PAGE, Setting.FILE).map(dir::resolve).toList();
+  }
+
   /** Deletes the files of an earlier report. */
   static void delete(Path dir) throws IOException {
-    for (String file : List.of(RUNS, ATTACKS, PNG, SVG, PAGE)) {
-      Files.deleteIfExists(dir.resolve(file));
+    for (Path file : files(dir)) {
+      Files.deleteIfExists(file);
     }
   }
 

@@ -15,12 +15,13 @@ import com.google.gson.reflect.TypeToken;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
-import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.state.internal.InitialWeights;
+import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -40,14 +42,16 @@ import java.util.stream.Stream;
  * @param values the settings by name: options with their two dashes, the build, a hash of the
  *     plugins
  * @param data the fingerprint of the data
+ * @param format the version of the folder's format; format 1 has no such file
  */
-record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data) {
+record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, int format) {
   /** The file's name in the report folder. */
   static final String FILE = "redteam.json";
 
   private static final Gson GSON =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
   private static final String VALUES = "common";
+  private static final String BUILD = "garrison";
   private static final String DATA = "data";
   private static final String PLUGINS = "--plugins";
 
@@ -59,8 +63,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data) 
   static Setting of(Plan plan, PluginRegistry registry) {
     RedTeamRequest request = plan.request();
     SortedMap<String, String> values = new TreeMap<>();
-    Build build = Build.read();
-    values.put("garrison", build.version() + " " + build.revision());
+    values.put(BUILD, EarlierResults.thisBuild());
     values.put("--max-step", Long.toString(request.steps()));
     add(values, request.shared());
     add(values, request.attacked());
@@ -72,7 +75,10 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data) 
     InitialWeights.of(config).ifPresent(weights -> values.put("--init-from", weights.hash()));
     Experiment experiment =
         Experiment.create(registry, config.experiment(), config.numerics().seed());
-    return new Setting(ImmutableSortedMap.copyOfSorted(values), experiment.fingerprint());
+    return new Setting(
+        ImmutableSortedMap.copyOfSorted(values),
+        experiment.fingerprint(),
+        StoredFormat.RED_TEAM.current());
   }
 
   private static void add(Map<String, String> values, OptionValues options) {
@@ -111,10 +117,14 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data) 
     }
     try {
       JsonObject json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+      int format = StoredFormat.RED_TEAM.check(file, json).orElse(2);
       Map<String, String> values =
           GSON.fromJson(json.get(VALUES), new TypeToken<Map<String, String>>() {}.getType());
       return Optional.of(
-          new Setting(ImmutableSortedMap.copyOf(values), DataFingerprint.of(json.get(DATA))));
+          new Setting(
+              ImmutableSortedMap.copyOf(values), DataFingerprint.of(json.get(DATA)), format));
+    } catch (UserException e) {
+      throw e;
     } catch (IOException | RuntimeException e) {
       // Gson throws various exceptions for a file of another format
       throw new UserException(file + ": not what bin/redteam writes; move it away", e);
@@ -123,7 +133,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data) 
 
   /** Writes the setting into an existing folder. */
   void write(Path dir) {
-    JsonObject json = new JsonObject();
+    JsonObject json = StoredFormat.RED_TEAM.newObject();
     json.add(VALUES, GSON.toJsonTree(values));
     json.add(DATA, data.toJson());
     try {
@@ -133,13 +143,28 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data) 
     }
   }
 
-  /** Describes the differences to another setting for users; empty if there are none. */
+  /** The version and revision of the build that made the results. */
+  String build() {
+    return text(BUILD);
+  }
+
+  boolean isOfSameBuild(Setting there) {
+    return format == there.format && build().equals(there.build());
+  }
+
+  /**
+   * Describes the differences to another setting for users; empty if there are none. Between builds
+   * only the options count: an upgrade may recompile plugins or read data differently.
+   */
   String differences(Setting there) {
+    boolean sameBuild = isOfSameBuild(there);
     Stream<String> named =
         Sets.union(there.values.keySet(), values.keySet()).stream()
+            .filter(name -> sameBuild || !Set.of(BUILD, PLUGINS).contains(name))
             .filter(name -> !text(name).equals(there.text(name)))
             .map(name -> "%s is %s there, %s here".formatted(name, there.text(name), text(name)));
-    return Stream.concat(named, data.difference(there.data, "here", "there").stream())
+    return Stream.concat(
+            named, data.difference(there.data, "here", "there").filter(text -> sameBuild).stream())
         .collect(Collectors.joining("; "));
   }
 

@@ -51,7 +51,7 @@ final class EpochRecorder implements RunObserver, AutoCloseable {
     epoch = observed.firstStep() / observed.stepsPerEpoch();
     tables = new MetricTables(request.folder(), request, observed.shards().keySet(), epoch);
     if (observed.firstStep() > 0) {
-      LOG.info("going on with epoch {} of {}", epoch + 1, request.study().epochs());
+      LOG.info("resuming with epoch {} of {}", epoch + 1, request.study().epochs());
       dropEvaluationOfStop();
     }
   }

@@ -47,7 +47,7 @@ final class MetricTable implements AutoCloseable {
     for (int epoch = 1; epoch <= epochs; epoch++) {
       if (epoch >= lines.length - 1 || !lines[epoch].startsWith(epoch + ",")) {
         throw new UserException(
-            "%s: lacks epoch %d of the run that would go on; give --loss, --acc and --verbose as when it began, or begin anew with --overwrite"
+            "%s: lacks epoch %d of the run that would resume; give --loss, --acc and --verbose as when it began, or start again with --overwrite"
                 .formatted(file, epoch));
       }
       rows.append(lines[epoch]).append('\n');

@@ -69,7 +69,7 @@ final class MetricTables implements AutoCloseable {
               .min(Comparator.naturalOrder());
       if (other.isPresent()) {
         throw new UserException(
-            "%s: is of the run that would go on, and not asked for now; give --loss, --acc and --verbose as when it began, or begin anew with --overwrite"
+            "%s: is of the run that would resume, and not asked for now; give --loss, --acc and --verbose as when it began, or start again with --overwrite"
                 .formatted(other.get()));
       }
     }

@@ -66,7 +66,7 @@ final class SignSgdOptions {
     all.one(
         "checkpoint-period",
         "SECONDS",
-        "from one checkpoint to the next; a run that was stopped or killed goes on from the last;"
+        "from one checkpoint to the next; a run that was stopped or killed resumes from the last;"
             + " default 120");
     all.flag("keep", "where the run is there already, only say its result again");
     all.flag("overwrite", "where the run is there already, finished or not, replace it");

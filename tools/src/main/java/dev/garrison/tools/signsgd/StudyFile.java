@@ -8,6 +8,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.internal.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ public record StudyFile(Study study, Optional<Path> data, Optional<Scores> resul
 
   /** Writes the file into an existing folder. */
   void write(Path folder) {
-    JsonObject json = new JsonObject();
+    JsonObject json = StoredFormat.STUDY.newObject();
     json.addProperty("nprocs", study.nprocs());
     json.addProperty("dataset", study.data().label());
     json.addProperty("net", study.net());
@@ -77,17 +78,28 @@ public record StudyFile(Study study, Optional<Path> data, Optional<Scores> resul
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
+    JsonObject json;
     try {
-      return Optional.of(parse(JsonParser.parseString(Files.readString(file))));
-    } catch (IOException
-        | JsonParseException
+      json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+    } catch (IOException | JsonParseException | IllegalStateException e) {
+      throw damaged(file, e);
+    }
+    // Formats 1 and 2 lack only the mark
+    StoredFormat.STUDY.check(file, json);
+    try {
+      return Optional.of(parse(json));
+    } catch (JsonParseException
         | IllegalArgumentException
         | IllegalStateException
         | UnsupportedOperationException
         | UserException e) {
-      throw new UserException(
-          "%s: not what bin/signsgd writes (%s); move it away".formatted(file, Reason.of(e)), e);
+      throw damaged(file, e);
     }
+  }
+
+  private static UserException damaged(Path file, Exception e) {
+    return new UserException(
+        "%s: not what bin/signsgd writes (%s); move it away".formatted(file, Reason.of(e)), e);
   }
 
   private static StudyFile parse(JsonElement json) {

@@ -6,10 +6,12 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
+import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,6 +64,12 @@ final class StudyRun {
     }
     Optional<StudyFile> there = StudyFile.read(request.folder());
     there.ifPresent(this::refuseAnother);
+    there
+        .filter(StudyFile::isFinished)
+        .flatMap(run -> SavedRun.findIntact(request.folder()))
+        .map(SavedRun::build)
+        .filter(build -> !build.equals(EarlierResults.thisBuild()))
+        .ifPresent(build -> LOG.info("keeping the result that Garrison {} made", build));
     return there
         .filter(StudyFile::isFinished)
         .map(run -> line(request.study().epochs(), run.result()));
@@ -87,7 +95,7 @@ final class StudyRun {
       removeCheckpoints();
     } else {
       LOG.warn(
-          "stopped after epoch {} of {}: the same command goes on from there",
+          "stopped after epoch {} of {}: the same command resumes from there",
           recorder.epoch(),
           request.study().epochs());
     }

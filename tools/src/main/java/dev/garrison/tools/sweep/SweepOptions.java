@@ -45,7 +45,7 @@ final class SweepOptions {
         "sweep GRID.json | query GRID.json [options]",
         "Makes the runs of a grid that are not there yet, and then tables, figures and a report. docs/sweeps.md describes grids; examples/sweeps/first.json is one.\n\nOptions:",
         set.options(),
-        "\nExit status: 0 done, 1 a run or the machine failed, 2 a mistake in the command or the grid, 130 interrupted. The same command goes on from there.");
+        "\nExit status: 0 done, 1 a run or the machine failed, 2 a mistake in the command or the grid, 130 interrupted. The same command resumes the sweep.");
   }
 
   private static OptionSet shared() {

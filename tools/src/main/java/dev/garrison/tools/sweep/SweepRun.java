@@ -6,6 +6,7 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.io.Closer;
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.Failure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
@@ -18,6 +19,7 @@ import dev.garrison.runner.pages.PageServer;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.EarlierResults;
 import dev.garrison.tools.redteam.Processes;
 import dev.garrison.tools.sweep.grid.Grid;
 import dev.garrison.tools.sweep.grid.Setting;
@@ -144,13 +146,23 @@ final class SweepRun implements AutoCloseable {
     if (last.runs().isEmpty()) {
       throw new UserException("no run can be made: " + last.entries().get(0).obstacle());
     }
+    SweepFile planned = sweep(Iterables.concat(tuning.entries(), last.entries()));
     // A mistake in a table shows now, and not after hours
     for (OptionValues table : tables) {
-      new Query(sweep(Iterables.concat(tuning.entries(), last.entries())), store, table);
+      new Query(planned, store, table);
     }
     describe(tuning, last, tuned);
+    long superseded = planned.supersededIn(folder);
+    if (superseded > 0) {
+      plan.printf(
+          "note: another build of Garrison finished runs that this sweep does not reuse (%d); they stay available as the sweep %s%n",
+          superseded, earlierFolder());
+    }
     if (arguments.has("plan") || stop.isAsked()) {
       return stop.isAsked() ? Program.INTERRUPTED : 0;
+    }
+    if (superseded > 0) {
+      store.alone(() -> keepEarlier(planned));
     }
     try (Closer resources = Closer.create()) {
       if (arguments.has("serve")) {
@@ -164,6 +176,18 @@ final class SweepRun implements AutoCloseable {
       report(complete);
       return complete ? 0 : stop.isAsked() ? Program.INTERRUPTED : Failure.STATUS;
     }
+  }
+
+  /** Another process with the same command may have done this meanwhile. */
+  private void keepEarlier(SweepFile planned) throws IOException {
+    if (planned.supersededIn(folder) > 0) {
+      EarlierResults.copy(MoreFiles.listFiles(folder), earlierFolder());
+    }
+  }
+
+  /** Beside the store, like every sweep, so that queries and the report's links find the runs. */
+  private Path earlierFolder() {
+    return EarlierResults.freeFolder(folder.resolveSibling(folder.getFileName() + ".earlier"));
   }
 
   /** Seed by seed, so that an interrupted sweep has something of every cell. */
@@ -275,7 +299,7 @@ final class SweepRun implements AutoCloseable {
     System.err.printf(
         "%s%s%nreport: %s%n",
         report.progress(),
-        complete ? "" : "; the same command goes on",
+        complete ? "" : "; the same command resumes the sweep",
         folder.resolve(RunPage.FILE));
   }
 

@@ -185,7 +185,8 @@ class RunsPlotTest {
     Outcome outcome = plot("runs " + run);
     assertEquals(2, outcome.status());
     assertEquals(
-        "error: %s: not what bin/runner writes; move it away\n".formatted(run.resolve("run.json")),
+        "error: %s: damaged, or not a run's; restore it, or name another folder\n"
+            .formatted(run.resolve("run.json")),
         outcome.err());
   }
 }

@@ -164,7 +164,7 @@ class RedTeamTest {
         report("redteam.csv"), String.join("\n", csv.get(0), csv.get(1), csv.get(2), half));
     Files.delete(report("redteam-attacks.csv"));
     assertEquals(0, run(team), said());
-    assertTrue(said().contains("2 runs are there already; going on with the others\n"), said());
+    assertTrue(said().contains("2 runs are there already; resuming with the others\n"), said());
     assertFalse(said().contains("none, seed"), said());
     assertEquals(all, results());
     assertEquals(table, withoutTimes(printed()));
@@ -211,9 +211,7 @@ class RedTeamTest {
         said());
     assertEquals(2, run("--processes 1 --attacks nan --aggregator median"));
     assertEquals(folder + "runs that are not asked for now, like zero, seed 1" + remedy, said());
-    Files.delete(report("redteam.json"));
-    assertEquals(2, run(zero + "median"));
-    assertEquals(folder + "results of an older Garrison" + remedy, said());
+
     assertEquals(before, Files.readString(report("redteam.csv")));
 
     assertEquals(0, run(zero + "krum --overwrite"), said());

@@ -223,7 +223,7 @@ class SignSgdTest {
     Outcome outcome = run(SMALL);
     assertEquals(2, outcome.status());
     assertEquals(
-        "error: --results %s: has the results of a run, and no checkpoint to go on from; name another folder, or --overwrite puts this run in its place\n"
+        "error: --results %s: has the results of a run, and no checkpoint to resume from; name another folder, or --overwrite puts this run in its place\n"
             .formatted(only()),
         outcome.err());
     assertEquals(0, run(SMALL + " --overwrite").status());

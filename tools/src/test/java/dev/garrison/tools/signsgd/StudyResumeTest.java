@@ -86,7 +86,7 @@ class StudyResumeTest {
     return SignSgdRequest.parse(words(results, WORDS)).orElseThrow().folder();
   }
 
-  /** Whether the run would go on from a later epoch than that. */
+  /** Whether the run would resume from a later epoch than that. */
   private static boolean isSavedAfter(int epoch, Path results) throws IOException {
     try (Stream<Path> files = Files.list(dir(results))) {
       return files
@@ -98,7 +98,7 @@ class StudyResumeTest {
 
   private static void assertWentOn(Outcome outcome) {
     assertTrue(
-        outcome.err().lines().anyMatch(line -> line.matches(".*going on with epoch \\d+ of 20")),
+        outcome.err().lines().anyMatch(line -> line.matches(".*resuming with epoch \\d+ of 20")),
         outcome.err());
     assertFalse(outcome.out().contains("epoch 1/20"), outcome.out());
   }
@@ -199,7 +199,7 @@ class StudyResumeTest {
               },
               WORDS);
       assertEquals(0, outcome.status(), outcome.err());
-      assertTrue(outcome.err().contains("the same command goes on from there"), outcome.err());
+      assertTrue(outcome.err().contains("the same command resumes from there"), outcome.err());
     }
     Outcome others = run(stopped, new StopSignal(), epoch -> {}, WORDS.replace("-v 2", "-v 1"));
     assertEquals(2, others.status());

@@ -122,7 +122,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
             "1"));
     assertTrue(
         Files.readString(runs().get(0).folder().resolve(StoredRun.LOG))
-            .contains("going on from the checkpoint"));
+            .contains("resuming from the checkpoint"));
     assertEquals(runs().get(1).result().scores(), runs().get(0).result().scores());
   }
 

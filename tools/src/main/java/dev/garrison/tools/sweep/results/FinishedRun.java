@@ -4,7 +4,7 @@ import com.google.common.math.Quantiles;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
@@ -37,12 +37,13 @@ record FinishedRun(
       StoredRun.Result result = run.result();
       NavigableMap<Long, Map<String, Double>> evaluations = new TreeMap<>();
       long delta =
-          JsonParser.parseString(Files.readString(run.folder().resolve("run.json")))
-              .getAsJsonObject()
-              .getAsJsonObject("run")
-              .getAsJsonObject("evaluation")
-              .get("delta")
-              .getAsLong();
+          SavedRun.read(run.folder())
+              .get(
+                  json ->
+                      json.getAsJsonObject("run")
+                          .getAsJsonObject("evaluation")
+                          .get("delta")
+                          .getAsLong());
       for (EvaluationLine line : EvaluationFile.read(run.folder().resolve("eval"))) {
         if (delta <= 0 || line.step() % delta == 0 || line.step() == result.step()) {
           evaluations.put(line.step(), line.metrics());

@@ -91,7 +91,7 @@ public final class Stage {
                   : store.run(key).isDone()
                       ? "already there"
                       : store.run(key).isBegun()
-                          ? "begun, and go on"
+                          ? "begun, and will resume"
                           : why(runs.get(key), finished.get(key.substring(0, Manifest.DIGITS))));
     }
     StringBuilder text =

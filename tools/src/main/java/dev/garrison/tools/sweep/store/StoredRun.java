@@ -3,6 +3,7 @@ package dev.garrison.tools.sweep.store;
 import com.google.gson.JsonObject;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.internal.SavedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -47,7 +48,7 @@ public record StoredRun(Path folder) {
 
   /** Whether it has a folder of the runner's. */
   public boolean isBegun() {
-    return Files.exists(folder.resolve("run.json"));
+    return Files.exists(folder.resolve(SavedRun.FILE));
   }
 
   boolean isOpen() {

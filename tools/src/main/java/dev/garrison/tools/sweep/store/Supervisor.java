@@ -106,7 +106,7 @@ public final class Supervisor implements AutoCloseable {
         slot.progress = progress;
         if (slot.process != null && slot.process.exitValue() != 0) {
           System.err.printf(
-              "warn: a process ended with status %d; its run goes on in another%n",
+              "warn: a process ended with status %d; its run resumes in another%n",
               slot.process.exitValue());
         }
         if (slot.strikes < STRIKES) {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Which runs belong to a sweep: its {@code sweep.json}.
@@ -43,6 +45,25 @@ public record SweepFile(
   /** Writes it there. */
   public void write(Path folder) throws IOException {
     JsonFiles.write(folder.resolve(NAME), this);
+  }
+
+  /**
+   * Counts the finished runs that a folder's sweep would lose if this one replaced it.
+   *
+   * @return 0 unless another build wrote that sweep
+   */
+  public long supersededIn(Path folder) {
+    Path file = folder.resolve(NAME);
+    if (!Files.exists(file) || JsonFiles.isOfThisBuild(file)) {
+      return 0;
+    }
+    Set<String> reused = entries.stream().map(Entry::key).collect(Collectors.toSet());
+    RunStore store = RunStore.beside(folder);
+    return read(folder).entries.stream()
+        .map(Entry::key)
+        .distinct()
+        .filter(key -> !reused.contains(key) && store.run(key).isDone())
+        .count();
   }
 
   /** Refuses a folder that has the sweep of another grid of the same name. */

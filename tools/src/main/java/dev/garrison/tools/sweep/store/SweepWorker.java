@@ -3,7 +3,6 @@ package dev.garrison.tools.sweep.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.Maps;
-import com.google.gson.JsonObject;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.core.OptionValues;
@@ -12,6 +11,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.DivergedException;
@@ -149,10 +149,7 @@ public final class SweepWorker {
     }
     // A run that was killed at its very end may only find out now
     boolean diverged = scores.isEmpty() || !scores.values().stream().allMatch(Double::isFinite);
-    int dimension =
-        JsonFiles.read(run.folder().resolve("run.json"), JsonObject.class)
-            .get("dimension")
-            .getAsInt();
+    int dimension = SavedRun.read(run.folder()).dimension();
     Codec codec = ChosenCodec.of(registry, config.codec()).codec();
     run.finish(
         new StoredRun.Result(
