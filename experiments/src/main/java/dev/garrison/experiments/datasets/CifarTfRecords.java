@@ -53,7 +53,13 @@ final class CifarTfRecords {
               file ->
                   file.getFileName()
                       .toString()
-                      .matches(kind.experiment() + "_" + split + ".*\\.tfrecords?"))
+                      .matches(
+                          kind.experiment()
+                              + "_"
+                              + split
+                              + ".*\\.tfrecords?"
+                              + CompressedRecords.SUFFIX))
+          .filter(file -> !CompressedRecords.hasPlainTwin(file))
           .sorted()
           .toList();
     } catch (IOException e) {

@@ -26,7 +26,7 @@ final class RecordFiles {
    * @param begin a regular expression for what they begin with
    */
   static Pattern named(String begin) {
-    return Pattern.compile(begin + ENDINGS);
+    return Pattern.compile(begin + ENDINGS + CompressedRecords.SUFFIX);
   }
 
   /**
@@ -39,6 +39,7 @@ final class RecordFiles {
       return files
           .filter(file -> name.matcher(file.getFileName().toString()).matches())
           .filter(Files::isRegularFile)
+          .filter(file -> !CompressedRecords.hasPlainTwin(file))
           .sorted()
           .collect(ImmutableList.toImmutableList());
     } catch (IOException e) {

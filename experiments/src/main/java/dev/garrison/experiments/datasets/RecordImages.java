@@ -47,17 +47,20 @@ final class RecordImages implements EncodedImages {
   /**
    * Goes through all records, several files at a time.
    *
-   * @param files in the order in which their images are numbered; at least one
+   * @param given files in the order in which their images are numbered; at least one
    * @param firstLabel that the files have for class 0
    * @param classNames by number; empty if they have none
    * @throws UserException if one is not sound, or there is no image
    */
   static RecordImages index(
-      ImmutableList<Path> files, int firstLabel, ImmutableList<String> classNames) {
+      ImmutableList<Path> given, int firstLabel, ImmutableList<String> classNames) {
+    Path cache = UserFolders.ofThisMachine().cache();
+    ImmutableList<Path> files =
+        AllFiles.map(given, path -> CompressedRecords.seekable(path, cache));
     List<Shard> shards = AllFiles.map(files, path -> shard(path, firstLabel));
     int size = shards.stream().mapToInt(shard -> shard.labels().size()).reduce(0, Math::addExact);
     if (size == 0) {
-      throw new UserException(files.get(0) + ": no images in this file and those like it");
+      throw new UserException(given.get(0) + ": no images in this file and those like it");
     }
     int[] file = new int[size];
     long[] offsets = new long[size];

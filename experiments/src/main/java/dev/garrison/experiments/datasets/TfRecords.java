@@ -1,16 +1,19 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.io.ByteStreams;
+import dev.garrison.core.ArrayLength;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
@@ -41,12 +44,17 @@ final class TfRecords {
   }
 
   /**
-   * Shows every record of a file.
+   * Shows every record of a file. If it is compressed, offsets count unpacked bytes.
    *
    * @throws UserException if it cannot be read or is no whole TFRecord file
    */
   static void visit(Path file, Visitor visitor) {
     try (FileInputStream in = new FileInputStream(file.toFile())) {
+      Optional<InputStream> unpacked = CompressedRecords.open(file);
+      if (unpacked.isPresent()) {
+        visitInOrder(file, unpacked.get(), visitor);
+        return;
+      }
       FileChannel channel = in.getChannel();
       long size = channel.size();
       long offset = 0;
@@ -64,6 +72,34 @@ final class TfRecords {
       throw new UserException(file + ": truncated", e);
     } catch (IOException e) {
       throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+    }
+  }
+
+  /** Whether a stream is empty or begins with a record's header. */
+  static boolean begin(InputStream in) throws IOException {
+    byte[] header = in.readNBytes(HEADER);
+    return header.length == 0
+        || (header.length == HEADER
+            && masked(header, LENGTH)
+                == ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getInt(LENGTH));
+  }
+
+  private static void visitInOrder(Path file, InputStream records, Visitor visitor)
+      throws IOException {
+    try (PushbackInputStream in = new PushbackInputStream(records)) {
+      long offset = 0;
+      for (int first = in.read(); first >= 0; first = in.read()) {
+        in.unread(first);
+        long length = length(file, offset, in);
+        if (length < 0 || length > ArrayLength.MOST) {
+          throw truncated(file, offset);
+        }
+        InputStream data = ByteStreams.limit(in, length);
+        visitor.record(offset, length, data);
+        ByteStreams.exhaust(data);
+        in.skipNBytes(CHECKSUM);
+        offset += HEADER + length + CHECKSUM;
+      }
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tensorflow.EagerSession;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
@@ -105,5 +107,39 @@ class TfRecordsTest {
 
   private static String failure(Path file) {
     return assertThrows(UserException.class, () -> visit(file)).getMessage();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GZIP", "ZLIB"})
+  void readsWhatTensorFlowCompresses(String compression) throws IOException {
+    Path file = folder.resolve("train.tfrecord.gz");
+    try (EagerSession session = EagerSession.create()) {
+      Ops tf = Ops.create(session);
+      DatasetToTfRecord.create(
+          tf.scope(),
+          TensorSliceDataset.create(
+              tf.scope(), List.of(tf.array("first", "other")), List.of(Shape.of())),
+          tf.constant(file.toString()),
+          tf.constant(compression));
+    }
+    assertEquals(List.of(new Seen(0, 5, (byte) 'f'), new Seen(21, 5, (byte) 'o')), visit(file));
+    Path copy = CompressedRecords.seekable(file, folder);
+    assertArrayEquals(
+        Pictures.records(List.of(FIRST, "other".getBytes(StandardCharsets.UTF_8))),
+        Files.readAllBytes(copy));
+    assertEquals(List.of(file), RecordFiles.in(folder, RecordFiles.named("train")));
+    Path twin = Files.copy(copy, folder.resolve("train.tfrecord"));
+    assertEquals(List.of(twin), RecordFiles.in(folder, RecordFiles.named("train")));
+
+    Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) Files.size(file) - 3));
+    assertEquals(file + ": truncated", failure(file));
+    assertThrows(UserException.class, () -> CompressedRecords.seekable(file, folder));
+  }
+
+  @Test
+  void aLengthThatLooksLikeGzipIsALength() throws IOException {
+    Path file = write(Pictures.records(List.of(new byte[0x088b1f])));
+    assertEquals(file, CompressedRecords.seekable(file, folder));
+    assertEquals(List.of(new Seen(0, 0x088b1f, (byte) 0)), visit(file));
   }
 }

@@ -1,0 +1,117 @@
+package dev.garrison.experiments.datasets;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.UserBytes;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
+import java.util.zip.ZipException;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * TFRecord files in TensorFlow's two compressions, GZIP and ZLIB. Training reads records in random
+ * order, which a compressed file does not allow, so such a file is unpacked once into the cache.
+ */
+final class CompressedRecords {
+  /** A regular expression for what a compressed file's name may end in. */
+  static final String SUFFIX = "(?:\\.(?:gz|gzip|zlib|zz|z))?";
+
+  private static final Logger LOG = LogManager.getLogger();
+
+  private CompressedRecords() {}
+
+  /** Whether a file's unpacked twin lies beside it, so that its records would count twice. */
+  static boolean hasPlainTwin(Path file) {
+    Path twin = file.resolveSibling(plainName(file));
+    return !twin.equals(file) && Files.isRegularFile(twin);
+  }
+
+  /** Opens the unpacked bytes; empty unless the content is compressed records. */
+  static Optional<InputStream> open(Path file) throws IOException {
+    return isCompressed(file) ? Optional.of(inflate(file)) : Optional.empty();
+  }
+
+  /** The file itself, or its unpacked copy, which is found again by the hash of the content. */
+  static Path seekable(Path file, Path cache) {
+    try {
+      if (!isCompressed(file)) {
+        return file;
+      }
+      Path copy =
+          cache
+              .resolve("unpacked")
+              .resolve(MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString())
+              .resolve(plainName(file));
+      if (!Files.exists(copy)) {
+        LOG.info("unpacking {} to {}", file, copy);
+        unpack(file, copy);
+      }
+      return copy;
+    } catch (IOException e) {
+      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+    }
+  }
+
+  private static void unpack(Path file, Path copy) {
+    try {
+      Path part = Files.createTempFile(Files.createDirectories(copy.getParent()), "", ".part");
+      try (InputStream in = inflate(file);
+          FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
+        in.transferTo(Channels.newOutputStream(out));
+        out.force(true);
+        Files.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(part);
+      }
+    } catch (ZipException | EOFException e) {
+      throw new UserException(
+          "%s: damaged: %s; copy or write it again".formatted(file, Reason.of(e)), e);
+    } catch (IOException e) {
+      throw new UserException(
+          "%s: cannot be unpacked to %s: %s; XDG_CACHE_HOME names another cache"
+              .formatted(file, copy, Reason.of(e)),
+          e);
+    }
+  }
+
+  private static boolean isCompressed(Path file) throws IOException {
+    // A record's length can look like either compression's first bytes, so its checksum decides
+    try (InputStream plain = new FileInputStream(file.toFile())) {
+      if (TfRecords.begin(plain)) {
+        return false;
+      }
+    }
+    try (InputStream in = inflate(file)) {
+      return TfRecords.begin(in);
+    } catch (ZipException | EOFException e) {
+      LOG.debug("{} is not compressed either", file, e);
+      return false;
+    }
+  }
+
+  private static InputStream inflate(Path file) throws IOException {
+    InputStream in = UserBytes.open(file);
+    return in instanceof GZIPInputStream
+        ? in
+        : new InflaterInputStream(new BufferedInputStream(in));
+  }
+
+  private static String plainName(Path file) {
+    return file.getFileName().toString().replaceFirst(SUFFIX + "$", "");
+  }
+}
