@@ -28,12 +28,15 @@ abstract class DatasetExperiment implements Experiment {
   private final Model model;
   private final Partition partition;
 
+  /** Why the default model does not fit. It matters only to callers that use that model. */
+  private final Optional<String> misfit;
+
   /**
    * Names are resolved before the data is made, so that a misspelt one is told at once.
    *
    * @param name of the experiment, for messages
    * @param ownModel the net unless the user chose one
-   * @throws UserException for an unknown model or partition, or a model that does not fit
+   * @throws UserException for an unknown model or partition, or a chosen model that does not fit
    */
   DatasetExperiment(
       String name,
@@ -64,8 +67,12 @@ abstract class DatasetExperiment implements Experiment {
     PluginSpec modelSpec =
         options.model().orElseGet(() -> PluginSpec.of(ownModel.apply(data.train().shape())));
     Model net = chosen.orElseGet(() -> model(modelSpec, registry));
-    if (!net.fits(data.train().shape())) {
-      throw new UserException(misfit(name, modelSpec, data.train().shape(), registry));
+    misfit =
+        net.fits(data.train().shape())
+            ? Optional.empty()
+            : Optional.of(misfit(name, modelSpec, data.train().shape(), registry));
+    if (chosen.isPresent()) {
+      checkFit();
     }
     model = objective.map(other -> trainedFor(name, net, other)).orElse(net);
   }
@@ -87,7 +94,14 @@ abstract class DatasetExperiment implements Experiment {
 
   @Override
   public final Model model() {
+    checkFit();
     return model;
+  }
+
+  private void checkFit() {
+    if (misfit.isPresent()) {
+      throw new UserException(misfit.get());
+    }
   }
 
   @Override

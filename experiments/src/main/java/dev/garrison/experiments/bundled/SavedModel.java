@@ -16,6 +16,7 @@ import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.imported.FirstResults;
 import dev.garrison.experiments.imported.ImportedModel;
+import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -80,6 +81,11 @@ public final class SavedModel implements Experiment {
   public DataFingerprint fingerprint() {
     DataFingerprint data = source.fingerprint();
     return new DataFingerprint(data.train(), data.test(), model.hash());
+  }
+
+  @Override
+  public Schema schema() {
+    return source.schema();
   }
 
   @Override

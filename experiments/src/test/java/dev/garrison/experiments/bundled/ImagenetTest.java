@@ -56,7 +56,7 @@ class ImagenetTest {
       UserException e =
           assertThrows(
               UserException.class,
-              () -> experiments.create("imagenet,image-size:31,data-dir:" + folder));
+              () -> experiments.create("imagenet,image-size:31,data-dir:" + folder).model());
       String message = e.getMessage();
       assertTrue(
           message.startsWith(

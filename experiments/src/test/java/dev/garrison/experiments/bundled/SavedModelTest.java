@@ -3,12 +3,14 @@ package dev.garrison.experiments.bundled;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.datasets.Pictures;
 import dev.garrison.experiments.imported.SavedModels;
 import dev.garrison.experiments.imported.SoftmaxFunctions;
 import dev.garrison.experiments.partitions.Sorted;
@@ -95,6 +97,30 @@ class SavedModelTest {
     assertEquals(
         "saved-model: signature gradient: two calls with the same inputs differ",
         assertThrows(UserException.class, () -> tryOut(experiment)).getMessage());
+  }
+
+  @Test
+  void onlyTheImportedModelHasToFitTheData() throws IOException {
+    Path images = Files.createDirectory(folder.resolve("images"));
+    Pictures.writeSlim(images, "cats", 2, 1);
+    String data = "slim-data,image-size:8,data-dir:" + images;
+    assertThrows(UserException.class, () -> experiments.create(data).model());
+    SavedModels.write(
+        folder.resolve("small"),
+        List.of(
+            tf -> onImages(tf, "gradient").output("gradient", tf.constant(new float[42])).build(),
+            tf -> onImages(tf, "evaluate").output("correct", tf.constant(0)).build()));
+    Experiment experiment = experiments.create(spec("small", "(" + data + ")"));
+    assertTrue(experiment.model().fits(experiment.train().shape()));
+    assertEquals(experiments.create(data).schema(), experiment.schema());
+  }
+
+  private static Signature.Builder onImages(Ops tf, String name) {
+    return Signature.builder(name)
+        .input("parameters", floats(tf, 42))
+        .input("inputs", floats(tf, -1, 8, 8, 3))
+        .input("targets", floats(tf, -1))
+        .output("loss", tf.constant(0f));
   }
 
   private static Signature drawingGradient(Ops tf) {
