@@ -22,7 +22,7 @@ public final class PluginBlame {
     boolean known = failure instanceof UserException || ExhaustedMemory.behind(failure).isPresent();
     return Optional.of(failure)
         .filter(unknown -> !known)
-        .flatMap(unknown -> blamed(unknown, registry))
+        .flatMap(unknown -> LinkFailure.behind(unknown).or(() -> blamed(unknown, registry)))
         .orElseGet(() -> Reason.of(failure));
   }
 

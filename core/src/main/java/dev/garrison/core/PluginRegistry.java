@@ -32,12 +32,14 @@ public final class PluginRegistry implements AutoCloseable {
   private final Consumer<Class<?>> watcher;
   private final Map<PluginKind<?>, Map<String, Class<?>>> byName;
   private final Map<PluginKind<?>, Map<String, Class<?>>> byAnyName;
+  private final List<UnlinkedPlugin> unlinked;
 
   private PluginRegistry(Collection<PluginKind<?>> kinds, URLClassLoader loader) {
     this.kinds = ImmutableList.copyOf(kinds);
     this.loader = loader;
     this.loadsClasses = true;
     this.watcher = type -> {};
+    this.unlinked = new ArrayList<>();
     this.byName = new HashMap<>();
     this.byAnyName = new HashMap<>();
     for (PluginKind<?> kind : kinds) {
@@ -51,6 +53,7 @@ public final class PluginRegistry implements AutoCloseable {
     this.kinds = other.kinds;
     this.loader = other.loader;
     this.loadsClasses = loadsClasses;
+    this.unlinked = other.unlinked;
     this.byName = other.byName;
     this.byAnyName = other.byAnyName;
   }
@@ -82,7 +85,8 @@ public final class PluginRegistry implements AutoCloseable {
   }
 
   /**
-   * Scans the bundled plugins and the given places.
+   * Scans the bundled plugins and the given places. A plugin that cannot be linked is left out: see
+   * {@link #problems}.
    *
    * @param kinds the kinds there are
    * @param places jars or class folders of the user's
@@ -101,13 +105,20 @@ public final class PluginRegistry implements AutoCloseable {
           }
         }
       }
-      for (Class<?> type : PluginScanner.scan(urls, loader)) {
+      for (Class<?> type : PluginScanner.scan(urls, loader, registry.unlinked::add)) {
         registry.add(registry.kindOf(type), type);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return registry;
+  }
+
+  /**
+   * One line for each plugin of the user's that cannot be linked, with the cause and the remedy.
+   */
+  public List<String> problems() {
+    return unlinked.stream().map(UnlinkedPlugin::message).toList();
   }
 
   /** The kinds, in the order given. */
@@ -150,7 +161,11 @@ public final class PluginRegistry implements AutoCloseable {
     Map<String, String> args = new LinkedHashMap<>(named.args());
     args.putAll(spelled(kind, spec).args());
     watcher.accept(named.type());
-    return kind.type().cast(PluginConstructor.of(named.type()).create(name, args, bindings));
+    try {
+      return kind.type().cast(PluginConstructor.of(named.type()).create(name, args, bindings));
+    } catch (LinkageError e) {
+      throw new UserException(LinkFailure.behind(e).orElseThrow(() -> e), e);
+    }
   }
 
   /**
@@ -230,6 +245,12 @@ public final class PluginRegistry implements AutoCloseable {
     Optional<Named> known = named(kind, name);
     if (known.isPresent()) {
       return known.get();
+    }
+    for (UnlinkedPlugin plugin : unlinked) {
+      if (plugin.mayBeCalled(name) && foundClass(kind, name).isEmpty()) {
+        throw new UserException(
+            "%s \"%s\": %s".formatted(kind.name(), name, plugin.message()), plugin.cause());
+      }
     }
     if (name.indexOf('.') >= 0 && SourceVersion.isName(name)) {
       Optional<Class<?>> found = foundClass(kind, name);

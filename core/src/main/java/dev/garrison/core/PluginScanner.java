@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Finds classes that carry {@link Plugin} by scanning class folders and jars. */
 final class PluginScanner {
@@ -32,17 +33,19 @@ final class PluginScanner {
    * Plugins in the given places, in any package.
    *
    * @param loader loads the classes; knows the places
+   * @param unlinked gets the plugins that cannot be linked, which are left out
    */
-  static ImmutableList<Class<?>> scan(List<URL> places, ClassLoader loader) throws IOException {
-    return places.isEmpty() ? ImmutableList.of() : read(places, loader);
+  static ImmutableList<Class<?>> scan(
+      List<URL> places, ClassLoader loader, Consumer<UnlinkedPlugin> unlinked) throws IOException {
+    return places.isEmpty() ? ImmutableList.of() : read(places, loader, unlinked);
   }
 
   /**
    * One scan at a time: the JDK shares an open jar among all who read from it, and the first that
    * is done closes it.
    */
-  private static synchronized ImmutableList<Class<?>> read(List<URL> places, ClassLoader loader)
-      throws IOException {
+  private static synchronized ImmutableList<Class<?>> read(
+      List<URL> places, ClassLoader loader, Consumer<UnlinkedPlugin> unlinked) throws IOException {
     ImmutableList.Builder<Class<?>> found = ImmutableList.builder();
     // A loader of the places alone: scanning the whole class path would open every jar on it.
     try (URLClassLoader only = new URLClassLoader(places.toArray(URL[]::new), null)) {
@@ -51,12 +54,20 @@ final class PluginScanner {
               .sorted(Comparator.comparing(ClassPath.ClassInfo::getName))
               .toList();
       for (ClassPath.ClassInfo info : infos) {
-        if (!mentionsPlugin(info, only)) {
+        byte[] classFile = bytes(info, only);
+        if (!mentionsPlugin(classFile)) {
           continue;
         }
-        Class<?> type = load(info.getName(), loader);
-        if (type.isAnnotationPresent(Plugin.class)) {
-          found.add(checked(type));
+        try {
+          Class<?> type = Class.forName(info.getName(), false, loader);
+          if (type.isAnnotationPresent(Plugin.class)) {
+            check(type);
+            found.add(type);
+          }
+        } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
+          unlinked.accept(
+              new UnlinkedPlugin(
+                  info.getName(), new String(classFile, StandardCharsets.ISO_8859_1), e));
         }
       }
     }
@@ -67,13 +78,17 @@ final class PluginScanner {
    * @throws UserException if the class cannot be a plugin
    */
   static Class<?> checked(Class<?> type) {
-    checkModifiers(type);
     try {
-      PluginConstructor.of(type).arguments();
-    } catch (LinkageError e) {
+      check(type);
+    } catch (LinkageError | TypeNotPresentException e) {
       throw cannotBeLoaded(type.getName(), e);
     }
     return type;
+  }
+
+  private static void check(Class<?> type) {
+    checkModifiers(type);
+    PluginConstructor.of(type).arguments();
   }
 
   static void checkModifiers(Class<?> type) {
@@ -92,22 +107,20 @@ final class PluginScanner {
   }
 
   private static UserException cannotBeLoaded(String name, Throwable cause) {
-    return new UserException(
-        "plugin class " + name + " cannot be loaded: " + Reason.of(cause), cause);
+    return new UserException(LinkFailure.message(name, cause), cause);
   }
 
   /**
    * Whether the class file names the annotation. Only such a class is loaded: a jar may hold others
    * that cannot be (a module descriptor, code for a library that is not there).
    */
-  private static boolean mentionsPlugin(ClassPath.ClassInfo info, ClassLoader place)
-      throws IOException {
-    try (InputStream bytes = place.getResourceAsStream(info.getResourceName())) {
-      return bytes != null && mentionsPlugin(bytes.readAllBytes());
-    }
-  }
-
   static boolean mentionsPlugin(byte[] classFile) {
     return new String(classFile, StandardCharsets.ISO_8859_1).contains(ANNOTATION);
+  }
+
+  private static byte[] bytes(ClassPath.ClassInfo info, ClassLoader place) throws IOException {
+    try (InputStream bytes = place.getResourceAsStream(info.getResourceName())) {
+      return bytes == null ? new byte[0] : bytes.readAllBytes();
+    }
   }
 }

@@ -139,9 +139,7 @@ class PluginPlacesTest {
     Path folder = compile("Gone", "package org.example; public class Gone {}");
     compile("Hey", Compiler.greeting("Hey", "hey").replace("class Hey", "class Hey extends Gone"));
     Files.delete(folder.resolve("org/example/Gone.class"));
-    assertRefused(
-        "plugin class org.example.Hey cannot be loaded: there is no class" + " org.example.Gone",
-        folder);
+    assertOnlyHeyIsLost(folder);
   }
 
   @Test
@@ -151,9 +149,42 @@ class PluginPlacesTest {
         "Hey",
         Compiler.greeting("public final", "Hey", Compiler.plugin("hey"), "public Hey(Gone g) {}"));
     Files.delete(folder.resolve("org/example/Gone.class"));
-    assertRefused(
-        "plugin class org.example.Hey cannot be loaded: there is no class" + " org.example.Gone",
-        folder);
+    assertOnlyHeyIsLost(folder);
+  }
+
+  @Test
+  void anArgumentWhoseTypeIsGoneIsNamed() throws IOException {
+    Path folder = compile("Gone", "package org.example; public enum Gone {}");
+    compile(
+        "Hey",
+        Compiler.greeting(
+            "public final",
+            "Hey",
+            Compiler.plugin("hey"),
+            "public Hey(@Arg(name = \"g\", help = \"h\") java.util.Optional<Gone> g) {}"));
+    Files.delete(folder.resolve("org/example/Gone.class"));
+    assertOnlyHeyIsLost(folder);
+  }
+
+  private void assertOnlyHeyIsLost(Path folder) throws IOException {
+    compile("Ho", Compiler.greeting("Ho", "ho"));
+    String problem =
+        "plugin class org.example.Hey cannot be loaded: there is no class org.example.Gone;"
+            + " recompile it against this Garrison (see docs/upgrading.md), or add its libraries"
+            + " to --plugins";
+    try (PluginRegistry registry = load(folder)) {
+      assertEquals("Ho", text(registry, "ho"));
+      assertEquals(List.of(problem), registry.problems());
+      for (String name : List.of("hey", "org.example.Hey")) {
+        assertEquals(
+            "greeting \"" + name + "\": " + problem,
+            assertThrows(UserException.class, () -> text(registry.foundOnly(), name)).getMessage());
+      }
+      assertTrue(
+          assertThrows(UserException.class, () -> text(registry, "he"))
+              .getMessage()
+              .startsWith("unknown greeting"));
+    }
   }
 
   @Test

@@ -129,8 +129,10 @@ public final class Main {
           "garrison %s (%s), TensorFlow %s%n",
           Build.read().version(), Build.read().revision(), Devices.tensorFlowVersion());
     } else if (request.action() instanceof Request.ListPlugins list) {
+      warnOfProblems(registry);
       System.out.print(Wrapped.text(pages.list(list.kind()), PluginPages.SUMMARY, columns));
     } else if (request.action() instanceof Request.Describe describe) {
+      warnOfProblems(registry);
       System.out.print(Wrapped.text(pages.describe(describe.name()), PluginPages.HELP, columns));
     } else if (request.action() instanceof Request.DescribeAssignment describe) {
       System.out.print(AssignmentPage.text(registry, describe.assignment(), describe.workers()));
@@ -153,7 +155,12 @@ public final class Main {
     return 0;
   }
 
+  private static void warnOfProblems(PluginRegistry registry) {
+    registry.problems().forEach(problem -> System.err.println("warn: " + problem));
+  }
+
   private static int train(Training training, Request request, PluginRegistry registry) {
+    warnOfProblems(registry);
     try (training) {
       System.out.print(training.run().report());
       return 0;
