@@ -67,4 +67,38 @@ class ReproduceScriptsTest {
         outcome.err().matches("measuring .*\ncost: 114 runs, roughly .*\nerror: a real run\n"),
         outcome.err());
   }
+
+  @Test
+  void theComparisonShowsTheWorstAttack() throws Exception {
+    stub(
+        "runner",
+        """
+        case $* in *optimal-empire*) best=0.61 ;; *) best=0.9 ;; esac
+        echo "top1-X-acc:$best" >"$4"
+        echo 'result: step=5 top1-X-acc=0.5 loss=1'
+        """);
+    Outcome outcome = run("comparison", "5", "--f", "2", "--gamma", "0", "--csv", "all.csv");
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(outcome.out().contains("| 0 | 0.61 optimal-empire |"), outcome.out());
+    assertEquals(
+        "trimmed-mean,2,0,sign-flip,0.9,0.5", Files.readAllLines(bin.resolve("all.csv")).get(1));
+  }
+
+  @Test
+  void thePartsOfMajorityVoteReachTheirStudies() throws Exception {
+    Files.createDirectories(bin.resolve("bin/studies"));
+    Files.createFile(
+        Files.createDirectories(bin.resolve("examples/published")).resolve("majority-vote.json"));
+    Path script = Files.copy(Path.of("../bin/reproduce"), bin.resolve("bin/reproduce"));
+    stub("bin/sweep", "basename \"$1\"");
+    stub("bin/studies/sign-traffic", "echo \"traffic $*\"");
+    assertEquals(
+        new Outcome(0, "traffic bytes\nmajority-vote.json\ntraffic link\n", ""),
+        Outcome.of(
+            new ProcessBuilder(
+                script.toString(), "majority-vote", "bytes", "adversaries", "link")));
+    assertEquals(
+        new Outcome(0, "majority-vote.json\n", ""),
+        Outcome.of(new ProcessBuilder(script.toString(), "majority-vote", "adversaries")));
+  }
 }
