@@ -34,6 +34,17 @@ public final class Average implements Aggregator {
     this.weights = weights.checkFor(cohort);
   }
 
+  /**
+   * Gives every worker the same weight.
+   *
+   * @deprecated use the constructor that takes {@link Weights}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Average(Cohort cohort) {
+    this(cohort, Weights.equal());
+  }
+
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);

@@ -50,6 +50,17 @@ public final class Median extends SortingRule {
             (sorted, heaviest, out, at) -> sorted.median(out, at)));
   }
 
+  /**
+   * Gives every worker the same weight.
+   *
+   * @deprecated use the constructor that takes {@link Weights}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Median(Cohort cohort) {
+    this(cohort, Weights.equal());
+  }
+
   private static final class Middle implements ColumnSorter.Combiner {
     @Override
     public void combine(SortedColumns sorted, int f, float[] out, int at) {

@@ -33,6 +33,16 @@ public final class Pipeline implements Aggregator {
     return seen;
   }
 
+  /**
+   * How many rows the rule sees when {@code n} workers propose.
+   *
+   * @deprecated call {@link PreAggregator#after} on each step
+   */
+  @Deprecated
+  public static int rowsFor(int n, Iterable<? extends PreAggregator> before) {
+    return n == 0 ? 0 : after(new Cohort(n, 0), before).n();
+  }
+
   /** The rule behind the pre-aggregators. */
   public Aggregator rule() {
     return rule;

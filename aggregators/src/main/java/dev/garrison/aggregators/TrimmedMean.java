@@ -46,6 +46,17 @@ public final class TrimmedMean extends SortingRule {
             TrimmedMean.class, cohort, new WithoutEnds(), weights, WeightedColumns::trimmedMean));
   }
 
+  /**
+   * Gives every worker the same weight.
+   *
+   * @deprecated use the constructor that takes {@link Weights}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public TrimmedMean(Cohort cohort) {
+    this(cohort, Weights.equal());
+  }
+
   private static final class WithoutEnds implements ColumnSorter.Combiner {
     @Override
     public void combine(SortedColumns sorted, int f, float[] out, int at) {

@@ -13,13 +13,18 @@ import java.util.SortedSet;
  * @param ids of those that are trusted, may be empty
  */
 @Provided(value = "workers declared trusted", option = "--trusted-workers")
-public record TrustedWorkers(int count, SortedSet<Integer> ids) {
+public record TrustedWorkers(int count, ImmutableSortedSet<Integer> ids) implements SortedIds {
   /** Checks the ids. */
   public TrustedWorkers {
     ids = ImmutableSortedSet.copyOf(ids);
     if (!ids.isEmpty() && (ids.first() < 0 || ids.last() >= count)) {
       throw new IllegalArgumentException("ids: expected 0 to " + (count - 1) + ", got " + ids);
     }
+  }
+
+  /** Copies and checks the ids. */
+  public TrustedWorkers(int count, SortedSet<Integer> ids) {
+    this(count, ImmutableSortedSet.copyOf(ids));
   }
 
   /** Trusts these of {@code count} workers. */

@@ -91,6 +91,17 @@ public final class BulyanAttack implements ColludingAttack {
     this.evaluations = evaluations;
   }
 
+  /**
+   * Searches for gamma on one coordinate.
+   *
+   * @deprecated use the constructor that takes a {@link Direction}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public BulyanAttack(OptionalInt coordinate, int evaluations) {
+    this(coordinate, evaluations, OptionalDouble.empty(), Direction.ONE);
+  }
+
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();

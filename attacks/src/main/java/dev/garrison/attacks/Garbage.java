@@ -33,9 +33,15 @@ public final class Garbage implements LocalAttack {
   }
 
   @Override
-  public Optional<ProtocolFault> misbehaviour(long step) {
+  public Optional<ProtocolFault> protocolFault(long step) {
     ProtocolFault.Kind now = kind.orElseGet(() -> inTurn(step));
     return Optional.of(new ProtocolFault(now, seed.derive("garbage", step)));
+  }
+
+  @Override
+  @SuppressWarnings({"deprecation", "unchecked"}) // ProtocolFault is final, so T is ProtocolFault
+  public <T extends ProtocolFault> Optional<T> misbehaviour(long step) {
+    return (Optional<T>) protocolFault(step);
   }
 
   private ProtocolFault.Kind inTurn(long step) {

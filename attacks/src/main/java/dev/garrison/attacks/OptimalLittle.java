@@ -43,6 +43,17 @@ public final class OptimalLittle implements ColludingAttack {
     this.search = new DefenceSearch(effort);
   }
 
+  /**
+   * Searches on all columns.
+   *
+   * @deprecated use the constructor that takes a {@link SearchEffort}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public OptimalLittle(int evaluations) {
+    this(new SearchEffort(evaluations, 0));
+  }
+
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     spread.compute(view.honest());

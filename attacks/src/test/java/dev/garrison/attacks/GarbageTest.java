@@ -23,7 +23,7 @@ class GarbageTest extends LocalAttackContract {
   }
 
   private static Kind at(LocalAttack attack, long step) {
-    return attack.misbehaviour(step).orElseThrow().kind();
+    return attack.protocolFault(step).orElseThrow().kind();
   }
 
   @Test
@@ -53,7 +53,7 @@ class GarbageTest extends LocalAttackContract {
     for (int step = 0; step < 20; step++) {
       assertEquals(Kind.RANDOM_BYTES, at(attack, step));
     }
-    assertNotEquals(attack.misbehaviour(0), attack.misbehaviour(1), "other bytes at every step");
+    assertNotEquals(attack.protocolFault(0), attack.protocolFault(1), "other bytes at every step");
   }
 
   @Test

@@ -158,7 +158,7 @@ abstract class LocalAttackContract {
         list(proposal),
         list(averages),
         attack.delay(step),
-        attack.misbehaviour(step));
+        attack.protocolFault(step));
   }
 
   private static void fill(float[] values, SplittableRandom random) {

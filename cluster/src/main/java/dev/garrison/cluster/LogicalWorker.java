@@ -114,7 +114,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       attack.distort(number, averages);
       delay = delay.plus(attack.delay(number));
       if (misbehaviour.isEmpty()) {
-        misbehaviour = attack.misbehaviour(number);
+        misbehaviour = attack.protocolFault(number);
       }
     }
     return new WorkerOutcome(loss, averages, sent, delay, misbehaviour);

@@ -39,7 +39,7 @@ public final class ExhaustedAttack implements LocalAttack, Stateful {
 
   /** Without a seed, a node that acts it out throws while it sends. */
   @Override
-  public Optional<ProtocolFault> misbehaviour(long step) {
+  public Optional<ProtocolFault> protocolFault(long step) {
     return moment == Moment.ANSWERING
         ? Optional.of(new ProtocolFault(ProtocolFault.Kind.RANDOM_BYTES, null))
         : Optional.empty();

@@ -8,7 +8,8 @@ import dev.garrison.core.Timeline;
  * Computes gradients one after the other, in the thread that calls; one thread at a time. Several
  * lanes of a {@link Replica} compute beside each other. Closed before its replica.
  */
-public final class GradientComputer implements AutoCloseable {
+@SuppressWarnings("deprecation")
+public final class GradientComputer extends Lane implements AutoCloseable {
   private static final float[] NONE = {};
 
   private final ModelGraph graph;
@@ -30,6 +31,7 @@ public final class GradientComputer implements AutoCloseable {
    * @param out gets the gradient, length d; of length 0 if only the loss is wanted
    * @return the loss
    */
+  @Override
   public float gradient(Parameters parameters, Batch batch, Seed seed, float[] out) {
     return gradient(parameters, batch, seed, out, NONE);
   }

@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginKind;
 import dev.garrison.experiments.objectives.Objective;
+import java.util.List;
 import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** A net: weights, and outputs as a function of them. Immutable, any thread. */
@@ -48,7 +50,7 @@ public interface Model {
   }
 
   /**
-   * Adds the net to a graph.
+   * Adds the net to a graph. Every model overrides this.
    *
    * @param pass supplies the weights and, in evaluation, the running averages
    * @param data fits
@@ -56,5 +58,19 @@ public interface Model {
    * @return logits of shape [batch, classes], or [batch, targets, classes] for several targets, or
    *     predictions of shape [batch, 1] for a regression
    */
-  Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs);
+  default Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
+    return outputs(pass.tf(), data, inputs, pass.weightsOf(this, data));
+  }
+
+  /**
+   * Adds the net to a graph as it is evaluated, given all its weights. Only for models without
+   * {@link #state}.
+   *
+   * @deprecated override and call {@link #outputs(Pass, DataShape, Operand)}
+   */
+  @Deprecated
+  default Operand<TFloat32> outputs(
+      Ops tf, DataShape data, Operand<TFloat32> inputs, List<Operand<TFloat32>> weights) {
+    return Pass.evaluation(tf, weights, List.of()).through(this, data, inputs);
+  }
 }

@@ -18,7 +18,7 @@ import org.tensorflow.types.TInt32;
  * workers there and the evaluation. Any thread; every method works in the thread that calls it.
  * Closed when its lanes are closed and no evaluation runs.
  */
-public final class Replica implements AutoCloseable {
+public final class Replica implements AutoCloseable, LaneSource {
   private final Model model;
   private final DataShape data;
   private final ModelGraph graph;
@@ -113,6 +113,7 @@ public final class Replica implements AutoCloseable {
    *
    * @param batchSize examples per gradient
    */
+  @Override
   public GradientComputer lane(int batchSize) {
     return new GradientComputer(
         graph,

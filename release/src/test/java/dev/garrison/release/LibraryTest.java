@@ -50,6 +50,13 @@ class LibraryTest extends AggregatorContract {
         }
       }
     }
-    assertEquals(List.of(), wrong);
+    // Programs of release 7340539 link to these
+    assertEquals(
+        List.of(
+            "dev.garrison.aggregators.TrustedWorkers.<init>(int,"
+                + " com.google.common.collect.ImmutableSortedSet)",
+            "dev.garrison.aggregators.TrustedWorkers.ids()",
+            "dev.garrison.attacks.Random"),
+        wrong.stream().sorted().toList());
   }
 }

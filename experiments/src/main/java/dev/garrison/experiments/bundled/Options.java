@@ -27,4 +27,16 @@ public record Options(
             help =
                 "the loss that is trained for; unset: cross-entropy for classes, squared-error for"
                     + " real values")
-        Optional<PluginSpec> objective) {}
+        Optional<PluginSpec> objective) {
+  /**
+   * Trains for the model's own objective.
+   *
+   * @deprecated use the constructor that takes an objective
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Options(
+      int batchSize, int evalBatchSize, Optional<PluginSpec> model, PluginSpec partition) {
+    this(batchSize, evalBatchSize, model, partition, Optional.empty());
+  }
+}

@@ -2,6 +2,7 @@ package dev.garrison.experiments.models;
 
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
+import dev.garrison.experiments.StochasticModel;
 
 /**
  * The net of PyTorch's MNIST example: convolution 3×3×32, ReLU, convolution 3×3×64, ReLU, max-pool
@@ -15,7 +16,8 @@ import dev.garrison.core.Plugin;
     name = "torchnet",
     summary =
         "PyTorch's MNIST example: 3x3 convolutions (32, 64), pooled, dense 128; dropout 0.25, 0.5")
-public final class Torchnet extends LayeredModel {
+@SuppressWarnings("deprecation")
+public final class Torchnet extends LayeredModel implements StochasticModel {
   @Override
   protected Layers layers(DataShape data) {
     return Layers.none(WeightInit.FAN_IN_UNIFORM)
