@@ -107,6 +107,7 @@
             <configuration>
               <sourcepath>../core/src/main/java:../aggregators/src/main/java:../attacks/src/main/java:../experiments/src/main/java:../cluster/src/main/java:../runner/src/main/java</sourcepath>
               <outputDirectory>${project.build.directory}/site</outputDirectory>
+              <overview>${project.basedir}/overview.html</overview>
               <doctitle>Garrison</doctitle>
               <windowtitle>Garrison</windowtitle>
             </configuration>
