@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.TableLimits;
 import java.io.PrintStream;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,8 +47,10 @@ public final class DataCheck {
         throw e;
       }
       Stream.of(e.getSuppressed()).map(Throwable::getMessage).forEach(out::println);
+      int named = e.getSuppressed().length;
       throw new UserException(
-          "%s: %s examples cannot be read; correct them".formatted(name, e.getSuppressed().length),
+          "%s: %s%s examples cannot be read; correct them"
+              .formatted(name, named == TableLimits.NAMED_MISTAKES ? "at least " : "", named),
           e);
     }
     ImmutableList<String> problems = problems(experiment, true);

@@ -21,7 +21,9 @@ public enum StoredFormat {
   /** A cluster's folder of credentials, marked in its file {@code format}. */
   CREDENTIALS(3),
   /** A step's recorded proposals, marked by the last byte of the magic number. */
-  PROPOSALS(1);
+  PROPOSALS(1),
+  /** A schema's JSON. */
+  SCHEMA(1);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

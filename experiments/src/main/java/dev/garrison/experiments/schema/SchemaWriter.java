@@ -1,6 +1,7 @@
 package dev.garrison.experiments.schema;
 
 import com.google.gson.JsonPrimitive;
+import dev.garrison.core.internal.StoredFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
 /** Writes a schema's JSON with a line per column, so that it is easy to edit and to compare. */
 final class SchemaWriter {
   /** The version of the JSON. */
-  static final int FORMAT = 1;
+  static final int FORMAT = StoredFormat.SCHEMA.current();
 
   private final DoubleFunction<String> numbers;
 

@@ -1,13 +1,24 @@
 package dev.garrison.tools.data;
 
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.training.Kinds;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -48,6 +59,7 @@ public final class Data {
   }
 
   private static void describe(DataRequest request, PluginRegistry registry) {
+    request.schema().ifPresent(file -> OutputPlace.checkFile("write-schema", file));
     PluginSpec spec = request.experiment();
     Supplier<Experiment> source = () -> Experiment.create(registry, spec, SEED);
     Experiment experiment;
@@ -58,5 +70,24 @@ public final class Data {
       DataCheck.quick(experiment);
     }
     System.out.print(DataDescription.of(experiment, Terminal.pageWidth()));
+    request.schema().ifPresent(file -> write(experiment.schema(), file));
+  }
+
+  /** Replaces no other content, which may be an edited schema or the table itself. */
+  private static void write(Schema schema, Path file) {
+    byte[] json = schema.toJson().getBytes(StandardCharsets.UTF_8);
+    try {
+      if (Files.exists(file)
+          && Files.size(file) > 0
+          && !MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(json))) {
+        throw UserException.option(
+            "write-schema", file, "exists with other content; delete it, or name another file");
+      }
+      MoreFiles.createParentDirectories(file);
+      DurableFiles.write(file.toAbsolutePath(), json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    System.out.print("\nschema written to " + file + "\n");
   }
 }

@@ -5,6 +5,8 @@ import com.google.common.hash.Hashing;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +22,7 @@ final class DataDescription {
   private DataDescription() {}
 
   /**
-   * The text, a line for each fact and for each class.
+   * The text, a line for each fact, column and class.
    *
    * @param width of the terminal in characters, at least 40; longer names of classes are cut
    */
@@ -37,6 +39,10 @@ final class DataDescription {
     fact(text, "classes", train.classes() == 0 ? "none, a real value" : train.classes());
     experiment.place().ifPresent(place -> fact(text, "read from", place));
     fact(text, "fingerprint", letters(fingerprint));
+    Schema schema = experiment.schema();
+    if (schema.inputs() instanceof TableInputs table) {
+      text.append('\n').append(ColumnsDescription.of(table, schema.label(), width));
+    }
     if (train.classes() > 0) {
       classes(text, train, fingerprint.test().classSizes(), width);
     }
@@ -65,9 +71,7 @@ final class DataDescription {
     text.append('\n').append(Strings.padEnd("class", room, ' '));
     text.append(NUMBERS.formatted("training", "test"));
     for (int k = 0; k < names.size(); k++) {
-      String name = names.get(k);
-      String cut = name.length() > room ? name.substring(0, room - 1) + "~" : name;
-      text.append(Strings.padEnd(cut, room, ' '));
+      text.append(Strings.padEnd(ColumnsDescription.cut(names.get(k), room), room, ' '));
       text.append(NUMBERS.formatted(train.classSizes().get(k), test.get(k)));
     }
     int more = train.classes() - names.size();

@@ -6,10 +6,11 @@ import org.apache.commons.cli.Options;
 
 /** The options of {@code bin/data}. */
 final class DataOptions {
-  private static final String USAGE = "garrison data NAME[,KEY:VALUE...] [--check]";
+  private static final String USAGE =
+      "garrison data NAME[,KEY:VALUE...] [--check] [--write-schema FILE]";
   private static final String HEADER =
       "Downloads an experiment's data if needed, and describes them: the number of"
-          + " examples, their shape and classes, their location, and a fingerprint that is the"
+          + " examples, their shape, columns and classes, their location, and a fingerprint that is the"
           + " same wherever the data are the same. NAME is what garrison train --experiment"
           + " takes: mnist, or csv,file:PATH,label:NAME.\n\nOptions:";
   private static final String FOOTER =
@@ -22,6 +23,10 @@ final class DataOptions {
   static Options all() {
     OptionSet all = OptionSet.withHelp();
     all.flag("check", "read every example, and name all that cannot be read");
+    all.one(
+        "write-schema",
+        "FILE",
+        "save how raw examples become inputs, as JSON that csv's argument schema:FILE imposes");
     all.many("plugins", "PATH", "jars and class folders with experiments of your own");
     return all.options();
   }

@@ -14,9 +14,11 @@ import java.util.Optional;
  *
  * @param experiment whose data it is about
  * @param check whether to read every example
+ * @param schema where to write the schema
  * @param plugins jars and class folders
  */
-record DataRequest(PluginSpec experiment, boolean check, ImmutableList<Path> plugins) {
+record DataRequest(
+    PluginSpec experiment, boolean check, Optional<Path> schema, ImmutableList<Path> plugins) {
   private static final String NAME = "NAME";
 
   /**
@@ -34,6 +36,9 @@ record DataRequest(PluginSpec experiment, boolean check, ImmutableList<Path> plu
         arguments.operand(0, NAME, "say which data, like mnist; bin/runner --list shows all");
     return Optional.of(
         new DataRequest(
-            PluginSpec.parse(name), arguments.has("check"), RunConfig.plugins(arguments)));
+            PluginSpec.parse(name),
+            arguments.has("check"),
+            arguments.path("write-schema"),
+            RunConfig.plugins(arguments)));
   }
 }

@@ -13,6 +13,7 @@ class DataOptionsTest {
             """
             --help
             --check
+            --write-schema here.json
             --plugins here
             """);
   }

@@ -46,6 +46,11 @@ class DataTest {
         read from          %s
         fingerprint        %s
 
+        column  kind      inputs  values
+        0       number         1  mean 2.5, deviation 1.118
+        1       category       2  a, b
+        2       label             cat, dog
+
         class  training      test
         0 cat         3         3
         1 dog         1         1
@@ -53,6 +58,20 @@ class DataTest {
             .formatted(table, fingerprint),
         outcome.out());
     assertEquals(outcome.out(), data(spec).out());
+  }
+
+  @Test
+  void aWrittenSchemaGivesTheSameDataAndReplacesNoOtherFile() throws IOException {
+    Path table = table("who,day,pet", "a,2024-01-01,cat", "b,2024-01-05,dog");
+    String files = "csv,file:%s,test-file:%s".formatted(table, table);
+    String spec = files + ",label:pet,drop:who";
+    Path schema = folder.resolve("new/schema.json");
+    String out = data(spec, "--write-schema", schema.toString()).out();
+    assertTrue(out.contains("day     date           1  mean 2024-01-03, deviation 2 days\n"), out);
+    assertTrue(out.contains("who     left out\n"), out);
+    assertEquals(out, data(files + ",schema:" + schema, "--write-schema", schema.toString()).out());
+    assertEquals(2, data(spec, "--write-schema", table.toString()).status());
+    assertEquals(3, Files.readAllLines(table).size());
   }
 
   @Test
