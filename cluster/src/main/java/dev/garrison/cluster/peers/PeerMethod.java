@@ -19,7 +19,7 @@ final class PeerMethod {
           .build();
 
   /** The version of the protocol that both ends must speak. */
-  static final int PROTOCOL = 2;
+  static final int PROTOCOL = 3;
 
   /** Channel of a vector that wants no answer. */
   static final int SAID = 0;

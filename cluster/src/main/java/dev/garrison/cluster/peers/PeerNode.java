@@ -67,6 +67,7 @@ public final class PeerNode implements Neighbours {
       "trains something else; give all nodes the same options but --node";
 
   private final PeerSetup setup;
+  private final SchemaCheck schemas;
   private final News news = new News();
   private final ImmutableSortedMap<Integer, PeerLink> links;
   private final RowBuffers<Payload> rows;
@@ -81,6 +82,7 @@ public final class PeerNode implements Neighbours {
 
   private PeerNode(PeerSetup setup) throws IOException {
     this.setup = setup;
+    this.schemas = new SchemaCheck(setup);
     this.rows = new RowBuffers<>(() -> setup.codec().payload(setup.dimension()));
     this.links =
         ImmutableSortedMap.copyOf(
@@ -213,15 +215,17 @@ public final class PeerNode implements Neighbours {
   private PeerLink join(PeerLine line, Hello hello) throws BreachException {
     boolean sameVersion = hello.getProtocol() == PeerMethod.PROTOCOL;
     boolean sameTask = hello.getAgreement().equals(hello().getAgreement());
+    String problem =
+        !sameVersion
+            ? OTHER_VERSION
+            : schemas.matches(hello.getNode(), hello.getAgreement())
+                ? OTHER_TASK
+                : SchemaCheck.DIFFERS;
     if (!(sameVersion && sameTask) && strangers.add(hello.getNode())) {
       LOG.warn(
-          "node {} ({}) {}",
-          hello.getNode(),
-          setup.neighbours().get(hello.getNode()),
-          sameVersion ? OTHER_TASK : OTHER_VERSION);
+          "node {} ({}) {}", hello.getNode(), setup.neighbours().get(hello.getNode()), problem);
     }
-    check(sameVersion, OTHER_VERSION);
-    check(sameTask, OTHER_TASK);
+    check(sameVersion && sameTask, problem);
     PeerLink link = links.get(hello.getNode());
     link.join(line);
     return link;
@@ -240,7 +244,9 @@ public final class PeerNode implements Neighbours {
 
   @Override
   public void awaitAll(int radius, Duration patience, boolean alone, BooleanSupplier stop) {
-    new CommonStart(links.values(), news, radius).await(patience, alone, stop);
+    new CommonStart(links.values(), news, radius)
+        .await(patience, alone, () -> stop.getAsBoolean() || schemas.isHopeless());
+    schemas.refuseIfAllDiffer();
   }
 
   @Override

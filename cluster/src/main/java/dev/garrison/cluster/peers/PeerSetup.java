@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param credentials its own; empty for plain text, on loopback addresses only
  * @param dimension d of all vectors
  * @param codec how they travel; one that quantizes to floats
- * @param agreement hash of what all nodes of the run have to agree on, hexadecimal
+ * @param agreement hash of what all nodes of the run have to agree on, hexadecimal: 32 bytes for
+ *     the settings, then the schema's digest
  */
 public record PeerSetup(
     int node,

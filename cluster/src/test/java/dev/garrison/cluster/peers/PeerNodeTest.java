@@ -90,6 +90,20 @@ class PeerNodeTest {
   }
 
   @Test
+  void oneNeighbourWithAnotherSchemaStopsOnlyItself() throws IOException {
+    TestPeers peers = new TestPeers(3, 10);
+    try (PeerNode zero = peers.open(0);
+        PeerNode one = peers.open(1);
+        PeerNode odd = PeerNode.open(peers.setup(2, TestPeers.slot(2), TestPeers.SAME + "cd"))) {
+      assertThrows(UserException.class, () -> odd.awaitAll(1, TestPeers.LONG, false, () -> false));
+      for (PeerNode node : List.of(zero, one)) {
+        node.awaitAll(1, Duration.ZERO, false, () -> false);
+      }
+      assertEquals(1, zero.say(1, false, vector(10, 1), 1, 2));
+    }
+  }
+
+  @Test
   void aCodecShortensVectors() throws IOException {
     TestPeers peers = new TestPeers(2, 100, new Bfloat16(), Optional.empty());
     try (PeerNode zero = peers.open(0);

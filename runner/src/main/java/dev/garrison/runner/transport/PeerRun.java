@@ -9,6 +9,7 @@ import dev.garrison.cluster.codec.Codec;
  * @param neighbours their ids
  * @param dimension d of what they send each other
  * @param codec how it travels
- * @param agreement hash of what all nodes have to agree on, hexadecimal
+ * @param agreement hash of what all nodes have to agree on, hexadecimal: 32 bytes for the settings,
+ *     then the schema's digest
  */
 public record PeerRun(Indices neighbours, int dimension, Codec codec, String agreement) {}

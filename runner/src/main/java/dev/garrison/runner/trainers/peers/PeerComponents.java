@@ -233,7 +233,11 @@ final class PeerComponents implements AutoCloseable {
               parts
                   .transport()
                   .neighbours(
-                      new PeerRun(ids, exchange.length(replica.dimension()), codec, agreement())),
+                      new PeerRun(
+                          ids,
+                          exchange.length(replica.dimension()),
+                          codec,
+                          agreement() + parts.experiment().schema().digest())),
               exchange,
               node,
               ids,
@@ -260,7 +264,7 @@ final class PeerComponents implements AutoCloseable {
                     parts.stop()::isAsked));
   }
 
-  /** Hash of what nodes have to agree on. Their data may differ. */
+  /** Hash of the settings that nodes have to agree on. Their data may differ. */
   private String agreement() {
     String all =
         String.join(
