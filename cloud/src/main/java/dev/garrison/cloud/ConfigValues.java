@@ -2,23 +2,11 @@ package dev.garrison.cloud;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
-import com.google.gson.stream.MalformedJsonException;
 import dev.garrison.core.NearestName;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.file.Files;
+import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,11 +22,11 @@ final class ConfigValues {
   private static final Pattern REFERENCE = Pattern.compile("%\\((\\w+)\\)s");
 
   private final String file;
-  private final ImmutableMap<String, JsonElement> given;
+  private final ImmutableMap<String, UserJson> given;
   private final ImmutableMap<String, String> defaults;
 
   private ConfigValues(
-      String file, ImmutableMap<String, JsonElement> given, ImmutableMap<String, String> defaults) {
+      String file, ImmutableMap<String, UserJson> given, ImmutableMap<String, String> defaults) {
     this.file = file;
     this.given = given;
     this.defaults = defaults;
@@ -53,44 +41,19 @@ final class ConfigValues {
    * @throws UserException if it cannot be read, is no JSON object, or has an unknown key
    */
   static ConfigValues read(String file, Set<String> known, ImmutableMap<String, String> defaults) {
-    ImmutableMap<String, JsonElement> given;
-    try {
-      given = parse(file, Files.readString(UserPath.parse(file)));
-    } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+    UserJson json = UserJson.read(UserPath.parse(file));
+    if (!json.isObject()) {
+      throw json.expected("a JSON object like {\"name\": \"demo\"}");
     }
-    for (String key : given.keySet()) {
-      if (!known.contains(key)) {
-        throw new UserException(file + ": unknown key \"" + key + "\"" + meant(key, known));
-      }
-    }
-    return new ConfigValues(file, given, defaults);
-  }
-
-  private static ImmutableMap<String, JsonElement> parse(String file, String text)
-      throws IOException {
-    // Not read as one object, in which the second of two equal keys would silently win
-    JsonReader reader = new JsonReader(new StringReader(text));
-    reader.setStrictness(Strictness.STRICT);
-    Map<String, JsonElement> values = new LinkedHashMap<>();
-    try {
-      reader.beginObject();
-      while (reader.hasNext()) {
-        String key = reader.nextName();
-        if (values.put(key, JsonParser.parseReader(reader)) != null) {
-          throw new UserException(file + ": " + key + ": given twice");
-        }
-      }
-      reader.endObject();
-      if (reader.peek() != JsonToken.END_DOCUMENT) {
-        throw new MalformedJsonException("more than one object: " + reader);
-      }
-    } catch (IOException | JsonParseException | IllegalStateException e) {
-      String where = e.getMessage().replaceFirst("(?s).*at (line \\d+).*", "$1");
-      throw new UserException(
-          file + ": expected a JSON object like {\"name\": \"demo\"}; look at " + where, e);
-    }
-    return ImmutableMap.copyOf(values);
+    json.members()
+        .forEach(
+            (key, value) -> {
+              if (!known.contains(key)) {
+                throw new UserException(
+                    value.located(file + ": unknown key \"" + key + "\"" + meant(key, known)));
+              }
+            });
+    return new ConfigValues(file, json.members(), defaults);
   }
 
   private static String meant(String key, Set<String> known) {
@@ -111,8 +74,8 @@ final class ConfigValues {
 
   /** A text; empty where the file and the defaults have none. */
   Optional<String> optional(String key) {
-    JsonElement value = given.get(key);
-    if (value != null && !(value.isJsonPrimitive() && value.getAsJsonPrimitive().isString())) {
+    UserJson value = given.get(key);
+    if (value != null && !value.isText()) {
       throw expected(key, "a text in quotes", value);
     }
     return value(key, ImmutableSet.of());
@@ -145,7 +108,8 @@ final class ConfigValues {
 
   /** The error of a value that is not as it should be. */
   UserException expected(String key, String wanted, Object got) {
-    return new UserException(file + ": " + key + ": expected " + wanted + ", got " + got);
+    String message = file + ": " + key + ": expected " + wanted + ", got " + got;
+    return new UserException(given.containsKey(key) ? given.get(key).located(message) : message);
   }
 
   /**
@@ -154,17 +118,15 @@ final class ConfigValues {
    * @param through keys whose values led here
    */
   private Optional<String> value(String key, ImmutableSet<String> through) {
-    JsonElement value = given.get(key);
+    UserJson value = given.get(key);
     if (value == null) {
       return Optional.ofNullable(defaults.get(key));
     }
-    if (!value.isJsonPrimitive()) {
-      throw expected(key, "a text or a number", value);
-    }
+
     ImmutableSet<String> path = ImmutableSet.<String>builder().addAll(through).add(key).build();
     return Optional.of(
         REFERENCE
-            .matcher(value.getAsString())
+            .matcher(value.word())
             .replaceAll(found -> Matcher.quoteReplacement(referred(key, found, path))));
   }
 

@@ -102,10 +102,10 @@ class CloudConfigTest {
         "{LEAST, \"region\": \"a\", \"region\": \"b\"} | region: given twice",
         "{\"name\": \"a*\"} | name: expected letters, digits, spaces and _.:/=+@-, got \"a*\"",
         "{LEAST, \"path_to_keyfile\": \"~you/k\"} | path_to_keyfile: \"~you/k\": ~ is your own home",
-        "[] | expected a JSON object like {\"name\": \"demo\"}; look at line 1",
-        "{LEAST,} | expected a JSON object like {\"name\": \"demo\"}; look at line 1",
-        "{LEAST} {} | expected a JSON object like {\"name\": \"demo\"}; look at line 1",
-        "{ | expected a JSON object like {\"name\": \"demo\"}; look at line 1",
+        "[] | expected a JSON object like {\"name\": \"demo\"}, got [] (line 1, column 1)",
+        "{LEAST,,} | not JSON: expected a value before the comma (line 1,",
+        "{LEAST} {} | not JSON: more text follows the end (line 1,",
+        "{ | not JSON: it ends too early (line 1,",
       })
   void aMistakeIsOneLine(String json, String expected) {
     UserException refused =

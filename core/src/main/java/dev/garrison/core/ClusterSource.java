@@ -1,22 +1,18 @@
 package dev.garrison.core;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
+import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.internal.UserText;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The ways of saying on a command line which nodes make up a cluster: {@code JSON}, {@code @FILE}
@@ -34,9 +30,7 @@ public final class ClusterSource {
   private static final int PORT = 7000;
   private static final String HOSTFILE = "hostfile:";
   private static final Pattern SLURM = Pattern.compile("slurm(?::([0-9]{1,5}))?");
-  private static final Pattern SLOTS =
-      Pattern.compile(
-          "([^\\s:]+)(?:(?::|\\s+slots\\s*=\\s*)([0-9]{1,4}))?(?:\\s+max[-_]slots\\s*=\\s*[0-9]+)?");
+  private static final String SUBJECT = "cluster specification: ";
 
   private ClusterSource() {}
 
@@ -51,7 +45,9 @@ public final class ClusterSource {
       return file(text.substring(1));
     }
     if (text.startsWith(HOSTFILE)) {
-      return hosts(text, numbered(slots(text), PORT));
+      HostLines lines =
+          new HostLines(SUBJECT + text, content(HOSTFILE, text.substring(HOSTFILE.length())));
+      return hosts(text, numbered(lines.slots(), PORT));
     }
     Matcher slurm = SLURM.matcher(text);
     if (slurm.matches()) {
@@ -72,12 +68,11 @@ public final class ClusterSource {
   }
 
   private static ClusterSpec file(String name) {
-    List<String> lines = lines("@" + name, name);
-    // Messages quote the specification, and have one line
-    String text = String.join(" ", lines);
-    return text.stripLeading().startsWith("{")
-        ? ClusterSpec.parse(text)
-        : hosts("@" + name, withoutComments(lines));
+    String text = content("@", name);
+    String source = SUBJECT + "@" + name;
+    return UserJson.beginsAsObject(text)
+        ? ClusterSpec.of(UserJson.parse(source, text))
+        : hosts("@" + name, new HostLines(source, text).addresses());
   }
 
   private static List<String> oarNodes(Map<String, String> environment) {
@@ -86,24 +81,8 @@ public final class ClusterSource {
       throw new UserException(
           "cluster specification: G5k: OAR_FILE_NODES is not set; reserve nodes with oarsub first");
     }
-    return texts(lines("G5k: " + name, name).stream()).stream().distinct().toList();
-  }
-
-  /** The host of each slot of a host file. */
-  private static List<String> slots(String source) {
-    List<String> hosts = new ArrayList<>();
-    for (String line : withoutComments(lines(source, source.substring(HOSTFILE.length())))) {
-      Matcher slots = SLOTS.matcher(line);
-      if (!slots.matches()) {
-        throw new UserException(
-            "cluster specification: %s: expected HOST, HOST slots=N or HOST:N, got \"%s\""
-                .formatted(source, line));
-      }
-      hosts.addAll(
-          Collections.nCopies(
-              slots.group(2) == null ? 1 : Integer.parseInt(slots.group(2)), slots.group(1)));
-    }
-    return hosts;
+    return new HostLines(SUBJECT + "G5k: " + name, content("G5k: ", name))
+        .addresses().stream().distinct().toList();
   }
 
   /** Gives the tasks of each host consecutive ports, or all of them port 0. */
@@ -115,10 +94,6 @@ public final class ClusterSource {
       nodes.add(host + ":" + (first == 0 ? 0 : first + local));
     }
     return nodes;
-  }
-
-  private static List<String> withoutComments(List<String> lines) {
-    return texts(lines.stream().map(line -> line.replaceFirst("#.*", "")));
   }
 
   /**
@@ -146,19 +121,20 @@ public final class ClusterSource {
         ImmutableMap.of("ps", all.subList(0, 1), "workers", all.subList(1, all.size())));
   }
 
-  /** What is in lines, but for blank ones. */
-  private static List<String> texts(Stream<String> lines) {
-    return lines.map(String::strip).filter(line -> !line.isEmpty()).toList();
-  }
-
-  private static List<String> lines(String what, String file) {
+  /**
+   * @param form precedes the file's name in messages
+   */
+  private static String content(String form, String file) {
     try {
-      return Files.readAllLines(UserPath.parse(file), UTF_8);
-    } catch (NoSuchFileException e) {
-      throw new UserException("cluster specification: " + what + ": no such file", e);
-    } catch (IOException e) {
+      return UserText.readAll(UserPath.parse(file));
+    } catch (UserException e) {
       throw new UserException(
-          "cluster specification: " + what + ": cannot be read: " + Reason.of(e), e);
+          SUBJECT
+              + form
+              + (e.getCause() instanceof NoSuchFileException
+                  ? file + ": no such file"
+                  : e.getMessage()),
+          e);
     }
   }
 }

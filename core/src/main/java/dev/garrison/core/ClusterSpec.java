@@ -9,18 +9,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.Hashing;
 import com.google.common.net.HostAndPort;
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import dev.garrison.core.internal.UserJson;
 import java.util.Optional;
 
 /**
@@ -58,32 +48,23 @@ public record ClusterSpec(
    * @throws UserException if the text is not JSON or not of the form
    */
   public static ClusterSpec parse(String json) {
-    // Not read as one object, in which the second of two equal names would silently win.
-    JsonReader reader = new JsonReader(new StringReader(json));
-    reader.setStrictness(Strictness.STRICT);
-    Map<String, ImmutableList<HostAndPort>> jobs = new LinkedHashMap<>();
-    Optional<String> name = Optional.empty();
-    try {
-      if (reader.peek() != JsonToken.BEGIN_OBJECT) {
-        throw new UserException("cluster specification: expected " + FORM + ", got " + json);
-      }
-      reader.beginObject();
-      while (reader.hasNext()) {
-        String job = reader.nextName();
-        if (job.equals(ID) && name.isEmpty() && reader.peek() == JsonToken.STRING) {
-          name = Optional.of(reader.nextString());
-        } else if (jobs.put(job, nodes(job, JsonParser.parseReader(reader))) != null) {
-          throw new UserException("cluster specification: job \"" + job + "\" is given twice");
-        }
-      }
-      reader.endObject();
-      if (reader.peek() != JsonToken.END_DOCUMENT) {
-        throw new UserException("cluster specification: not JSON: " + json);
-      }
-    } catch (IOException | JsonParseException e) {
-      throw new UserException("cluster specification: not JSON: " + json, e);
+    return of(UserJson.parse("cluster specification", json));
+  }
+
+  static ClusterSpec of(UserJson json) {
+    if (!json.isObject()) {
+      throw json.expected(FORM);
     }
-    return new ClusterSpec(ImmutableMap.copyOf(jobs), name);
+    Optional<String> name = json.find(ID).filter(UserJson::isText).map(UserJson::text);
+    ImmutableMap.Builder<String, ImmutableList<HostAndPort>> jobs = ImmutableMap.builder();
+    json.members()
+        .forEach(
+            (job, nodes) -> {
+              if (!job.equals(ID) || name.isEmpty()) {
+                jobs.put(job, addresses(nodes));
+              }
+            });
+    return new ClusterSpec(jobs.buildOrThrow(), name);
   }
 
   /**
@@ -154,38 +135,24 @@ public record ClusterSpec(
         .substring(0, ID_DIGITS);
   }
 
-  private static ImmutableList<HostAndPort> nodes(String job, JsonElement value) {
-    if (!value.isJsonArray() || value.getAsJsonArray().isEmpty()) {
-      throw new UserException(
-          "cluster specification: job \""
-              + job
-              + "\": expected [\"host:port\", ...], got "
-              + value);
+  private static ImmutableList<HostAndPort> addresses(UserJson job) {
+    if (!job.isList() || job.items().isEmpty()) {
+      throw job.expected("[\"host:port\", ...]");
     }
-    ImmutableList.Builder<HostAndPort> nodes = ImmutableList.builder();
-    for (JsonElement node : value.getAsJsonArray()) {
-      nodes.add(node(job, node));
-    }
-    return nodes.build();
+    return job.items().stream().map(ClusterSpec::address).collect(ImmutableList.toImmutableList());
   }
 
-  private static HostAndPort node(String job, JsonElement node) {
-    String where = "cluster specification: job \"" + job + "\": ";
-    if (node.isJsonObject()) {
-      // As the ECL programs' hosts.json has it
-      JsonElement host = node.getAsJsonObject().get("addr");
-      JsonElement port = node.getAsJsonObject().get("port");
-      if (host != null && host.isJsonPrimitive() && port != null && port.isJsonPrimitive()) {
-        return node(job, new JsonPrimitive(host.getAsString() + ":" + port.getAsString()));
-      }
+  private static HostAndPort address(UserJson node) {
+    if (!node.isText() && !node.isObject()) {
+      throw node.expected("\"host:port\"");
     }
-    if (!node.isJsonPrimitive() || !node.getAsJsonPrimitive().isString()) {
-      throw new UserException(where + "expected \"host:port\", got " + node);
-    }
+    // An object is the form of the ECL programs' hosts.json
+    String text =
+        node.isText() ? node.text() : node.get("addr").word() + ":" + node.get("port").integer();
     try {
-      return NodeAddresses.parseOrFree(node.getAsString());
+      return NodeAddresses.parseOrFree(text);
     } catch (UserException e) {
-      throw new UserException(where + e.getMessage(), e);
+      throw node.error(e);
     }
   }
 }

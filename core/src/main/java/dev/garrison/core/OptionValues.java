@@ -11,9 +11,9 @@ import com.google.common.primitives.Longs;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -200,12 +200,11 @@ public class OptionValues {
    * @throws UserException if it is something else
    */
   public static OptionValues parse(String json) {
-    try {
-      return of(JsonParser.parseString(json).getAsJsonObject());
-    } catch (JsonParseException | IllegalStateException e) {
-      throw new UserException(
-          "expected a JSON object of options, like {\"nb-workers\": 11}, got " + json, e);
+    UserJson options = UserJson.parse("", json);
+    if (!options.isObject()) {
+      throw options.expected("a JSON object of options, like {\"nb-workers\": 11}");
     }
+    return of(options.tree().getAsJsonObject());
   }
 
   /** As {@link #parse}, once the text is read. */

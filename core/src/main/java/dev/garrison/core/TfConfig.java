@@ -5,9 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.net.HostAndPort;
-import com.google.gson.Gson;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
+import dev.garrison.core.internal.UserJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,22 +31,19 @@ public record TfConfig(ClusterSpec cluster, String job, int index) {
    */
   public static TfConfig read(Map<String, String> environment) {
     String text = environment.getOrDefault(VARIABLE, "");
-    Form form;
-    try {
-      form = new Gson().fromJson(text, Form.class);
-    } catch (JsonParseException e) {
-      throw unreadable(text).because(e);
-    }
-    if (form == null || form.cluster() == null || form.task() == null) {
+    if (text.isBlank()) {
       throw unreadable(text);
     }
+    UserJson json = UserJson.parse(VARIABLE, text);
     ImmutableMap<String, ImmutableList<HostAndPort>> given =
-        ClusterSpec.parse(form.cluster().toString()).withFixedPorts(VARIABLE).jobs();
+        ClusterSpec.of(json.get("cluster")).withFixedPorts(VARIABLE).jobs();
     String chief = given.containsKey("ps") ? "workers" : "ps";
     ImmutableMap<String, String> names =
         ImmutableMap.of(
             "ps", "ps", "worker", "workers", "chief", chief, "master", chief, "evaluator", "eval");
-    Task task = form.task();
+    UserJson own = json.get("task");
+    Task task =
+        new Task(own.get("type").text(), own.find("index").map(UserJson::integer).orElse(0));
     if (!names.keySet().containsAll(given.keySet())
         || !given.containsKey(task.type())
         || task.index() < 0
@@ -67,8 +62,6 @@ public record TfConfig(ClusterSpec cluster, String job, int index) {
         names.get(task.type()),
         index);
   }
-
-  private record Form(JsonObject cluster, Task task) {}
 
   private record Task(String type, int index) {}
 

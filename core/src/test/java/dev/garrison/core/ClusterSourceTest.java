@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,12 +33,33 @@ class ClusterSourceTest {
         ClusterSource.read("@" + file, Map.of()).canonical());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkIsSkipped(String encoding) throws IOException {
+    String json = "{\"ps\":[\"a:7000\"],\"workers\":[\"b:7000\"]}";
+    Path file = folder.resolve("nodes");
+    for (String text : List.of(json, "// mine\n" + json, "a\r\nb\r\n")) {
+      Files.writeString(file, "\uFEFF" + text, Charset.forName(encoding));
+      assertEquals(json, ClusterSource.read("@" + file, Map.of()).canonical());
+    }
+    assertEquals(json, ClusterSource.read("hostfile:" + file, Map.of()).canonical());
+  }
+
+  @Test
+  void tooManyNodesAreRefusedAtTheirLine() throws IOException {
+    String source =
+        "hostfile:" + Files.writeString(folder.resolve("nodes"), " a slots=9999\n".repeat(9999));
+    assertRefused(
+        source + ": more nodes than the limit of 100000 (line 11, column 2)", source, Map.of());
+  }
+
   @Test
   void aFilesMistakesAreOneLine() throws IOException {
     Path file = folder.resolve("cluster.json");
     assertRefused("@" + file + ": no such file", "@" + file, Map.of());
     Files.writeString(file, "\n{\n  \"ps\": [\n");
-    assertRefused("not JSON:  {   \"ps\": [", "@" + file, Map.of());
+    assertRefused(
+        "@" + file + ": not JSON: it ends too early (line 4, column 1)", "@" + file, Map.of());
     assertRefused("@" + folder + ": cannot be read: ", "@" + folder, Map.of());
   }
 

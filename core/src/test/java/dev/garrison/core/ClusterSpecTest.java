@@ -3,6 +3,7 @@ package dev.garrison.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.net.HostAndPort;
 import java.util.List;
@@ -56,20 +57,27 @@ class ClusterSpecTest {
         "{\"ps\"}",
         "{\"ps\": [\"a:1\"}",
         "{\"ps\": [\"a:1\"]} x",
-        "{\"ps\": [\"a:1\"],}",
-        "G5k",
-        "{ps: [\"a:1\"]}",
         "{\"ps\": [a:1]}",
         ""
       })
   void whatIsNotJsonIsRefused(String json) {
-    assertRefused(json, "not JSON: " + json);
+    String message = assertThrows(UserException.class, () -> ClusterSpec.parse(json)).getMessage();
+    assertTrue(
+        message.matches("cluster specification: not JSON: .* \\(line 1, column \\d+\\).*"),
+        message);
+  }
+
+  @Test
+  void hasTheSyntaxOfAllOtherJson() {
+    assertEquals(
+        "{\"ps\":[\"a:1\"]}", ClusterSpec.parse("{ps: ['a:1', /* 'b:2' */],}").canonical());
+    assertRefused("G5k", "expected " + FORM + ", got \"G5k\" (line 1, column 1)");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[\"a:1\"]", "\"a:1\"", "5", "null"})
   void whatIsNotAnObjectIsRefused(String json) {
-    assertRefused(json, "expected " + FORM + ", got " + json);
+    assertRefused(json, "expected " + FORM + ", got " + json + " (line 1, column 1)");
   }
 
   @Test
@@ -79,7 +87,9 @@ class ClusterSpecTest {
 
   @Test
   void aJobGivenTwiceIsRefused() {
-    assertRefused("{\"ps\": [\"a:1\"], \"ps\": [\"b:2\"]}", "job \"ps\" is given twice");
+    assertRefused(
+        "{\"ps\": [\"a:1\"], \"ps\": [\"b:2\"]}",
+        "ps: given twice (line 1, column 17); give each key once");
   }
 
   @ParameterizedTest
@@ -89,7 +99,8 @@ class ClusterSpecTest {
       value = {"\"a:1\"", "[]", "{}", "null", "7", "{\"a\":1}"})
   void aJobIsAListOfNodes(String value) {
     assertRefused(
-        "{\"ps\": " + value + "}", "job \"ps\": expected [\"host:port\", ...], got " + value);
+        "{\"ps\": " + value + "}",
+        "ps: expected [\"host:port\", ...], got " + value + " (line 1, column 2)");
   }
 
   @ParameterizedTest
@@ -116,7 +127,8 @@ class ClusterSpecTest {
       })
   void aNodeIsAHostAndAPort(String node) {
     assertRefused(
-        "{\"ps\": [\"a:1\", " + node + "]}", "job \"ps\": expected \"host:port\", got " + node);
+        "{\"ps\": [\"a:1\", " + node + "]}",
+        "ps[1]: expected \"host:port\", got " + node + " (line 1, column 16)");
   }
 
   private static void assertRefused(String json, String message) {

@@ -22,7 +22,7 @@ class UserErrorsTest {
       quoteCharacter = '`',
       value = {
         "--deploy | --cluster: missing; give the whole cluster, see --help",
-        "--cluster { --deploy | --cluster: cluster specification: not JSON: {",
+        "--cluster { --deploy | --cluster: cluster specification: not JSON: it ends too early (line 1, column 1)",
         "--cluster @/nowhere --deploy | --cluster: cluster specification: @/nowhere: no such file",
         "--cluster G5k --deploy | --cluster: cluster specification: G5k: OAR_FILE_NODES is not set",
         "--cluster {\"all\":[\"a:1\"]} --deploy | --cluster: no job \"ps\"; jobs: all; --ps-job-name"
@@ -72,7 +72,7 @@ class UserErrorsTest {
         "--cluster CLUSTER --deploy --id ps:0 --omit --install-dir /a:b | --install-dir: \"/a:b\":"
             + " Java finds nothing below a folder with a colon in its name; choose another",
         "--cluster {\"ps\":[\"a:1\"],\"workers\":[\"::1:2\"]} --deploy | --cluster: cluster specification:"
-            + " job \"workers\": expected \"host:port\", got \"::1:2\"; an IPv6 address has brackets:"
+            + " workers[0]: expected \"host:port\", got \"::1:2\"; an IPv6 address has brackets:"
             + " [::1]:2",
         "--cluster CLUSTER --deploy --id ps:0 --omit --UDP 1 | --UDP: only together with --runner;"
             + " otherwise give the runner --udp 1",

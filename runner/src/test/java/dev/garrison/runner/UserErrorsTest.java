@@ -187,7 +187,7 @@ class UserErrorsTest {
         "--aggregator average --nb-workers 4 --server @/nowhere/at/all"
             + " | --server: cluster specification: @/nowhere/at/all: no such file",
         "--aggregator average --nb-workers 4 --server {"
-            + " | --server: cluster specification: not JSON: {",
+            + " | --server: cluster specification: not JSON: it ends too early (line 1, column 1)",
         "--aggregator average --nb-workers 4 --server {\"a\":[\"h:1\"]}"
             + " | --server: cluster specification: no job \"ps\"; jobs: a",
         "--aggregator average --nb-workers 4 --server"

@@ -1,6 +1,10 @@
 package dev.garrison.spark;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,12 +84,23 @@ public final class Train {
     int at = all.indexOf("--config") + 1;
     if (at > 0 && at < all.size() && !all.get(at).strip().startsWith("{")) {
       try {
-        all.set(at, Files.readString(Path.of(all.get(at))));
+        all.set(at, text(Path.of(all.get(at))));
       } catch (IOException e) {
         throw new Refusal("--config " + all.get(at) + ": cannot be read on the driver: " + e);
       }
     }
     return all;
+  }
+
+  /** Spark's driver lacks the other modules, so their reader of text is not available here. */
+  private static String text(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
+    return (utf16 ? UTF_16 : UTF_8)
+        .newDecoder()
+        .decode(ByteBuffer.wrap(bytes))
+        .toString()
+        .replaceFirst("^\uFEFF", "");
   }
 
   private static int nodes(SparkConf conf) {

@@ -165,6 +165,17 @@ class GraphsTest {
     assertRefused(file, text.replace("\"a\": 7", ""), "a has the neighbour c, which does not", 3);
     assertRefused(file, text.replace("\"b\": 4", "\"d\": 4"), "got \"d\"", 3);
     assertRefused(file, text.replace("7", "8"), "expected a slot below round, 8, got 8", 3);
+    assertRefused(file, "{a: {edges: {}}}", "the key \"nodes\" is missing (line 1, column 1)", 2);
+    assertRefused(
+        file,
+        "{nodes: {a: {edges: {b: 0}},\nb: {}}}",
+        "nodes.b: the key \"edges\" is missing (line 2, column 1)",
+        2);
+    assertRefused(
+        file,
+        "{nodes: {a: {edges: {b: 0.9}}, b: {edges: {a: 0.9}}}}",
+        "nodes.a.edges.b: expected an integer, got 0.9 (line 1, column 22); the number is the local step of the exchange, not a weight",
+        2);
     assertRefused(file, "[]", "expected {\"nodes\"", 3);
   }
 

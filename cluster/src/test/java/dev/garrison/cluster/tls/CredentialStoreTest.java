@@ -222,7 +222,8 @@ class CredentialStoreTest {
     assertEquals(List.of(store.folder()), withServer(clusters));
     UserException refused = assertThrows(UserException.class, () -> CredentialStore.of(broken));
     assertEquals(
-        broken.resolve("cluster.json") + ": cluster specification: not JSON: {",
+        broken.resolve("cluster.json")
+            + ": cluster specification: not JSON: it ends too early (line 1, column 1)",
         refused.getMessage());
   }
 

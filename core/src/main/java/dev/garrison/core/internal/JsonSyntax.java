@@ -174,4 +174,14 @@ final class JsonSyntax {
       default -> Ascii.toLowerCase(said);
     };
   }
+
+  static boolean beginsAsObject(String text) {
+    return PIECE
+        .matcher(text)
+        .results()
+        .filter(piece -> piece.start(1) < 0)
+        .findFirst()
+        .filter(piece -> piece.group().equals("{"))
+        .isPresent();
+  }
 }

@@ -13,6 +13,7 @@ import dev.garrison.core.UserException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * A value in a user's JSON, which knows where it stands. Comments, a comma before a closing
@@ -56,6 +57,11 @@ public final class UserJson {
    */
   public static UserJson parse(String source, String text) {
     return new JsonSyntax(source, text).document();
+  }
+
+  /** Whether a text begins with a brace, after any comments. */
+  public static boolean beginsAsObject(String text) {
+    return JsonSyntax.beginsAsObject(text);
   }
 
   /** Whether it is an object. */
@@ -161,16 +167,23 @@ public final class UserJson {
 
   /** A copy as Gson's tree. Numbers keep their spelling. */
   public JsonElement tree() {
+    return tree((copy, original) -> {});
+  }
+
+  /** As {@link #tree()}, and tells where each of its elements comes from. */
+  public JsonElement tree(BiConsumer<JsonElement, UserJson> origins) {
+    JsonElement copy = scalar;
     if (isObject()) {
       JsonObject object = new JsonObject();
-      members.forEach((key, member) -> object.add(key, member.tree()));
-      return object;
+      members.forEach((key, member) -> object.add(key, member.tree(origins)));
+      copy = object;
     } else if (isList()) {
       JsonArray array = new JsonArray();
-      items.forEach(item -> array.add(item.tree()));
-      return array;
+      items.forEach(item -> array.add(item.tree(origins)));
+      copy = array;
     }
-    return scalar;
+    origins.accept(copy, this);
+    return copy;
   }
 
   /** An error about this value, with source, path, line and column. */
@@ -181,6 +194,11 @@ public final class UserJson {
   /** The error {@code expected WHAT, got VALUE}. */
   public UserException expected(String what) {
     return error("expected " + what + ", got " + this);
+  }
+
+  /** Another error, with this value's source, path, line and column. */
+  public UserException error(UserException cause) {
+    return error(cause.getMessage()).because(cause);
   }
 
   /** A message that names its own subject, with line and column added. */

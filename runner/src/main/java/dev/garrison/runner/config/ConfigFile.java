@@ -5,15 +5,16 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.internal.SavedRun;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -76,9 +77,13 @@ public final class ConfigFile {
   }
 
   private static OptionValues read(String source, OptionValues given) {
-    String text = source.strip().startsWith("{") ? source : text(source);
+    UserJson file = json(source);
     try {
-      JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+      JsonObject json = file.tree().getAsJsonObject();
+      // A saved run's options are repeated as that run took them
+      if (!json.has("identity") && !json.has(StoredFormat.KEY)) {
+        file.find(OPTIONS).orElse(file).members().forEach(ConfigFile::check);
+      }
       return RunOptions.check(
           SavedRun.of(Path.of(SavedRun.FILE), json)
               .map(run -> RepeatedRun.options(run, given))
@@ -92,13 +97,50 @@ public final class ConfigFile {
     }
   }
 
-  private static String text(String file) {
+  private static void check(String option, UserJson value) {
+    JsonObject alone = new JsonObject();
+    alone.add(option, value.tree());
     try {
-      Path path = OptionValues.path(OPTION, file);
-      return Files.readString(
-          Files.isRegularFile(path.resolve("run.json")) ? path.resolve("run.json") : path);
-    } catch (IOException e) {
-      throw UserException.option(OPTION, file, "cannot be read: " + Reason.of(e)).because(e);
+      OptionValues read = RunOptions.check(OptionValues.of(alone));
+      if (!read.has(option) || takesList(option)) {
+        return;
+      }
+      if (read.all(option).size() > 1) {
+        throw UserException.option(option, "expected one value, got " + value)
+            .withRemedy("garrison sweep (bin/sweep) makes a run for each");
+      }
+      if (read.all(option).isEmpty() && !Switches.includes(option)) {
+        throw UserException.option(option, "is not a switch; expected a value, got " + value);
+      }
+    } catch (UserException e) {
+      throw new UserException(value.located(e.getMessage()), e);
+    }
+  }
+
+  static boolean takesList(String option) {
+    return option.matches("pre-aggregators|plugins|.*-args");
+  }
+
+  private static UserJson json(String source) {
+    Optional<Path> file =
+        UserJson.beginsAsObject(source)
+            ? Optional.empty()
+            : Optional.of(OptionValues.path(OPTION, source));
+    try {
+      UserJson json =
+          file.map(
+                  path ->
+                      Files.isRegularFile(path.resolve(SavedRun.FILE))
+                          ? path.resolve(SavedRun.FILE)
+                          : path)
+              .map(UserJson::read)
+              .orElseGet(() -> UserJson.parse(Escape.excerpt(source), source));
+      if (!json.isObject()) {
+        throw json.expected("a JSON object of options, like {\"nb-workers\": 11}");
+      }
+      return json;
+    } catch (UserException e) {
+      throw new UserException("--" + OPTION + " " + e.getMessage(), e);
     }
   }
 }

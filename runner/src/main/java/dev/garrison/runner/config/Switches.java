@@ -34,6 +34,11 @@ final class Switches {
 
   private Switches() {}
 
+  /** Whether an option may stand without a value. */
+  static boolean includes(String option) {
+    return NAMES.contains(option) || option.equals(TRACE);
+  }
+
   /**
    * The same options, with each switch either present without a value or absent.
    *

@@ -1,5 +1,6 @@
 package dev.garrison.runner.config;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,7 +74,10 @@ class ConfigFileTest {
       value = {
         "{\"sede\": 3} | --config: unknown option --sede; did you mean --seed?",
         "{\"seed\": {}} | --config: --seed: expected a text, a number, true, or a list of texts",
-        "{\"seed\" | --config {\"seed\": expected a JSON object of options",
+        "{\"seed\" | --config {\"seed\": not JSON: it ends too early (line 1, column 7)",
+        "{aggregator: median, aggregator: average} | --config {aggregator: median, aggregator: average}: aggregator: given twice (line 1, column 22)",
+        "{aggregator: [median, average]} | --config: --aggregator: expected one value, got [\"median\",\"average\"]; garrison sweep (bin/sweep) makes a run for each (line 1, column 2)",
+        "{options: {seed: true}} | --config: --seed: is not a switch; expected a value, got true (line 1, column 12)",
         "none.json | --config none.json: cannot be read: ",
       })
   void mistakesAreNamed(String source, String expected) {
@@ -111,5 +115,19 @@ class ConfigFileTest {
             "describe-assignment"),
         Sets.difference(all, RunOptions.ALL));
     assertEquals(Set.of(), Sets.difference(RunOptions.ALL, all));
+  }
+
+  @Test
+  void aLastCommaAndAnotherEncodingChangeNothing() throws IOException {
+    Path file = Files.writeString(folder.resolve("c.json"), RUN.replace("}", ",\r\n}"), UTF_16);
+    assertEquals(ConfigFile.complete(config(RUN)), ConfigFile.complete(config(file)));
+  }
+
+  @Test
+  void takesListsWhereTheCommandLineDoes() {
+    for (String name : RunOptions.ALL) {
+      assertEquals(
+          CommandLineOptions.all().getOption(name).hasArgs(), ConfigFile.takesList(name), name);
+    }
   }
 }

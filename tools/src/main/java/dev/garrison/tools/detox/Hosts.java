@@ -4,8 +4,16 @@ import dev.garrison.core.ClusterSource;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
+import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.internal.UserText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.IntSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The hosts of a cluster.
@@ -14,6 +22,12 @@ import java.util.Optional;
  * @param spec the same, read
  */
 record Hosts(String source, ClusterSpec spec) {
+  /** In {@code HOST:N}, a number up to this counts slots, as for MPICH; a greater one is a port. */
+  private static final int MOST_SLOTS = 256;
+
+  private static final Pattern NUMBERED = Pattern.compile("\\h*[^\\s:]+:([1-9]\\d{0,4})\\h*");
+  private static final Pattern SLOTS = Pattern.compile("slots\\s*=");
+
   /**
    * Reads a host file.
    *
@@ -21,8 +35,8 @@ record Hosts(String source, ClusterSpec spec) {
    * @throws UserException if it is not there or names no cluster
    */
   static Hosts read(String file, Map<String, String> environment) {
-    String source = "@" + file;
     try {
+      String source = (hasSlots(UserPath.parse(file)) ? "hostfile:" : "@") + file;
       ClusterSpec spec = ClusterSource.read(source, environment);
       spec.job("ps");
       spec.job("workers");
@@ -30,6 +44,28 @@ record Hosts(String source, ClusterSpec spec) {
     } catch (UserException e) {
       throw e.inOption("hostfile");
     }
+  }
+
+  private static boolean hasSlots(Path file) {
+    String text = Files.isRegularFile(file) ? UserText.readAll(file) : "";
+    if (UserJson.beginsAsObject(text)) {
+      return false;
+    }
+    String entries = text.replaceAll("#.*", "");
+    IntSummaryStatistics numbers =
+        entries
+            .lines()
+            .map(NUMBERED::matcher)
+            .filter(Matcher::matches)
+            .mapToInt(line -> Integer.parseInt(line.group(1)))
+            .summaryStatistics();
+    boolean slots = SLOTS.matcher(entries).find() || numbers.getMin() <= MOST_SLOTS;
+    if (slots && numbers.getMax() > MOST_SLOTS) {
+      throw new UserException(
+          "%s: has both slots and the port %d; use HOST slots=N or HOST:PORT throughout"
+              .formatted(file, numbers.getMax()));
+    }
+    return slots;
   }
 
   /** Number of hosts besides the parameter server. */

@@ -1,26 +1,16 @@
 package dev.garrison.tools.peer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.NodeAddresses;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * What ECL-ISVR's two files say of the nodes.
@@ -42,28 +32,13 @@ record PeerFiles(ClusterSpec cluster, int node, int round) {
    */
   static PeerFiles read(Path list, Path hosts, String name) {
     Map<String, HostAndPort> addresses = new LinkedHashMap<>();
-    read(
-        hosts,
-        "{\"hosts\": [{\"name\": \"node0\", \"addr\": \"localhost\", \"port\": \"10000\"}]}",
-        file ->
-            file.getAsJsonArray("hosts")
-                .forEach(
-                    host ->
-                        addresses.put(
-                            text(host, "name"),
-                            NodeAddresses.parse(text(host, "addr") + ":" + text(host, "port")))));
-    List<String> names = new ArrayList<>();
-    int[] round = {ROUND};
-    read(
-        list,
-        "{\"nodes\": {\"node0\": {\"round\": 8, \"edges\": {\"node1\": 4}}}}",
-        file -> {
-          JsonObject nodes = file.getAsJsonObject("nodes");
-          names.addAll(nodes.keySet());
-          if (nodes.has(name) && nodes.getAsJsonObject(name).has("round")) {
-            round[0] = nodes.getAsJsonObject(name).get("round").getAsInt();
-          }
-        });
+    for (UserJson host : UserJson.read(hosts).get("hosts").items()) {
+      if (addresses.put(host.get("name").word(), address(host)) != null) {
+        throw host.get("name").expected("a name that no other host has");
+      }
+    }
+    UserJson nodes = UserJson.read(list).get("nodes");
+    List<String> names = nodes.members().keySet().asList();
     if (!names.contains(name)) {
       throw new UserException(
           "NODE: no \"%s\" in %s; nodes: %s".formatted(name, list, String.join(", ", names)));
@@ -79,31 +54,15 @@ record PeerFiles(ClusterSpec cluster, int node, int round) {
                 "peers",
                 names.stream().map(addresses::get).collect(ImmutableList.toImmutableList()))),
         names.indexOf(name),
-        round[0]);
+        nodes.get(name).find("round").map(UserJson::integer).orElse(ROUND));
   }
 
-  private static String text(JsonElement object, String property) {
-    JsonElement value = object.getAsJsonObject().get(property);
-    if (value == null) {
-      throw new IllegalStateException("no " + property);
-    }
-    return value.getAsString();
-  }
-
-  private static void read(Path file, String form, Consumer<JsonObject> reader) {
+  private static HostAndPort address(UserJson host) {
+    String text = host.get("addr").word() + ":" + host.get("port").integer();
     try {
-      reader.accept(JsonParser.parseString(Files.readString(file, UTF_8)).getAsJsonObject());
-    } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      return NodeAddresses.parse(text);
     } catch (UserException e) {
-      throw new UserException(file + ": " + e.getMessage(), e);
-    } catch (JsonParseException
-        | IllegalStateException
-        | ClassCastException
-        | UnsupportedOperationException
-        | NullPointerException
-        | NumberFormatException e) {
-      throw new UserException("%s: expected %s".formatted(file, form), e);
+      throw host.error(e);
     }
   }
 

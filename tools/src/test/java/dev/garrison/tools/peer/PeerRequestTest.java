@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,7 +93,12 @@ class PeerRequestTest {
         new String[] {"", "[]", "{}", "{\"hosts\":3}", "{\"hosts\":[{\"name\":[]}]}"}) {
       Files.writeString(hosts, text);
       UserException e = assertThrows(UserException.class, () -> PeerRequest.parse(words("a")));
-      assertTrue(e.getMessage().startsWith(hosts + ": expected {"), e.getMessage());
+      assertTrue(
+          e.getMessage()
+              .matches(
+                  Pattern.quote(hosts + ": ")
+                      + ".*(empty|expected|missing).* \\(line 1, column \\d+\\)"),
+          e.getMessage());
     }
   }
 

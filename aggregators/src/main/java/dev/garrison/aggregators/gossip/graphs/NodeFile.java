@@ -1,22 +1,14 @@
 package dev.garrison.aggregators.gossip.graphs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.collect.ImmutableList;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.Topology;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.Reason;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,57 +33,66 @@ public final class NodeFile implements Topology {
 
   @Override
   public PeerGraph connect(int nodes, Seed seed) {
+    UserJson file = UserJson.read(path);
+    if (!file.isObject()) {
+      throw file.expected("{\"nodes\": {\"node0\": {\"edges\": {\"node1\": 0}}}}");
+    }
     try {
-      return connect(
-          nodes, JsonParser.parseString(Files.readString(path, UTF_8)).getAsJsonObject());
-    } catch (IOException e) {
-      throw new UserException(path + ": cannot be read: " + Reason.of(e), e);
-    } catch (JsonParseException | IllegalStateException | ClassCastException e) {
-      throw new UserException(
-          path + ": expected {\"nodes\": {\"node0\": {\"edges\": {\"node1\": 0}}}}", e);
+      return connect(nodes, file.get("nodes"));
     } catch (IllegalArgumentException e) {
       throw new UserException(path + ": " + e.getMessage(), e);
     }
   }
 
-  private static PeerGraph connect(int nodes, JsonObject file) {
-    Map<String, JsonElement> all = file.getAsJsonObject("nodes").asMap();
+  private static PeerGraph connect(int nodes, UserJson listed) {
+    Map<String, UserJson> all = listed.members();
     if (all.size() != nodes) {
       throw new IllegalArgumentException(
-          "it has %d nodes, and --nb-workers says %d".formatted(all.size(), nodes));
+          listed.located("it has %d nodes, and --nb-workers says %d".formatted(all.size(), nodes)));
     }
     List<String> names = List.copyOf(all.keySet());
     List<int[]> edges = new ArrayList<>();
     for (String name : names) {
-      JsonObject node = all.get(name).getAsJsonObject();
-      int slots = node.has("round") ? node.get("round").getAsInt() : Integer.MAX_VALUE;
-      for (Map.Entry<String, JsonElement> edge : node.getAsJsonObject("edges").entrySet()) {
-        String other = edge.getKey();
-        if (!all.containsKey(other) || other.equals(name)) {
-          throw new IllegalArgumentException(
-              "%s: expected neighbours among the other nodes, got \"%s\"".formatted(name, other));
-        }
-        if (!all.get(other).getAsJsonObject().getAsJsonObject("edges").has(name)) {
-          throw new IllegalArgumentException(
-              "%s has the neighbour %s, which does not have it".formatted(name, other));
-        }
-        int slot = edge.getValue().getAsInt();
-        if (slot < 0 || slot >= slots) {
-          throw new IllegalArgumentException(
-              "%s: edge to %s: expected a slot below round, %d, got %d"
-                  .formatted(name, other, slots, slot));
-        }
-        edges.add(new int[] {names.indexOf(name), names.indexOf(other)});
-      }
+      UserJson node = all.get(name);
+      int slots = node.find("round").map(UserJson::integer).orElse(Integer.MAX_VALUE);
+      node.get("edges")
+          .members()
+          .forEach(
+              (other, edge) -> {
+                if (!all.containsKey(other) || other.equals(name)) {
+                  throw new IllegalArgumentException(
+                      edge.located(
+                          "%s: expected neighbours among the other nodes, got \"%s\""
+                              .formatted(name, other)));
+                }
+                if (!all.get(other).get("edges").members().containsKey(name)) {
+                  throw new IllegalArgumentException(
+                      edge.located(
+                          "%s has the neighbour %s, which does not have it"
+                              .formatted(name, other)));
+                }
+                if (edge.real() != Math.rint(edge.real())) {
+                  throw edge.expected("an integer")
+                      .withRemedy("the number is the local step of the exchange, not a weight");
+                }
+                int slot = edge.integer();
+                if (slot < 0 || slot >= slots) {
+                  throw new IllegalArgumentException(
+                      edge.located(
+                          "%s: edge to %s: expected a slot below round, %d, got %d"
+                              .formatted(name, other, slots, slot)));
+                }
+                edges.add(new int[] {names.indexOf(name), names.indexOf(other)});
+              });
     }
     PeerGraph graph = PeerGraph.of(nodes, edges);
     ImmutableList.Builder<Indices> slots = ImmutableList.builder();
     for (int node = 0; node < nodes; node++) {
-      JsonObject own = all.get(names.get(node)).getAsJsonObject().getAsJsonObject("edges");
+      UserJson own = all.get(names.get(node)).get("edges");
       slots.add(
           Indices.copyOf(
               graph.neighbours().get(node).stream()
-                  .map(other -> own.get(names.get(other)).getAsInt())));
+                  .map(other -> own.get(names.get(other)).integer())));
     }
     return new PeerGraph(graph.neighbours(), slots.build());
   }
