@@ -17,6 +17,7 @@ public final class Text extends DatasetExperiment {
    * @param path of a file or a folder
    * @param length bytes of an example
    * @param testShare share of each file's end that is for testing
+   * @param literal whether bytes are taken as they are
    * @param registry finds model and partition
    */
   public Text(
@@ -31,7 +32,31 @@ public final class Text extends DatasetExperiment {
               max = 0.9,
               help = "share of each file's end that is for testing")
           double testShare,
+      @Arg(
+              name = "literal",
+              value = "false",
+              earlier = "true",
+              help =
+                  "true: take the bytes of *.txt as they are; false: also read *.TXT, gzip and linked"
+                      + " folders, convert UTF-16, and skip byte-order marks")
+          boolean literal,
       PluginRegistry registry) {
-    super("text", "char-gru", options, registry, () -> new TextFiles(length, testShare).load(path));
+    super(
+        "text",
+        "char-gru",
+        options,
+        registry,
+        () -> new TextFiles(length, testShare).load(path, literal));
+  }
+
+  /**
+   * Reads text in any encoding.
+   *
+   * @deprecated use the constructor with {@code literal}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Text(Options options, Path path, int length, double testShare, PluginRegistry registry) {
+    this(options, path, length, testShare, false, registry);
   }
 }

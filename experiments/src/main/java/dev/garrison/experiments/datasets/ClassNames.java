@@ -2,9 +2,8 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import java.io.IOException;
+import dev.garrison.core.internal.UserText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,23 +24,23 @@ final class ClassNames {
     if (!Files.exists(file)) {
       return ImmutableList.of();
     }
-    List<String> lines;
-    try {
-      lines = Files.readAllLines(file);
-    } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
-    }
+    List<String> lines = UserText.lines(file);
+    int count = 0;
     ImmutableList.Builder<String> names = ImmutableList.builder();
     for (int k = 0; k < lines.size(); k++) {
+      if (lines.get(k).isBlank()) {
+        continue;
+      }
       // A name may have colons of its own
       String[] parts = lines.get(k).split(":", 2);
-      Integer number = Ints.tryParse(parts[0]);
-      if (parts.length < 2 || number == null || number != k) {
+      Integer number = Ints.tryParse(parts[0].strip());
+      if (parts.length < 2 || number == null || number != count) {
         throw new UserException(
             "%s: line %d: expected \"%d:NAME\", got \"%s\"; correct it, or remove the file"
-                .formatted(file, k + 1, k, lines.get(k)));
+                .formatted(file, k + 1, count, lines.get(k)));
       }
       names.add(parts[1]);
+      count++;
     }
     return names.build();
   }

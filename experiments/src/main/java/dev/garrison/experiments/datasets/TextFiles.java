@@ -1,13 +1,18 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.UserText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Reads a text file, or all {@code .txt} files below a folder in the order of their paths. The last
@@ -17,16 +22,31 @@ import java.util.stream.Stream;
  * @param testShare share of each file's bytes that is for testing, in (0, 1)
  */
 public record TextFiles(int length, double testShare) {
+  private static final int MAX_BYTES = 2047 << 20;
+
   /**
-   * Reads the text.
+   * Reads the text. UTF-16 and UTF-32 become UTF-8, gzip is unpacked, and links are followed.
    *
    * @throws UserException if there is none, or too little; the message names the place
    */
   public Split load(Path place) {
+    return load(place, false);
+  }
+
+  /**
+   * Reads the text.
+   *
+   * @param literal whether to take the bytes as they are, and of a folder only the files that end
+   *     in {@code .txt} in lower case, without following links to folders
+   */
+  public Split load(Path place, boolean literal) {
+    ImmutableList<Path> files = files(place, literal);
+    checkSize(place, files.stream().mapToLong(file -> file.toFile().length()).sum());
     ByteArrayOutputStream train = new ByteArrayOutputStream();
     ByteArrayOutputStream test = new ByteArrayOutputStream();
-    for (Path file : files(place)) {
-      byte[] text = read(file);
+    for (Path file : files) {
+      byte[] text = read(file, literal);
+      checkSize(place, (long) train.size() + test.size() + text.length);
       int border = (int) (text.length * (1 - testShare));
       train.write(text, 0, border);
       test.write(text, border, text.length - border);
@@ -34,16 +54,22 @@ public record TextFiles(int length, double testShare) {
     return new Split(windows(place, "training", train), windows(place, "test", test)).from(place);
   }
 
-  private static ImmutableList<Path> files(Path place) {
+  private static void checkSize(Path place, long bytes) {
+    if (bytes > MAX_BYTES) {
+      throw new UserException(
+          "text: path %s: is larger than the limit of %d MiB; name a part of it"
+              .formatted(place, MAX_BYTES >> 20));
+    }
+  }
+
+  private static ImmutableList<Path> files(Path place, boolean literal) {
     if (!Files.isDirectory(place)) {
       return ImmutableList.of(place);
     }
-    try (Stream<Path> all = Files.walk(place)) {
-      ImmutableList<Path> files =
-          all.filter(file -> file.toString().endsWith(".txt"))
-              .filter(Files::isRegularFile)
-              .sorted()
-              .collect(ImmutableList.toImmutableList());
+    try {
+      List<Path> found = new ArrayList<>();
+      collect(place, literal, new HashSet<>(), found);
+      ImmutableList<Path> files = ImmutableList.sortedCopyOf(found);
       if (files.isEmpty()) {
         throw new UserException(
             "text: path %s: has no .txt file; name a file or another folder".formatted(place));
@@ -54,9 +80,35 @@ public record TextFiles(int length, double testShare) {
     }
   }
 
-  private static byte[] read(Path file) {
+  /** Visits each folder once, however many links lead to it. */
+  private static void collect(Path folder, boolean literal, Set<Path> seen, List<Path> found)
+      throws IOException {
+    if (!seen.add(folder.toRealPath())) {
+      return;
+    }
+    for (Path path : ImmutableList.sortedCopyOf(MoreFiles.listFiles(folder))) {
+      if (Files.isDirectory(path) && !(literal && Files.isSymbolicLink(path))) {
+        collect(path, literal, seen, found);
+      } else if (Files.isRegularFile(path)
+          && (literal ? path.toString().endsWith(".txt") : isText(path))) {
+        found.add(path);
+      }
+    }
+  }
+
+  /** Leaves out macOS's companions {@code ._NAME}, and an archive beside its unpacked twin. */
+  private static boolean isText(Path file) {
+    String name = file.getFileName().toString();
+    String plain = name.replaceFirst("(?i)\\.gz$", "");
+    return plain.matches("(?is)(?!\\._).*\\.txt")
+        && (plain.equals(name) || !Files.exists(file.resolveSibling(plain)));
+  }
+
+  private static byte[] read(Path file, boolean literal) {
     try {
-      return Files.readAllBytes(file);
+      return literal ? Files.readAllBytes(file) : UserText.corpus(file, MAX_BYTES);
+    } catch (UserException e) {
+      throw new UserException("text: path " + e.getMessage(), e);
     } catch (IOException e) {
       throw unreadable(file, e);
     }

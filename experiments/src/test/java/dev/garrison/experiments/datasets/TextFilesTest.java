@@ -1,5 +1,6 @@
 package dev.garrison.experiments.datasets;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -48,5 +49,22 @@ class TextFilesTest {
     assertEquals(
         "text: path %s: cannot be read: no such file or folder".formatted(file),
         missing.getMessage());
+  }
+
+  @Test
+  void encodingsCapitalsAndLinksChangeNoExample() throws IOException {
+    String text = "Ein schöner Satz. ".repeat(20);
+    Path clean = Files.createDirectory(folder.resolve("clean"));
+    Files.writeString(clean.resolve("a.txt"), text);
+    Files.writeString(clean.resolve("b.txt"), text);
+    Path saved = Files.createDirectory(folder.resolve("saved"));
+    Files.writeString(saved.resolve("a.txt"), text, UTF_16);
+    Files.writeString(saved.resolve("B.TXT"), "\uFEFF" + text);
+    Files.createSymbolicLink(saved.resolve("loop"), saved);
+    Path link = Files.createSymbolicLink(folder.resolve("link"), saved);
+    TextFiles reader = new TextFiles(8, 0.5);
+    assertEquals(reader.load(clean).train().fingerprint(), reader.load(link).train().fingerprint());
+    // Half of the 722 bytes of a.txt, as stored runs have read them
+    assertEquals(45, reader.load(saved, true).train().size());
   }
 }
