@@ -24,6 +24,7 @@ import dev.garrison.tools.redteam.Processes;
 import dev.garrison.tools.sweep.grid.Grid;
 import dev.garrison.tools.sweep.grid.Setting;
 import dev.garrison.tools.sweep.grid.Where;
+import dev.garrison.tools.sweep.internal.GridLimit;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.results.SqlIndex;
 import dev.garrison.tools.sweep.results.SweepReport;
@@ -94,6 +95,10 @@ final class SweepRun implements AutoCloseable {
     grid = Grid.read(file, whose.equals("byzfl"), arguments.has("quick"));
     cells = Where.filter(grid.cells(), arguments.all("where"));
     seeds = firstSeeds(arguments, grid.seeds());
+    GridLimit.check(
+        cells.stream().mapToDouble(cell -> cell.seeds(seeds).size()).sum()
+            + (double) tunedCells().size() * grid.candidates().size() * grid.tuningSeeds().size(),
+        "runs");
     folder = SweepOptions.folder(arguments, file, !limits().isEmpty());
     OutputPlace.checkFolder("dir", folder);
     store = RunStore.beside(folder);
@@ -133,13 +138,10 @@ final class SweepRun implements AutoCloseable {
   /** Returns the exit status. */
   int run() throws IOException, InterruptedException {
     Stage tuning = new Stage(manifests, store, true);
-    // A choice is made under all attacks, whichever are asked for
-    Set<Setting> defences = cells.stream().map(Tuning::defence).collect(Collectors.toSet());
+    List<Setting> tunedCells = tunedCells();
     for (long seed : grid.tuningSeeds()) {
-      grid.cells().stream()
-          .filter(cell -> defences.contains(Tuning.defence(cell)))
-          .forEach(
-              cell -> grid.candidates().forEach(candidate -> tuning.add(cell, candidate, seed)));
+      tunedCells.forEach(
+          cell -> grid.candidates().forEach(candidate -> tuning.add(cell, candidate, seed)));
     }
     Stage last = finalStage(tuning);
     boolean tuned = tuning.missing().isEmpty();
@@ -188,6 +190,15 @@ final class SweepRun implements AutoCloseable {
   /** Beside the store, like every sweep, so that queries and the report's links find the runs. */
   private Path earlierFolder() {
     return EarlierResults.freeFolder(folder.resolveSibling(folder.getFileName() + ".earlier"));
+  }
+
+  /** A choice is made under all attacks, whichever are asked for. */
+  private List<Setting> tunedCells() {
+    if (grid.candidates().isEmpty()) {
+      return List.of();
+    }
+    Set<Setting> defences = cells.stream().map(Tuning::defence).collect(Collectors.toSet());
+    return grid.cells().stream().filter(cell -> defences.contains(Tuning.defence(cell))).toList();
   }
 
   /** Seed by seed, so that an interrupted sweep has something of every cell. */

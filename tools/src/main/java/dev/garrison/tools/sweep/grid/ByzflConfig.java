@@ -4,11 +4,13 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
+import dev.garrison.tools.sweep.internal.GridLimit;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -81,6 +83,12 @@ final class ByzflConfig {
         given.stream().anyMatch(JsonElement::isJsonArray)
             ? given.stream().map(Expansion::items).toList()
             : List.of(given);
+    GridLimit.check(
+        chains.stream()
+            .mapToDouble(
+                chain -> chain.stream().mapToDouble(Expansion::count).reduce(1, (a, b) -> a * b))
+            .sum(),
+        "chains of pre-aggregators");
     return chains.stream()
         .flatMap(
             chain -> Lists.cartesianProduct(chain.stream().map(names::specs).toList()).stream())
@@ -90,11 +98,18 @@ final class ByzflConfig {
 
   private List<Setting> populations() {
     List<Setting> all = new ArrayList<>();
-    boolean total =
-        take(BENCHMARK, "set_honest_clients_as_clients", "false").toString().equals("true");
+    JsonElement asClients = take(BENCHMARK, "set_honest_clients_as_clients", "false");
+    if (!asClients.isJsonPrimitive() || !asClients.getAsString().matches("(?i)true|false|1|0")) {
+      throw new GridMistake(
+          asClients, "\"set_honest_clients_as_clients\": expected true or false, got " + asClients);
+    }
+    boolean total = asClients.getAsString().matches("(?i)true|1");
     List<BigDecimal> tolerated = numbers(BENCHMARK, "tolerated_f", "[]");
     List<BigDecimal> real = numbers(BENCHMARK, "f", "null");
-    for (BigDecimal clients : numbers(BENCHMARK, "nb_honest_clients", "10")) {
+    List<BigDecimal> honest = numbers(BENCHMARK, "nb_honest_clients", "10");
+    GridLimit.check(
+        (double) honest.size() * real.size() * Math.max(1, tolerated.size()), "populations");
+    for (BigDecimal clients : honest) {
       for (BigDecimal f : real) {
         for (BigDecimal declared : tolerated.isEmpty() ? List.of(f) : tolerated) {
           if (declared.compareTo(f) >= 0) {
@@ -121,6 +136,7 @@ final class ByzflConfig {
     if (algorithms.stream().allMatch(one -> one.get("x").equals("FedAvg"))) {
       notes.add(
           "FedAvg aggregates and attacks the changes of the models here, and whole models in ByzFL.");
+      GridLimit.check((double) cells.size() * algorithms.size(), "cells");
       cells =
           cells.stream()
               .flatMap(cell -> algorithms.stream().map(one -> federated(cell, one)))
@@ -128,8 +144,8 @@ final class ByzflConfig {
       return choices("local-learning-rate.initial-rate", rates);
     }
     if (!algorithms.stream().allMatch(one -> one.get("x").equals("DSGD"))) {
-      throw new UserException(
-          "\"training_algorithm\": expected DSGD or FedAvg, one in a file, got " + given);
+      throw new GridMistake(
+          given, "\"training_algorithm\": expected DSGD or FedAvg, one in a file, got " + given);
     }
     JsonElement milestones = take(MODEL, "milestones", "[]");
     List<BigDecimal> decays = numbers(MODEL, "learning_rate_decay", "1");
@@ -137,6 +153,7 @@ final class ByzflConfig {
         Expansion.items(milestones).stream().anyMatch(JsonElement::isJsonArray)
             ? Expansion.items(milestones)
             : List.of(milestones);
+    GridLimit.check((double) lists.size() * decays.size(), "schedules");
     vary(
         "learning-rate",
         lists.stream()
@@ -179,18 +196,17 @@ final class ByzflConfig {
     notes.add(
         "One seed decides the partition and the training. There are as many as ByzFL has pairs of seeds.");
     long first = count("training_seed", 0);
-    return LongStream.range(
-            first, first + count("nb_training_seeds", 1) * count("nb_data_distribution_seeds", 1))
-        .boxed()
-        .toList();
+    long seeds = count("nb_training_seeds", 1) * count("nb_data_distribution_seeds", 1);
+    GridLimit.check((double) seeds, "seeds");
+    return LongStream.range(first, first + seeds).boxed().toList();
   }
 
   private long count(String key, int least) {
-    String given = take(BENCHMARK, key, "" + least).toString();
-    Integer count = Ints.tryParse(given);
+    JsonElement given = take(BENCHMARK, key, "" + least);
+    Integer count = Ints.tryParse(given.toString());
     if (count == null || count < least) {
-      throw new UserException(
-          "\"%s\": expected an integer >= %d, got %s".formatted(key, least, given));
+      throw new GridMistake(
+          given, "\"%s\": expected an integer >= %d, got %s".formatted(key, least, given));
     }
     return count;
   }
@@ -224,12 +240,16 @@ final class ByzflConfig {
     JsonElement given = take(section, key, fallback);
     if (!Expansion.items(given).stream()
         .allMatch(item -> item instanceof JsonPrimitive value && value.isNumber())) {
-      throw new UserException("\"%s.%s\": expected numbers, got %s".formatted(section, key, given));
+      throw new GridMistake(
+          given, "\"%s.%s\": expected numbers, got %s".formatted(section, key, given));
     }
     return Expansion.items(given).stream().map(JsonElement::getAsBigDecimal).toList();
   }
 
   private JsonElement take(String section, String key, String fallback) {
+    if (json.get(section) instanceof JsonPrimitive || json.get(section) instanceof JsonArray) {
+      throw new GridMistake(json.get(section), "\"%s\": expected an object".formatted(section));
+    }
     JsonElement given =
         (section.isEmpty() ? json : json.get(section)) instanceof JsonObject object
             ? object.remove(key)

@@ -4,7 +4,6 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import com.google.gson.JsonElement;
 import dev.garrison.core.NearestName;
-import dev.garrison.core.UserException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,13 +85,14 @@ dirichlet_niid dirichlet,alpha:<distribution_parameter=1>
    * Every spec that a name, an object with a name and parameters, or a list of these stands for.
    */
   List<String> specs(JsonElement json) {
-    return Expansion.of("x", json).stream().map(this::spec).distinct().toList();
+    return Expansion.of("x", json).stream().map(given -> spec(given, json)).distinct().toList();
   }
 
-  private String spec(Setting given) {
+  private String spec(Setting given, JsonElement source) {
     String name = given.get("x");
     if (!OURS.containsKey(name)) {
-      throw new UserException(
+      throw new GridMistake(
+          source,
           "\"%s\": Garrison has nothing for it; %s"
               .formatted(
                   name,

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import dev.garrison.core.UserException;
+import dev.garrison.tools.sweep.internal.GridLimit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
  * Multiplies JSON out: a list is a choice, and an object takes every combination of its properties.
  */
 final class Expansion {
-  private static final int MOST = 100_000;
 
   private Expansion() {}
 
@@ -22,12 +21,14 @@ final class Expansion {
    * the top.
    */
   static List<Setting> of(String path, JsonElement json) {
+    GridLimit.check(count(json), "cells");
     if (json.isJsonNull()) {
       return List.of(Setting.EMPTY);
     }
     if (json instanceof JsonArray choices) {
       if (choices.isEmpty()) {
-        throw new UserException(
+        throw new GridMistake(
+            json,
             "\"%s\": an empty list leaves no run; give a value, or leave it out".formatted(path));
       }
       return choices.asList().stream()
@@ -45,20 +46,45 @@ final class Expansion {
       return all;
     }
     if (path.isEmpty()) {
-      throw new UserException("expected an object of options, got " + json);
+      throw new GridMistake(json, "expected an object of options, got " + json);
     }
     return List.of(Setting.EMPTY.with(path, json.getAsString()));
   }
 
+  /** How many settings a value stands for, without making them. */
+  static double count(JsonElement json) {
+    if (json instanceof JsonArray choices) {
+      // An empty list is refused later, and must not hide the size of the others
+      return Math.max(
+          1,
+          choices.asList().stream()
+              .mapToDouble(choice -> choice.isJsonArray() ? 1 : count(choice))
+              .sum());
+    }
+    double product = 1;
+    if (json instanceof JsonObject object) {
+      for (String key : object.keySet()) {
+        if (key.equals("zip")) {
+          for (JsonElement lists : items(object.get(key))) {
+            product *= count(cases(lists));
+          }
+        } else {
+          product *= count(object.get(key));
+        }
+      }
+    }
+    return product;
+  }
+
   private static List<Setting> property(String path, String key, JsonElement value) {
     if (path.isEmpty() && key.equals(Setting.SEEDS) && items(value).size() > 1) {
-      throw new UserException("\"seeds\": expected a count in a case, got " + value);
+      throw new GridMistake(value, "\"seeds\": expected a count in a case, got " + value);
     }
     return switch (key) {
       case "cases" -> of(path, value);
       case "zip" ->
           items(value).stream()
-              .map(lists -> zip(path, lists))
+              .map(lists -> of(path, cases(lists)))
               .reduce(List.of(Setting.EMPTY), Expansion::product);
       default -> of(path.isEmpty() ? key : key.equals("name") ? path : path + "." + key, value);
     };
@@ -69,11 +95,13 @@ final class Expansion {
     return value instanceof JsonArray list ? list.asList() : List.of(value);
   }
 
-  private static List<Setting> zip(String path, JsonElement json) {
+  /** The cases that the lists of a zip stand for. */
+  private static JsonArray cases(JsonElement json) {
     if (!(json instanceof JsonObject lists)
         || lists.asMap().values().stream().map(list -> items(list).size()).distinct().count()
             != 1) {
-      throw new UserException("\"zip\": expected an object of lists of one length, got " + json);
+      throw new GridMistake(
+          json, "\"zip\": expected an object of lists of one length, got " + json);
     }
     JsonArray cases = new JsonArray();
     lists
@@ -89,13 +117,13 @@ final class Expansion {
                 cases.get(k).getAsJsonObject().add(key, one);
               }
             });
-    return of(path, cases);
+    return cases;
   }
 
   private static JsonElement joined(String path, JsonArray chain) {
     if (!chain.asList().stream().allMatch(JsonElement::isJsonPrimitive)) {
-      throw new UserException(
-          "\"%s\": a list in a list is one chain of texts, got %s".formatted(path, chain));
+      throw new GridMistake(
+          chain, "\"%s\": a list in a list is one chain of texts, got %s".formatted(path, chain));
     }
     return new JsonPrimitive(
         chain.isEmpty()
@@ -106,9 +134,7 @@ final class Expansion {
   }
 
   static List<Setting> product(List<Setting> first, List<Setting> second) {
-    if ((long) first.size() * second.size() > MOST) {
-      throw new UserException("the grid has more than %d cells; split it".formatted(MOST));
-    }
+    GridLimit.check((double) first.size() * second.size(), "cells or more");
     return first.stream().flatMap(one -> second.stream().map(one::with)).toList();
   }
 }

@@ -1,17 +1,16 @@
 package dev.garrison.tools.sweep.grid;
 
-import com.google.common.base.Throwables;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import dev.garrison.core.Reason;
+import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +36,8 @@ public record Grid(
     List<Setting> candidates,
     List<Long> tuningSeeds,
     List<String> tables) {
+  private static final int MOST_COMPARISONS = 10_000_000;
+
   /**
    * Reads a file.
    *
@@ -44,14 +45,14 @@ public record Grid(
    * @throws UserException if it is no grid
    */
   public static Grid read(Path file, boolean byzfl, boolean quick) {
+    UserJson read = UserJson.read(file);
+    IdentityHashMap<JsonElement, UserJson> origins = new IdentityHashMap<>();
+    if (!(read.tree(origins::put) instanceof JsonObject json)) {
+      throw read.expected("a JSON object of options");
+    }
+    // All nulls are one object
+    origins.remove(JsonNull.INSTANCE);
     try {
-      String text = Files.readString(file);
-      // A comma before a closing bracket, as in ByzFL's own sample; texts stay as they are
-      if (!(JsonParser.parseString(
-              text.replaceAll("(\"(?:[^\"\\\\]++|\\\\.)*+\")|,(?=\\s*[}\\]])", "$1"))
-          instanceof JsonObject json)) {
-        throw new UserException("expected a JSON object of options");
-      }
       if (json.has("benchmark_config") != byzfl) {
         throw new UserException(
             byzfl
@@ -64,14 +65,9 @@ public record Grid(
         throw UserException.option("quick", "the grid has no \"quick\" object; leave it out");
       }
       return byzfl ? new ByzflConfig(json).grid() : of(json);
-    } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
-    } catch (JsonParseException e) {
+    } catch (GridMistake e) {
       throw new UserException(
-          file
-              + ": not JSON: "
-              + Throwables.getRootCause(e).getMessage().lines().findFirst().orElse(""),
-          e);
+          origins.getOrDefault(e.value(), read).located(file + ": " + e.getMessage()), e);
     } catch (UserException e) {
       throw new UserException(file + ": " + e.getMessage(), e);
     }
@@ -85,39 +81,24 @@ public record Grid(
     List<Setting> candidates = List.of();
     List<Long> tuningSeeds = List.of();
     if (json.has("tune")) {
-      if (!(json.remove("tune") instanceof JsonObject tune)) {
-        throw new UserException("\"tune\": expected an object of options with their candidates");
+      JsonElement given = json.remove("tune");
+      if (!(given instanceof JsonObject tune)) {
+        throw new GridMistake(
+            given, "\"tune\": expected an object of options with their candidates");
       }
       tuningSeeds = seeds(tune, Collections.max(seeds) + 1000);
       if (!tune.has(Setting.VALIDATION) && !json.has(Setting.VALIDATION)) {
         tune.addProperty(Setting.VALIDATION, 0.1);
       }
       candidates = Expansion.of("", tune);
+      checkOptions(tune);
     }
     JsonElement exclude = json.remove("exclude");
     List<Setting> all = Expansion.of("", json);
+    checkOptions(json);
     Set<Setting> cells = new LinkedHashSet<>(all);
-    // In a pattern, null stands for the empty value of a key that is not set
-    for (Setting pattern :
-        exclude == null || exclude.isJsonNull()
-            ? List.<Setting>of()
-            : Expansion.items(exclude).stream()
-                .flatMap(
-                    one ->
-                        Expansion.of(
-                            "",
-                            JsonParser.parseString(
-                                one.toString().replaceAll("(?<=[:,\\[])null(?=[,}\\]])", "\"\"")))
-                            .stream())
-                .toList()) {
-      if (all.stream().noneMatch(cell -> cell.matches(pattern))) {
-        throw new UserException(
-            "\"exclude\": no cell has %s; spell it as in the grid".formatted(pattern.values()));
-      }
-      cells.removeIf(cell -> cell.matches(pattern));
-    }
-    if (cells.isEmpty()) {
-      throw new UserException("\"exclude\": leaves no cell");
+    if (exclude != null && !exclude.isJsonNull()) {
+      exclude(exclude, all, cells);
     }
     return new Grid(
         title,
@@ -129,9 +110,64 @@ public record Grid(
         tables.isEmpty() ? List.of("") : tables);
   }
 
+  /** Refuses an unknown option here, where its line is known. */
+  private static void checkOptions(JsonElement json) {
+    for (JsonElement item : Expansion.items(json)) {
+      if (item instanceof JsonObject options) {
+        options
+            .asMap()
+            .forEach(
+                (key, value) -> {
+                  if (key.matches("cases|zip")) {
+                    checkOptions(value);
+                  } else if (!value.isJsonNull()) {
+                    try {
+                      Setting.checkKey(key);
+                    } catch (UserException e) {
+                      throw new GridMistake(value, e.getMessage());
+                    }
+                  }
+                });
+      }
+    }
+  }
+
+  private static void exclude(JsonElement patterns, List<Setting> all, Set<Setting> cells) {
+    if (Expansion.count(patterns) * all.size() > MOST_COMPARISONS) {
+      throw new GridMistake(
+          patterns,
+          "\"exclude\": patterns times cells exceed the limit of %d; list the wanted \"cases\""
+              .formatted(MOST_COMPARISONS));
+    }
+    for (JsonElement one : Expansion.items(patterns)) {
+      for (Setting pattern : Expansion.of("", nullAsEmpty(one))) {
+        if (all.stream().noneMatch(cell -> cell.matches(pattern))) {
+          throw new GridMistake(
+              one,
+              "\"exclude\": no cell has %s; spell it as in the grid".formatted(pattern.values()));
+        }
+        cells.removeIf(cell -> cell.matches(pattern));
+      }
+    }
+    if (cells.isEmpty()) {
+      throw new GridMistake(patterns, "\"exclude\": leaves no cell");
+    }
+  }
+
+  /** In a pattern, null stands for the empty value of a key that is not set. */
+  private static JsonElement nullAsEmpty(JsonElement json) {
+    if (json instanceof JsonObject object) {
+      object.asMap().replaceAll((key, value) -> nullAsEmpty(value));
+    } else if (json instanceof JsonArray list) {
+      list.asList().replaceAll(Grid::nullAsEmpty);
+    }
+    return json.isJsonNull() ? new JsonPrimitive("") : json;
+  }
+
   private static List<String> texts(JsonObject json, String key) {
     return json.has(key)
         ? Expansion.items(json.remove(key)).stream()
+            .filter(item -> !item.isJsonNull())
             .map(item -> item.isJsonPrimitive() ? item.getAsString() : item.toString())
             .toList()
         : List.of();
@@ -139,13 +175,15 @@ public record Grid(
 
   /** A list of seeds, or how many there are from the first one on. */
   private static List<Long> seeds(JsonObject json, long first) {
-    String given = Objects.toString(json.get("seeds"), "1");
+    JsonElement value = json.get("seeds");
+    String given = Objects.toString(value, "1");
     List<String> texts = texts(json, "seeds");
     if (given.matches("[1-9]\\d{0,3}")) {
       return LongStream.range(first, first + Long.parseLong(given)).boxed().toList();
     }
     if (!given.matches("\\[(-?\\d{1,18}[,\\]])++")) {
-      throw new UserException("\"seeds\": expected a count or a list of integers, got " + given);
+      throw new GridMistake(
+          value, "\"seeds\": expected a count up to 9999 or a list of integers, got " + given);
     }
     return texts.stream().map(Long::valueOf).distinct().toList();
   }

@@ -43,6 +43,8 @@ public record Setting(Map<String, String> values) {
   /** The key of a cell that has only so many of the grid's seeds. */
   public static final String SEEDS = "seeds";
 
+  private static final ImmutableSet<String> OWN_KEYS =
+      ImmutableSet.of(PUBLISHED, SEEDS, VALIDATION, "label");
   private static final Options RUNNER = CommandLineOptions.all();
 
   /** Copies the values, in their order. */
@@ -106,8 +108,7 @@ public record Setting(Map<String, String> values) {
    */
   public OptionValues options() {
     List<String> words = new ArrayList<>();
-    for (String option :
-        Sets.difference(children(""), Set.of(PUBLISHED, SEEDS, VALIDATION, "label"))) {
+    for (String option : Sets.difference(children(""), OWN_KEYS)) {
       words.addAll(words(option));
     }
     OptionValues options = RunOptions.check(Arguments.parse(RUNNER, words.toArray(String[]::new)));
@@ -128,10 +129,16 @@ public record Setting(Map<String, String> values) {
     return options;
   }
 
-  private List<String> words(String option) {
-    if (!RUNNER.hasLongOption(option)) {
+  /** Refuses a key that belongs neither to the sweep nor to an option of the runner. */
+  static void checkKey(String key) {
+    String option = key.replaceFirst("\\..*", "");
+    if (!OWN_KEYS.contains(option) && !RUNNER.hasLongOption(option)) {
       RunOptions.check(option);
     }
+  }
+
+  private List<String> words(String option) {
+    checkKey(option);
     String value = text(option);
     if (!RUNNER.getOption(option).hasArg() || option.equals("trace")) {
       if (!value.matches("true|false")) {

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.MoreFiles;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +71,11 @@ class GridTest {
       value = {
         "[1] | expected a JSON object",
         "{a: | not JSON",
+        "{exclude: {attack: nan}, exclude: {attack: inf}} | exclude: given twice (line 1, column 26)",
+        "{cases: [{atack: nan}]} | --attack? (line 1, column 11)",
+        "{label: a, attack: []} | leave it out (line 1, column 12)",
+        "{benchmark_config: {f: 1}, model: 3} | expected an object (line 1, column 28)",
+        "{benchmark_config: {f: 1, nb_training_seeds: 2000000000}} | 2,000,000,000 seeds",
         "{agregator: median} | did you mean --aggregator",
         "{attack: []} | empty list",
         "{zip: {a: [1], b: [1, 2]}} | one length",
@@ -114,5 +122,27 @@ class GridTest {
                 cell -> assertDoesNotThrow(() -> RunConfig.of(cell.options()), file::toString));
       }
     }
+  }
+
+  @Test
+  void aValueThatIsCommentedOutMakesNoRun() throws IOException {
+    assertEquals(
+        List.of("--learning-rate 0.1", "--learning-rate 0.3"),
+        commands("{'learning-rate': [\n0.1,\n0.3,\n// 1.0\n]}"));
+  }
+
+  @Test
+  void cellsAreCountedBeforeTheyAreMade() {
+    JsonElement small =
+        JsonParser.parseString(
+            "{a: [1, [2, 3], null], zip: {b: [1, {c: [1, 2]}], d: [1, 2]}, cases: [{}, {e: [1, 2]}]}");
+    assertEquals(Expansion.of("", small).size(), Expansion.count(small));
+    String json =
+        "{seed: L, lr: L, f: L, 'max-step': L}"
+            .replace("L", IntStream.range(0, 1000).boxed().toList().toString());
+    assertTrue(
+        assertThrows(UserException.class, () -> grid(json))
+            .getMessage()
+            .contains("1,000,000,000,000 cells"));
   }
 }
