@@ -77,7 +77,6 @@ public record HeatMap(ImmutableList<String> columns, ImmutableList<Row> rows) {
   private Figure figure(String title, String note, Viridis colours) {
     NameAxis x = new NameAxis(columns);
     NameAxis y = new NameAxis(rows.stream().map(Row::name).toList());
-    y.setVerticalTickLabels(false);
     y.setInverted(true);
     Cells cells = new Cells(colours);
     XYPlot plot = new XYPlot(data(), x, y, cells);
@@ -91,8 +90,9 @@ public record HeatMap(ImmutableList<String> columns, ImmutableList<Row> rows) {
     Graphics2D g = new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB).createGraphics();
     Rectangle2D page = new Rectangle2D.Double(0, 0, 1e4, 1e4);
     double names = y.reserveSpace(g, plot, page, RectangleEdge.LEFT, null).getLeft();
-    double heads = x.reserveSpace(g, plot, page, RectangleEdge.TOP, null).getTop();
     double width = Math.max(LEAST_WIDTH, names + CELL_WIDTH * columns.size());
+    x.fit(g, (width - names) / columns.size());
+    double heads = x.reserveSpace(g, plot, page, RectangleEdge.TOP, null).getTop();
     cells.setBlockWidth(1 - GAP * columns.size() / (width - names));
     cells.setBlockHeight(1 - GAP / CELL_HEIGHT);
     return Figure.of(

@@ -1,7 +1,9 @@
 package dev.garrison.runner.figures;
 
+import java.awt.FontMetrics;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
+import java.util.Arrays;
 import java.util.List;
 import org.jfree.chart.axis.NumberTick;
 import org.jfree.chart.axis.SymbolAxis;
@@ -16,16 +18,23 @@ import org.jfree.data.Range;
 final class NameAxis extends SymbolAxis {
   private static final long serialVersionUID = 1;
 
-  private static final int LONGEST_LEVEL = 9;
+  /** Pixels between neighbouring names that are level. */
+  private static final int GAP = 4;
 
   NameAxis(List<String> names) {
     super(null, names.toArray(String[]::new));
     setRange(new Range(-0.5, names.size() - 0.5));
-    setVerticalTickLabels(names.stream().anyMatch(name -> name.length() > LONGEST_LEVEL));
     Panel.style(this);
     setGridBandsVisible(false);
     setAxisLineVisible(false);
     setTickMarksVisible(false);
+  }
+
+  /** Turns the names upright, unless each fits above a column of this many pixels. */
+  void fit(Graphics2D g, double column) {
+    FontMetrics font = g.getFontMetrics(getTickLabelFont());
+    setVerticalTickLabels(
+        Arrays.stream(getSymbols()).anyMatch(name -> font.stringWidth(name) + GAP > column));
   }
 
   @Override

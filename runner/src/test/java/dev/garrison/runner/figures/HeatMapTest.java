@@ -28,6 +28,16 @@ class HeatMapTest {
 
   @Test
   @NeedsFonts
+  void namesStayLevelOverWideCells() throws Exception {
+    ImmutableList<String> names = ImmutableList.of("optimal-little", "reverse");
+    HeatMap map =
+        new HeatMap(
+            names, ImmutableList.of(new HeatMap.Row("a", ImmutableList.of(cell(1), cell(2)))));
+    assertTrue(SvgTexts.of(map.figure("", "")).words().containsAll(names));
+  }
+
+  @Test
+  @NeedsFonts
   void cellsHaveTheColourOfTheirValueAndItsText() throws Exception {
     Figure figure =
         new HeatMap(

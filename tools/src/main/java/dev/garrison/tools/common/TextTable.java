@@ -46,6 +46,21 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
         Locale.ROOT, size > 1 ? "%.4g" : size >= 1e-4 || size == 0 ? "%.4f" : "%.1e", value);
   }
 
+  /** The same without those of the named columns that have no value in any row. */
+  public TextTable withoutEmpty(List<String> names) {
+    List<Integer> kept =
+        IntStream.range(0, columns.size())
+            .filter(
+                c ->
+                    !names.contains(columns.get(c))
+                        || rows.stream().anyMatch(row -> !row.get(c).isEmpty()))
+            .boxed()
+            .toList();
+    return new TextTable(
+        kept.stream().map(columns::get).toList(),
+        rows.stream().map(row -> kept.stream().map(row::get).toList()).toList());
+  }
+
   /** The whole table. */
   public String in(Format format) {
     return switch (format) {

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Describes what runs have in common and how they differ, for a figure's title and legend. */
@@ -64,13 +65,36 @@ final class RunNames {
         .collect(joining(", "));
   }
 
-  /** The settings that distinguish one run from the others; empty if there is no difference. */
+  /**
+   * The settings that distinguish one run from the others; empty if there is no difference.
+   * Defaults are named only if nothing else is.
+   */
   String own(RunSettings run) {
+    String brief = own(run, setting -> !isDefault(setting, run));
+    return brief.isEmpty() ? own(run, setting -> true) : brief;
+  }
+
+  private String own(RunSettings run, Predicate<String> shown) {
     return different.stream()
+        .filter(shown)
         .filter(setting -> !setting.contains(" ") || run.values().containsKey(setting))
         .map(setting -> words(setting, run.values().getOrDefault(setting, "")))
         .filter(words -> !words.isEmpty())
         .collect(joining(", "));
+  }
+
+  private static boolean isDefault(String setting, RunSettings run) {
+    String value = run.values().getOrDefault(setting, "");
+    return switch (setting) {
+      case "attack" -> false;
+      case "codec" -> value.equals("float32");
+      case "optimizer" -> value.equals("sgd");
+      case "learning-rate" -> value.equals("fixed");
+      case "worker-threads" -> value.equals("1");
+      case "gpu" -> value.equals("false");
+      case "worker-momentum", "l1-regularize", "l2-regularize" -> value.matches("0\\.0|-.*");
+      default -> value.isEmpty();
+    };
   }
 
   private static String words(String setting, String value) {

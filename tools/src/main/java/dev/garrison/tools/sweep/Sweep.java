@@ -128,7 +128,7 @@ public final class Sweep {
   }
 
   static void print(Query query, TextTable.Format format) {
-    TextTable table = query.table();
+    TextTable table = query.table(format);
     query.warnings().forEach(warning -> System.err.println("warn: " + warning));
     boolean forPeople = format == TextTable.Format.TEXT || format == TextTable.Format.MARKDOWN;
     System.out.print(

@@ -15,6 +15,7 @@ import dev.garrison.tools.sweep.grid.Setting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,18 +53,21 @@ final class Charts {
                                             .orElse(Double.NaN),
                                         share))
                             .collect(ImmutableList.toImmutableList()))));
-    HeatMap map =
-        new HeatMap(
-            answer.values(axis).stream()
-                .map(value -> Setting.EMPTY.with(axis, value).toString())
-                .collect(ImmutableList.toImmutableList()),
-            rows.build());
+    List<String> values = List.copyOf(answer.values(axis));
+    List<String> labels =
+        values.stream().map(value -> Setting.EMPTY.with(axis, value).toString()).toList();
+    // Either every label names the axis, as in "f 2", or the note does
+    boolean named = Collections.disjoint(labels, values);
+    HeatMap map = new HeatMap(ImmutableList.copyOf(named ? labels : values), rows.build());
+    String note =
+        (named || values.equals(List.of("")) ? "" : "Columns: " + Setting.shortName(axis) + ". ")
+            + "Mean over the seeds";
     return new Chart(
         answer.title(),
         () ->
             share
-                ? map.figure(answer.title(), "Mean over the seeds, in percent.")
-                : map.plainFigure(answer.title(), "Mean over the seeds."),
+                ? map.figure(answer.title(), note + ", in percent.")
+                : map.plainFigure(answer.title(), note + "."),
         Tables.list(answer));
   }
 

@@ -164,6 +164,13 @@ public final class Query {
     return options.has("columns") ? Tables.pivot(answer, columns()) : Tables.list(answer);
   }
 
+  /**
+   * The table for a format. CSV is for programs, and has the same columns for any number of seeds.
+   */
+  public TextTable table(TextTable.Format format) {
+    return format == TextTable.Format.CSV ? table() : table().withoutEmpty(Tables.INTERVAL);
+  }
+
   private String compared() {
     List<String> words = options.all("compare");
     if (words.size() != 3 || options.has("columns")) {

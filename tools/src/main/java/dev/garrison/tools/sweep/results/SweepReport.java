@@ -162,7 +162,7 @@ public final class SweepReport {
   }
 
   private void cells(Html page) {
-    TextTable table = Tables.list(answer);
+    TextTable table = Tables.list(answer).withoutEmpty(Tables.INTERVAL);
     List<List<Html.Part>> rows = new ArrayList<>();
     Map<String, Score> beside =
         Maps.filterValues(

@@ -1,5 +1,6 @@
 package dev.garrison.tools.sweep.results;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import dev.garrison.core.UserException;
 import dev.garrison.tools.common.TextTable;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 
 /** An answer as a table. */
 final class Tables {
+  /** The columns of the confidence interval, which one seed leaves empty. */
+  static final ImmutableList<String> INTERVAL = ImmutableList.of("95% from", "to");
+
   private Tables() {}
 
   /** A row for each line. Columns without any value are left out. */

@@ -85,6 +85,22 @@ class QueryTest {
   }
 
   @Test
+  void oneSeedHasNoIntervalExceptInCsv() {
+    assertTrue(columns(TextTable.Format.TEXT).containsAll(Tables.INTERVAL));
+    entries.removeIf(entry -> entry.seed() > 0);
+    assertEquals(
+        List.of("aggregator", "attack", "seeds", "mean", "difference to clean"),
+        columns(TextTable.Format.TEXT));
+    assertTrue(columns(TextTable.Format.CSV).containsAll(Tables.INTERVAL));
+  }
+
+  private List<String> columns(TextTable.Format format) {
+    return new Query(sweep(), new RunStore(folder), Query.parse("--metric last"))
+        .table(format)
+        .columns();
+  }
+
+  @Test
   void thereIsNoWorstCaseWhileAnAttackIsMissing() throws IOException {
     Files.delete(folder.resolve("ax0/result.json"));
     Files.delete(folder.resolve("ax1/result.json"));
