@@ -5,10 +5,12 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.transport.Evaluator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Evaluates in this process, and keeps the latest evaluation's counts per class. */
@@ -46,6 +48,14 @@ final class LocalEvaluator implements Evaluator {
         && !(experiment.model() instanceof ModelWithGradient);
   }
 
+  /** An experiment without a schema of its own may still have named its classes in its data. */
+  private List<String> classNames() {
+    return experiment.schema().label() instanceof Label.Classes classes
+            && !classes.equals(Label.of(experiment.test().shape()))
+        ? classes.names()
+        : experiment.test().fingerprint().classNames();
+  }
+
   /** Writes the scores per class, if any. Evaluates only if another node evaluated this step. */
   void writeClassScores(Path dir, long step, Parameters parameters) {
     if (!hasClassScores()) {
@@ -55,7 +65,7 @@ final class LocalEvaluator implements Evaluator {
       evaluate(step, parameters);
     }
     try {
-      latest.orElseThrow().scores(experiment.test().fingerprint().classNames()).write(dir);
+      latest.orElseThrow().scores(classNames()).write(dir);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
