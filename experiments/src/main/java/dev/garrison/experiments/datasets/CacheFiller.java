@@ -2,6 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Downloads;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ final class CacheFiller {
   }
 
   private void fetch(RemoteFile file) {
+    Downloads.announce();
     try {
       Files.createDirectories(search.cache());
     } catch (IOException e) {

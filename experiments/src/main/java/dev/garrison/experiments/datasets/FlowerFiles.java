@@ -8,6 +8,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
+import dev.garrison.core.internal.Downloads;
 import dev.garrison.experiments.internal.Draws;
 import java.io.IOException;
 import java.net.URI;
@@ -108,6 +109,7 @@ public final class FlowerFiles {
   }
 
   private void download() {
+    Downloads.announce();
     try {
       Files.createDirectories(cache);
       new Download(PATIENCE).fetch(source, cache.resolve(ARCHIVE), Checksum.ofFile(sha256));

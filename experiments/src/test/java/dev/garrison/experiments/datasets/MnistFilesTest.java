@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Downloads;
 import dev.garrison.experiments.Dataset;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -196,6 +197,8 @@ class MnistFilesTest {
               MnistKind.MNIST,
               UserFolders.of(Map.of(), home),
               ImmutableList.of(URI.create(base + "/first/"), URI.create(base + "/second/")));
+      assertEquals(Optional.empty(), Downloads.without(() -> files.load(Optional.empty())));
+      assertEquals(List.of(), asked);
       String message = failure(files, Optional.empty());
       assertEquals(
           List.of("/first/train-images-idx3-ubyte.gz", "/second/train-images-idx3-ubyte.gz"),

@@ -24,6 +24,9 @@ public record Manifest(
     JsonObject options, JsonObject settings, Map<String, String> ingredients, String revision) {
   static final int DIGITS = 12;
 
+  /** In a plan, the ingredient for data that is not on this machine yet. */
+  static final String NOT_DOWNLOADED = "not downloaded";
+
   /** The name of its folder. Runs that differ only in their ingredients share the first half. */
   public String key() {
     return hash(settings) + "-" + hash(new TreeMap<>(ingredients));

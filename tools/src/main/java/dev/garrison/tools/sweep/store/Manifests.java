@@ -1,6 +1,7 @@
 package dev.garrison.tools.sweep.store;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import dev.garrison.aggregators.Aggregator;
@@ -19,7 +20,9 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Downloads;
 import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
@@ -46,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Checks runs and works out their manifests, without building a model. One thread. */
 public final class Manifests implements AutoCloseable {
@@ -63,16 +67,38 @@ public final class Manifests implements AutoCloseable {
 
   private record Source(DataFingerprint fingerprint, DataShape shape, Set<Class<?>> plugins) {}
 
+  /** Stands in for data that is not downloaded, so that a plan can check and count its runs. */
+  private static final Source ABSENT = absent();
+
   private final List<Path> places;
   private final PluginRegistry registry;
   private final CodeHash code = new CodeHash();
   private final Map<String, Source> sources = new HashMap<>();
   private final Build build = Build.read();
+  private final Map<String, String> absentData = new TreeMap<>();
+  private boolean downloads = true;
 
   /** Loads the plugins that a run names; all others must name the same. */
   public Manifests(OptionValues first) {
     this.places = RunConfig.plugins(first);
     this.registry = PluginRegistry.load(Kinds.ALL, places);
+  }
+
+  private static Source absent() {
+    DataShape shape = new DataShape(ImmutableList.of(1), 2);
+    DatasetFingerprint none =
+        new DatasetFingerprint(shape.input(), shape.classes(), 0, List.of(), List.of(), "", "");
+    return new Source(new DataFingerprint(none, none), shape, Set.of());
+  }
+
+  /** For a plan. The manifests of runs with {@link #absentData} must not be ordered. */
+  public void forbidDownloads() {
+    downloads = false;
+  }
+
+  /** An experiment for each data set that would have to be downloaded. */
+  public List<String> absentData() {
+    return List.copyOf(absentData.values());
   }
 
   PluginRegistry registry() {
@@ -197,6 +223,9 @@ public final class Manifests implements AutoCloseable {
                 Devices.tensorFlowVersion(),
                 "Garrison's version",
                 build.version()));
+    if (source.equals(ABSENT)) {
+      ingredients.put("the data", Manifest.NOT_DOWNLOADED);
+    }
     Set<Class<?>> plugins = new HashSet<>(source.plugins());
     add(Trainer.KIND, config.trainer(), plugins);
     add(Transport.KIND, config.transport(), plugins);
@@ -224,7 +253,15 @@ public final class Manifests implements AutoCloseable {
         spec + " " + config.stateAggregator() + (seeded ? seed : ""),
         first -> {
           Set<Class<?>> plugins = new HashSet<>();
-          Experiment experiment = Experiment.create(registry.watchedBy(plugins::add), spec, seed);
+          Supplier<Experiment> load =
+              () -> Experiment.create(registry.watchedBy(plugins::add), spec, seed);
+          Optional<Experiment> loaded =
+              downloads ? Optional.of(load.get()) : Downloads.without(load);
+          if (loaded.isEmpty()) {
+            absentData.putIfAbsent(spec.name(), spec.toString());
+            return ABSENT;
+          }
+          Experiment experiment = loaded.get();
           DataShape shape = experiment.train().shape();
           if (!experiment.model().state(shape).isEmpty()) {
             add(Aggregator.KIND, config.stateAggregator(), plugins);

@@ -105,6 +105,9 @@ public final class Stage {
   }
 
   private static String why(Manifest run, List<StoredRun> earlier) {
+    if (run.ingredients().containsValue(Manifest.NOT_DOWNLOADED)) {
+      return "on data that is not downloaded yet";
+    }
     return earlier.stream()
         .map(one -> run.changes(one.manifest()))
         .min(Comparator.comparingInt(List::size))
