@@ -19,7 +19,7 @@ import dev.garrison.core.Plugin;
  *
  * <p>Errors: {@link IllegalArgumentException} if {@code out} does not fit or is a row.
  */
-@Plugin(name = "average", summary = "mean of all rows; no resilience at all")
+@Plugin(name = "average", summary = "mean of all proposals; no resilience at all")
 @Requires(perF = 0, plus = 1)
 @RotationEquivariant
 public final class Average implements Aggregator {

@@ -27,7 +27,7 @@ import java.util.OptionalInt;
  */
 @Plugin(
     name = "bucketing",
-    summary = "means of random groups of rows",
+    summary = "means of random groups of proposals",
     paper = "Karimireddy et al. 2022, Byzantine-Robust Learning via Bucketing, ICLR")
 @RotationEquivariant
 public final class Bucketing implements PreAggregator {
@@ -42,8 +42,9 @@ public final class Bucketing implements PreAggregator {
    * @param seed of the shuffles
    */
   public Bucketing(
-      @Arg(name = "size", value = "2", min = 1, help = "rows that are averaged into one") int size,
-      @Arg(name = "buckets", min = 1, help = "number of groups, in place of a size; unset: by size")
+      @Arg(name = "size", value = "2", min = 1, help = "proposals that are averaged into one")
+          int size,
+      @Arg(name = "buckets", min = 1, help = "number of groups, instead of a size; unset: by size")
           OptionalInt buckets,
       Seed seed) {
     this.size = size;

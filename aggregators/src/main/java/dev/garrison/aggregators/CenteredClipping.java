@@ -6,6 +6,7 @@ import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.Caution;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 
@@ -37,6 +38,9 @@ import java.util.function.IntToDoubleFunction;
     summary = "the last output, plus the mean of the differences to it, each clipped",
     paper = "Karimireddy et al. 2021, Learning from History, ICML")
 @Requires(perF = 2, plus = 1)
+@Caution(
+    "The default tau of 10 is too large for small models, where the attack reverse drives"
+        + " accuracy down to chance. Choose tau near the norm of an honest gradient.")
 public final class CenteredClipping implements Aggregator, Stateful {
   private static final String CENTRE = "centre";
   private static final float[] NONE = {};
@@ -61,8 +65,7 @@ public final class CenteredClipping implements Aggregator, Stateful {
   public CenteredClipping(
       Cohort cohort,
       Weights weights,
-      @Arg(name = "tau", value = "10", min = 0, help = "longest difference that is let through")
-          double tau,
+      @Arg(name = "tau", value = "10", min = 0, help = "clipping radius") double tau,
       @Arg(name = "iterations", value = "1", min = 1, help = "iterations per step")
           int iterations) {
     this.rows = new FiniteRows(CenteredClipping.class, cohort, weights);

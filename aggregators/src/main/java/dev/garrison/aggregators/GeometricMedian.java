@@ -37,7 +37,7 @@ import dev.garrison.core.Plugin;
 @Plugin(
     name = "geometric-median",
     aliases = "geomed",
-    summary = "the point with the least sum of distances to the rows",
+    summary = "the point with the least sum of distances to the proposals",
     paper = "Pillutla et al. 2022, Robust Aggregation for Federated Learning, IEEE TSP")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
@@ -54,12 +54,13 @@ public final class GeometricMedian implements Aggregator {
   public GeometricMedian(
       Cohort cohort,
       Weights weights,
-      @Arg(name = "iterations", value = "100", min = 1, help = "most iterations") int iterations,
+      @Arg(name = "iterations", value = "100", min = 1, help = "maximum number of iterations")
+          int iterations,
       @Arg(
               name = "tolerance",
               value = "1e-6",
               min = 0,
-              help = "length of the last step, in medians of the distances to the rows")
+              help = "length of the last step, in medians of the distances to the proposals")
           double tolerance,
       @Arg(
               name = "nu",

@@ -13,7 +13,7 @@ import java.util.Optional;
  * is drawn for it comes from ("garbage", step). The proposal is left as it is; in a pool without
  * frames the step sees what it would see behind them. One call at a time. Cost: O(1).
  */
-@Plugin(name = "garbage", summary = "sends what is no proposal: breaks the protocol")
+@Plugin(name = "garbage", summary = "sends malformed messages")
 public final class Garbage implements LocalAttack {
   private final Optional<ProtocolFault.Kind> kind;
   private final Seed seed;

@@ -67,7 +67,7 @@ public final class Little implements ColludingAttack {
               value = "0",
               min = 0,
               max = 1,
-              help = "the deviation divides by the honest rows less this; 1 in ByzFL")
+              help = "delta degrees of freedom of the standard deviation; 1 in ByzFL")
           int ddof,
       @Arg(
               name = "over",

@@ -23,7 +23,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "min-max",
-    summary = "below the mean, no farther from any honest row than these are from each other",
+    summary = "below the mean, no farther from any honest proposal than these are from each other",
     paper = "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS")
 public final class MinMax implements ColludingAttack {
   private final PerturbedMean line;

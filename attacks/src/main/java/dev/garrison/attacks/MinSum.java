@@ -24,7 +24,7 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(
     name = "min-sum",
-    summary = "below the mean, no farther from all honest rows together than one of these is",
+    summary = "below the mean, no farther from all honest proposals together than one of these is",
     paper = "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS")
 public final class MinSum implements ColludingAttack {
   private final PerturbedMean line;

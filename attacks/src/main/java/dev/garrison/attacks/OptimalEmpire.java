@@ -28,7 +28,7 @@ import dev.garrison.core.Plugin;
 @Plugin(
     name = "optimal-empire",
     aliases = {"optimal-ipm", "optimal-foe", "opt-foe"},
-    summary = "minus the mean of the honest gradients, as long as hurts the rule most",
+    summary = "minus the mean of the honest gradients, scaled to hurt the rule most",
     paper =
         "Shejwalkar, Houmansadr 2021, Manipulating the Byzantine, NDSS; Xie et al. 2020, Fall of"
             + " Empires")

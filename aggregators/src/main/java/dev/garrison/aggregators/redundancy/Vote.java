@@ -56,7 +56,7 @@ public final class Vote implements PreAggregator {
               value = "0",
               min = 0,
               max = 1,
-              help = "greatest relative difference of copies that count as equal; 0: to the bit")
+              help = "greatest relative difference of copies that count as equal; 0: bit-identical")
           double tolerance) {
     if (copies.replication() == 1) {
       throw new IllegalArgumentException(

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Handwritten digits, from files or downloaded. Immutable, any thread. */
 @Plugin(
     name = "mnist",
-    summary = "28x28 images of handwritten digits, downloaded if not found; own model mlp",
+    summary = "28x28 images of handwritten digits, downloaded if not found; default model mlp",
     paper = "LeCun et al. 1998, Gradient-Based Learning Applied to Document Recognition")
 public final class Mnist extends DatasetExperiment {
   /**

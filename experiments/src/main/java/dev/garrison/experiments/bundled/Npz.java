@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 @Plugin(
     name = "npz",
     summary =
-        "your own NumPy arrays, unscaled; own model logistic, for values linregnet, for sequences char-gru")
+        "your own NumPy arrays, unscaled; default model logistic, for values linregnet, for"
+            + " sequences char-gru")
 public final class Npz extends DatasetExperiment {
   private final ImmutableList<String> classNames;
 

@@ -18,15 +18,13 @@ public record Options(
         int batchSize,
     @Arg(name = "eval-batch-size", value = "1024", min = 1, help = "examples per evaluation batch")
         int evalBatchSize,
-    @Arg(name = "model", help = "another net that fits the data; unset: the experiment's own")
+    @Arg(name = "model", help = "another net that fits the data; unset: the experiment's default")
         Optional<PluginSpec> model,
-    @Arg(name = "partition", value = "iid", help = "how examples are shared out among workers")
+    @Arg(name = "partition", value = "iid", help = "how examples are partitioned among workers")
         PluginSpec partition,
     @Arg(
             name = "objective",
-            help =
-                "the loss that is trained for; unset: cross-entropy for classes, squared-error for"
-                    + " real values")
+            help = "training loss; unset: cross-entropy for classes, squared-error for real values")
         Optional<PluginSpec> objective) {
   /**
    * Trains for the model's own objective.

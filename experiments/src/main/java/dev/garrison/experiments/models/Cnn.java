@@ -42,7 +42,7 @@ public final class Cnn extends LayeredModel {
       @Arg(
               name = "init",
               value = "he",
-              help = "first weights; pytorch has smaller ones, as in ByzFL")
+              help = "initial weights; pytorch has smaller ones, as in ByzFL")
           Init init) {
     this.init = init;
     this.conv1 = conv1;

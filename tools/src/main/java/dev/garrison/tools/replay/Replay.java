@@ -44,7 +44,8 @@ public final class Replay {
     options.many(
         "pre-aggregators", "SPEC", "before each rule; default: the run's; without a value: none");
     options.one("nb-decl-byz-workers", "F", "the f that the rules get; default: the run's");
-    options.one("out", "NAME", "where table and figure go, without an ending; default DIR/replay");
+    options.one(
+        "out", "NAME", "where table and figure go, without an extension; default DIR/replay");
     options.one(
         "verify",
         "FROM..TO",
@@ -52,14 +53,16 @@ public final class Replay {
     options.many(
         "plugins",
         "PATH",
-        "jars or class folders with plugins; those that the run names are not loaded unasked");
+        "jars or class folders with plugins; those that the run names are not loaded"
+            + " automatically");
     Arguments arguments = Arguments.parse(options.options(), List.of("DIR"), words);
     if (arguments.has("help")) {
       System.out.print(
           HelpText.of(
               Terminal.pageWidth(),
-              "replay DIR [--aggregator NAME... | --verify FROM..TO]",
-              "Runs rules over what bin/runner --record-proposals kept, or verifies a run.\n\nOptions:",
+              "garrison replay DIR [--aggregator NAME... | --verify FROM..TO]",
+              "Applies rules to the proposals saved by garrison train --record-proposals, or"
+                  + " verifies a run.\n\nOptions:",
               options.options(),
               "\nExit status: 0 done, 1 a step differs or the machine failed, 2 a mistake in the command, 130 interrupted."));
       return 0;

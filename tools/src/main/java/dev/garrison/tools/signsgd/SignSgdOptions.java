@@ -10,11 +10,11 @@ final class SignSgdOptions {
       "Trains with distributed SGD, signSGD or Signum on NPROCS workers, some of them adversaries."
           + " DATASET: linreg, logreg, mnist or imagenet.\n\nOptions:";
   private static final String FOOTER =
-      "\nOptions may also begin with one hyphen, like -net. linreg goes with linregnet, logreg with"
-          + " logregnet, mnist with torchnet and mnistnet, imagenet with resnet18 and resnet50."
-          + " bin/plot draws what is saved. Exit status: 0 done, or ended in order by a"
-          + " signal; 1 the machine failed; 2 a mistake in the command; 3 the model diverged; 130"
-          + " ended at once by a second Ctrl-C.";
+      "\nOptions may also begin with one hyphen, like -net. linreg goes with linregnet,"
+          + " logreg with logregnet, mnist with torchnet and mnistnet, imagenet with resnet18"
+          + " and resnet50. garrison plot draws what is saved. Exit status: 0 done, or shut"
+          + " down gracefully on a signal; 1 the machine failed; 2 a mistake in the command; 3"
+          + " the model diverged; 130 ended at once by a second Ctrl-C.";
 
   private SignSgdOptions() {}
 
@@ -57,23 +57,23 @@ final class SignSgdOptions {
         "0: progress; 1: and the means over the workers; 2: all metrics"
             + " of all workers, which are saved too; default 1");
     all.one("results", "DIR", "folder of the runs' folders; default runs/signsgd");
-    all.one("model", "SPEC", "a model of Garrison's in place of --net, like cnn,conv1:8");
+    all.one("model", "SPEC", "a model of Garrison's instead of --net, like cnn,conv1:8");
     all.one(
         "data-dir",
         "DIR",
-        "folder of mnist's or imagenet's files; default: as for"
-            + " bin/runner, in $GARRISON_DATA_DIR");
+        "folder of mnist's or imagenet's files; default: as for garrison train, in"
+            + " $GARRISON_DATA_DIR");
     all.one(
         "checkpoint-period",
         "SECONDS",
         "from one checkpoint to the next; a run that was stopped or killed resumes from the last;"
             + " default 120");
-    all.flag("keep", "where the run is there already, only say its result again");
-    all.flag("overwrite", "where the run is there already, finished or not, replace it");
+    all.flag("keep", "reuse an existing run and print its result");
+    all.flag("overwrite", "replace an existing run, finished or not");
     return all.options();
   }
 
   static String help(int width) {
-    return HelpText.of(width, "signsgd NPROCS DATASET [options]", HEADER, all(), FOOTER);
+    return HelpText.of(width, "garrison signsgd NPROCS DATASET [options]", HEADER, all(), FOOTER);
   }
 }

@@ -42,8 +42,9 @@ final class SweepOptions {
     addWork(set);
     return HelpText.of(
         width,
-        "sweep GRID.json | query GRID.json [options]",
-        "Makes the runs of a grid that are not there yet, and then tables, figures and a report. docs/sweeps.md describes grids; examples/sweeps/first.json is one.\n\nOptions:",
+        "garrison sweep GRID.json | query GRID.json [options]",
+        "Trains a grid's missing runs, then writes tables, figures and a report."
+            + " docs/sweeps.md describes grids; examples/sweeps/first.json is one.\n\nOptions:",
         set.options(),
         "\nExit status: 0 done, 1 a run or the machine failed, 2 a mistake in the command or the grid, 130 interrupted. The same command resumes the sweep.");
   }
@@ -59,10 +60,10 @@ final class SweepOptions {
 
   private static void addRun(OptionSet set) {
     set.group("Running");
-    set.flag("plan", "say what would be run and what it costs, and exit");
-    set.flag("estimate", "say what it costs, and run");
+    set.flag("plan", "show what would be run and its cost, and exit; downloads nothing");
+    set.flag("estimate", "show the estimated cost, then run");
     set.one("seeds", "K", "only the grid's first K seeds; tuning keeps its own");
-    set.one("format", "garrison|byzfl", "whose grid it is; default garrison");
+    set.one("format", "garrison|byzfl", "format of the grid file; default garrison");
     set.one(
         "processes",
         "K",
@@ -78,7 +79,7 @@ final class SweepOptions {
     Query.addOptions(set);
     set.one("figure", "KIND", "also draw a map, curves or a breakdown");
     set.one("out", "NAME", "where it goes, as .png, .svg, .pdf and .csv; default: its kind");
-    set.one("sql", "SELECT", "ask the tables runs, settings and evaluations");
+    set.one("sql", "SELECT", "query the tables runs, settings and evaluations");
   }
 
   private static void addWork(OptionSet set) {

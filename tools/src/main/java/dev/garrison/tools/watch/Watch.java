@@ -40,7 +40,7 @@ public final class Watch {
       System.out.print(
           HelpText.of(
               Terminal.pageWidth(),
-              "watch DIR",
+              "garrison watch DIR",
               "Shows the run in a folder in the browser, while it trains or afterwards. Every user of this machine can open the page.\n\nOptions:",
               options.options(),
               ""));

@@ -350,7 +350,7 @@ class RedTeamTest {
   @Test
   void helpIsForTheRedTeam() {
     assertEquals(0, RedTeam.run(stop, "--help"));
-    assertTrue(printed().startsWith("usage: redteam "), printed());
+    assertTrue(printed().startsWith("usage: garrison redteam "), printed());
     assertEquals(2, RedTeam.run(stop, "--sedes", "3"));
     assertEquals("error: unknown option --sedes; did you mean --seeds?\n", said());
   }
