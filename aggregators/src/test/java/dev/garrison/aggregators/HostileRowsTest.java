@@ -12,6 +12,7 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.testing.Tier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +65,13 @@ class HostileRowsTest {
     return all;
   }
 
+  /** The default tier has each pair of pre-aggregators before one rule, not before all. */
+  static List<List<String>> pipelinesOfThisTier() {
+    return pipelines().stream()
+        .filter(pipeline -> Tier.isFull() || pipeline.size() < 3 || pipeline.contains("median"))
+        .toList();
+  }
+
   /** Rules alone or behind one pre-aggregator. */
   static List<List<String>> shortPipelines() {
     return pipelines().stream()
@@ -93,7 +101,7 @@ class HostileRowsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("pipelines")
+  @MethodSource("pipelinesOfThisTier")
   void keepsItsPromiseWhateverUpToFRowsHold(List<String> pipeline) {
     int n = leastN(pipeline);
     if (isRefused(pipeline)) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ class SameBitsTest {
     "-XX:MaxVectorSize=16, vector-128",
     "-XX:MaxVectorSize=32, vector-(128|256)"
   })
+  @QuickCases({2, 3})
   void withAnyKernels(String option, String kernels) throws IOException, InterruptedException {
     assumeTrue(
         Vectors.implementation().startsWith("vector-"),

@@ -10,6 +10,7 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RotationEquivariant;
 import dev.garrison.aggregators.Rules;
+import dev.garrison.testing.QuickCases;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -139,6 +140,7 @@ class SearchInSpanTest {
         "arc nnm trimmed-mean",
         "clipping,threshold:200 nnm trimmed-mean"
       })
+  @QuickCases(1)
   void aSampleOfTheColumnsFindsAsMuchHarm(String spec) {
     for (String attack : List.of("optimal-little", "optimal-empire")) {
       double ratios = 0;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * takes them from a file in place of the system's resolver.
  */
 @Tag("process")
+@Tag("long")
 class HostNamesTest {
   @Test
   void hostsWithUnderscoresTrainAndTakeRuns(@TempDir Path folder) throws Exception {

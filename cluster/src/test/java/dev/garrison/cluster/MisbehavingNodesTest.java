@@ -32,6 +32,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -437,6 +438,7 @@ class MisbehavingNodesTest {
   }
 
   @Test
+  @Tag("long")
   void aNodeThatHoldsUpACheckpointIsLeftOutOfTheNext() throws InterruptedException {
     AtomicInteger asked = new AtomicInteger();
     CountDownLatch dialledTwice = new CountDownLatch(2);

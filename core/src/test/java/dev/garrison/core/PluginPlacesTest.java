@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.samples.Farewell;
 import dev.garrison.core.samples.Greeting;
+import dev.garrison.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,8 @@ class PluginPlacesTest {
   @Test
   void severalMayLoadAJarAtATime() throws Exception {
     Path folder = temp.resolve("many");
-    for (int k = 0; k < 50; k++) {
+    int plugins = Tier.choose(5, 50);
+    for (int k = 0; k < plugins; k++) {
       Compiler.compile(folder, "Hey" + k, Compiler.greeting("Hey" + k, "hey" + k));
     }
     Path jar = Compiler.jar(folder, temp.resolve("many.jar"));
@@ -64,7 +66,7 @@ class PluginPlacesTest {
                       threads.submit(
                           () -> {
                             try (PluginRegistry registry = load(jar)) {
-                              assertEquals(53, registry.list(Greeting.KIND).size());
+                              assertEquals(3 + plugins, registry.list(Greeting.KIND).size());
                             }
                           }))
               .toList();

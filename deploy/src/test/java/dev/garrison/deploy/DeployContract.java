@@ -58,6 +58,7 @@ abstract class DeployContract {
   }
 
   @Test
+  @Tag("long")
   void trainsThroughTheDeathOfAWorkerAndTakesTheClusterDown() throws Exception {
     // With MNIST where it is at hand, as on the build server
     String data = System.getenv("GARRISON_DATA_DIR");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.garrison.testing.Engines;
+import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
 import java.util.List;
@@ -21,6 +22,7 @@ class MpiIT extends EngineSuite {
 
   @ParameterizedTest
   @CsvSource({"openmpi, ''", "mpich, ''", "mpich, --MPI"})
+  @QuickCases({1, 3})
   void oneCommandForAllRanksGivesTheSameBits(String kind, String transport) throws Exception {
     String said =
         assertSameBits(mpirun(kind) + " -np 3 BIN/garrison-task " + transport + " " + THIRTY);
@@ -28,6 +30,7 @@ class MpiIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void theDeployersJobGivesTheSameBits() throws Exception {
     mpirun("openmpi");
     assertSameBits(

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes without a server, deployed on this machine. */
 @Tag("process")
+@Tag("long")
 class PeersIT {
   @TempDir private Path folder;
   private RunningProgram deploy;

@@ -92,6 +92,7 @@ class SlurmIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void anArrayMakesASweepAndEndsWithIt() throws Exception {
     assertTrue(run(sweep(3) + "--on slurm --processes 1").contains("2 of 2 runs are done"));
     RunningProgram endless = start(sweep(99_999_999) + "--on slurm");

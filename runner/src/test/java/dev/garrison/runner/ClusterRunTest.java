@@ -19,6 +19,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.ListeningSockets;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs over real processes on this machine's loopback interface. */
 @Tag("process")
 class ClusterRunTest {
+  private static final List<NodeProcess> SHARED_NODES = new ArrayList<>();
+  @TempDir private static Path sharedCredentials;
+
   @TempDir private Path folder;
   private final List<NodeProcess> nodes = new ArrayList<>();
 
@@ -46,6 +51,29 @@ class ClusterRunTest {
     for (NodeProcess node : nodes) {
       node.close();
     }
+  }
+
+  @AfterAll
+  static void endSharedNodes() throws InterruptedException {
+    for (NodeProcess node : SHARED_NODES) {
+      node.close();
+    }
+    SHARED_NODES.clear();
+  }
+
+  /** Two nodes under TLS, started once for the tests that leave them running. */
+  private static ClusterSpec secured() throws IOException {
+    if (SHARED_NODES.isEmpty()) {
+      // Free ports first: a cluster's id, which is in the certificates, depends on them.
+      int[] ports = FreePorts.take(2);
+      CredentialStore store = new CredentialStore(sharedCredentials, cluster(Ints.asList(ports)));
+      store.issue(new TaskId("ps", 0));
+      for (int i = 0; i < ports.length; i++) {
+        SHARED_NODES.add(
+            NodeProcess.start(ports[i], Optional.of(store.issue(new TaskId("workers", i)))));
+      }
+    }
+    return cluster(SHARED_NODES.stream().map(NodeProcess::port).toList());
   }
 
   private static ClusterSpec cluster(List<Integer> ports) {
@@ -90,6 +118,7 @@ class ClusterRunTest {
         "--experiment digits,model:cnn-norm --aggregator multi-krum"
             + " --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --attack false-averages"
       })
+  @QuickCases({1, 3, 5})
   void hasTheBitsOfOneProcess(String defence) throws IOException {
     String command =
         defence
@@ -100,14 +129,6 @@ class ClusterRunTest {
     Outcome alone = Runs.run(words(command, here));
     assertEquals(0, alone.status(), alone.err());
 
-    // Free ports first: a cluster's id, which is in the certificates, depends on them.
-    ClusterSpec spec = cluster(Ints.asList(FreePorts.take(2)));
-    CredentialStore store = new CredentialStore(folder.resolve("credentials"), spec);
-    store.issue(new TaskId("ps", 0));
-    for (int i = 0; i < 2; i++) {
-      start(
-          spec.job("workers").get(i).getPort(), Optional.of(store.issue(new TaskId("workers", i))));
-    }
     Path there = folder.resolve("there");
     Outcome spread =
         Runs.run(
@@ -117,9 +138,9 @@ class ClusterRunTest {
                 "--step-timeout",
                 "60",
                 "--server",
-                spec.canonical(),
+                secured().canonical(),
                 "--credentials",
-                folder.resolve("credentials").toString()));
+                sharedCredentials.toString()));
     assertEquals(0, spread.status(), spread.err());
 
     Map<String, float[]> expected = RunFiles.vectors(here);
@@ -156,6 +177,7 @@ class ClusterRunTest {
         "--aggregator median --worker-momentum 0.9",
         "--aggregator majority-vote --optimizer signum --codec sign"
       })
+  @QuickCases(1)
   void goesOnWithoutANodeThatWasKilledAndTakesItBack(String defence) throws Exception {
     List<Integer> ports = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -205,6 +227,7 @@ class ClusterRunTest {
   }
 
   @Test
+  @Tag("long")
   void theParameterServerListensOnNothing() throws Exception {
     assumeTrue(ListeningSockets.areKnown(), "only Linux says who listens");
     NodeProcess node = start(0, Optional.empty());

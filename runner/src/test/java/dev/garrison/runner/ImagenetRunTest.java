@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class ImagenetRunTest {
   }
 
   @Test
+  @Tag("long")
   void aResumedRunEndsWithTheSameBits() throws IOException {
     Outcome whole = run("whole", 3);
     assertEquals(0, whole.status(), whole.err());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +60,7 @@ class PeerToPeerTest {
         "pdmm-isvr,exchange:random,interval:2,pace:3=5",
         "gossip,exchange:random,pace:3=5"
       })
+  @QuickCases({4, 7})
   void goesOnToTheBit(String algorithm) throws IOException {
     assertResumesToTheBit(
         algorithm, EIGHT + " --local-steps 2 --local-learning-rate fixed,initial-rate:0.1");
@@ -66,6 +69,7 @@ class PeerToPeerTest {
   /** Node 3 finds no step in the first round after the resume. */
   @ParameterizedTest
   @ValueSource(strings = {"mozi", "(mozi,trial-rate:0.1)", "learn"})
+  @QuickCases({2, 3})
   void aSlowNodeKeepsNoStepThatACheckpointLacks(String algorithm) throws IOException {
     assertResumesToTheBit(algorithm + ",pace:3=3", EIGHT);
   }
@@ -73,6 +77,7 @@ class PeerToPeerTest {
   /** With α = 1 nobody mixes, so only its own step can move a node. */
   @ParameterizedTest
   @ValueSource(strings = {"0", "0.1"})
+  @Tag("long")
   void aSlowNodeMakesEachStepOnce(String trialRate) throws IOException {
     String trainer = "pace:3=3,algorithm:(mozi,alpha:1,trial-rate:" + trialRate + ")";
     List<float[]> after = new ArrayList<>();
@@ -110,6 +115,7 @@ class PeerToPeerTest {
   /** Two of twelve lie to their neighbours: averaging breaks, and robust rules do not notice. */
   @ParameterizedTest
   @ValueSource(strings = {"sign-flip", "dissensus,epsilon:2", "spectral"})
+  @QuickCases(2)
   void robustRulesStandLiars(String attack) {
     String liars =
         "--nb-workers 12 --nb-decl-byz-workers 2 --nb-real-byz-workers 2"

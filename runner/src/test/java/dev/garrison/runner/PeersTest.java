@@ -12,6 +12,7 @@ import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +95,7 @@ class PeersTest {
     "algorithm:gossip, top-k",
     "'algorithm:nna,b:1', float32"
   })
+  @QuickCases(4)
   void theBitsAreThoseOfOneProcess(String algorithm, String codec) throws IOException {
     String trainer = "graph:complete," + algorithm;
     Training.run(run(trainer, 20).codec(codec).runDir(folder.resolve("one")).build());
@@ -109,6 +112,7 @@ class PeersTest {
   }
 
   @Test
+  @Tag("long")
   void withoutAppointmentsNobodyWaits() throws IOException {
     List<RunResult> results =
         train("graph:ring,algorithm:pdmm-isvr,exchange:schedule", 800, addresses(), node -> true);
@@ -141,6 +145,7 @@ class PeersTest {
 
   /** As a node that died late, and is back when the others are done. */
   @Test
+  @Tag("long")
   void aNodeThatGoesOnNeedsNobody() throws IOException {
     String peers = addresses();
     String trainer = "graph:complete,algorithm:gossip";
@@ -175,6 +180,7 @@ class PeersTest {
   /** Node 3 of the ring is never started. Its edges used to draw all models to zero. */
   @ParameterizedTest
   @CsvSource({"round", "schedule"})
+  @QuickCases(2)
   void aNodeLetsGoOfANeighbourThatIsGone(String exchange) throws IOException {
     train(
         "graph:ring,algorithm:admm-isvr,exchange:" + exchange,

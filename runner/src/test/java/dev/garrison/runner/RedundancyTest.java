@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ class RedundancyTest {
   /** DRACO's other code gives the mean of all batches, but for rounding. */
   @ParameterizedTest
   @ValueSource(strings = {"reverse", "constant", "nan"})
+  @QuickCases(1)
   void codedRowsGiveTheMeanWhateverTwoLiarsSend(String attack) throws IOException {
     Outcome mean = run("mean", "--aggregator average");
     assertEquals(0, mean.status(), mean.err());
@@ -59,6 +61,7 @@ class RedundancyTest {
   /** DRACO's claim: one liar in each group of three changes no bit of the result. */
   @ParameterizedTest
   @ValueSource(strings = {"reverse", "constant", "little", "nan", "random"})
+  @QuickCases(1)
   void anAttackOnAMinorityOfEachGroupChangesNothing(String attack) throws IOException {
     String draco = "--assignment groups,size:3 --pre-aggregators vote --aggregator average";
     Outcome clean = run("clean", draco);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.cluster.NodeProcess;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ class RedundantClusterTest {
         "--audit 1 --aggregator average --nb-local-byz-workers 1"
             + " --local-attack bit-flip,probability:0.5"
       })
+  @QuickCases(1)
   void nodesHaveTheBitsOfOneProcess(String options) throws IOException {
     Map<String, float[]> here = train("here", options);
     String cluster =

@@ -19,6 +19,7 @@ import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
+import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -159,6 +160,7 @@ class ResumeAfterKillTest {
     "momentum, reverse, median --assignment groups --pre-aggregators vote, 23, optimizer/",
     "momentum, bit-flip, average --audit 1, 19, audit/proven"
   })
+  @QuickCases(1)
   void endsWithTheBitsOfAnUninterruptedRun(
       String optimizer, String attackText, String ruleText, int step, String remembered)
       throws Exception {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("long")
   void multiKrumWithstandsWhatRuinsTheAverage() {
     String attacked =
         "--experiment digits,model:mlp --nb-workers 11 --nb-decl-byz-workers 2"
@@ -138,6 +140,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("long")
   void dropoutDrawsTheSameInARunThatWasResumed() throws IOException {
     String text =
         "--experiment digits,model:torchnet,batch-size:2 --aggregator average --nb-workers 3"

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.IgnoredSignals;
+import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ class StopBySignalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM", "HUP", "USR1", "USR2"})
+  @QuickCases(2)
   void savesTheLastCheckpoint(String signal) throws Exception {
     IgnoredSignals.assumeNot(signal);
     try (RunningProgram process = Runs.start(words())) {
@@ -56,6 +58,7 @@ class StopBySignalTest {
   }
 
   @Test
+  @Tag("long")
   void underNohupTheEndOfTheTerminalIsNoReasonToStop() throws Exception {
     try (RunningProgram process = Runs.start(List.of("nohup"), words())) {
       process.await("step 3:");

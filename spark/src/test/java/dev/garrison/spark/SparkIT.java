@@ -7,6 +7,7 @@ import com.google.common.io.Resources;
 import dev.garrison.deploy.EngineSuite;
 import dev.garrison.testing.Engines;
 import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
 import java.io.IOException;
 import java.net.URI;
@@ -76,6 +77,7 @@ class SparkIT extends EngineSuite {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.5", "4"})
+  @QuickCases(2)
   void givesTheSameBitsButNotWithoutEncryption(String version) throws Exception {
     startSpark(version);
     RunningProgram open = start(submit(2, "--conf spark.network.crypto.enabled=false", THIRTY));

@@ -13,6 +13,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Rank;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -89,6 +90,7 @@ class MpiPoolTest extends WorkerPoolContract {
 
   @ParameterizedTest
   @CsvSource({"99, 0", "-1, 0", "3, -1", "3, 2000000000", "1, 0"})
+  @QuickCases(4)
   void aRankThatBreaksTheProtocolIsLeftOut(int kind, int length) {
     try (WorkerPool pool = open(TestRuns.experiment(), settings(0))) {
       line(2, 0).add(ByteBuffer.allocate(12).putInt(kind).putInt(1).putInt(length).flip());

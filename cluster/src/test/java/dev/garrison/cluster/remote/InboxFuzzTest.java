@@ -21,6 +21,7 @@ import dev.garrison.cluster.wire.proto.StateSent;
 import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.testing.Nightly;
+import dev.garrison.testing.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -43,7 +44,7 @@ class InboxFuzzTest {
   private static final int WORKERS = 5;
 
   /** With five and a half changed frames each on average: more than a million. */
-  private static final int STEPS = Nightly.tries(200_000);
+  private static final int STEPS = Nightly.tries(Tier.choose(10_000, 200_000));
 
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final FrameMarshaller<ToServer> marshaller = new FrameMarshaller<>(ToServer.parser());
@@ -192,7 +193,7 @@ class InboxFuzzTest {
         receptions.get(1).lost();
       }
     }
-    assertTrue(changed > 1_000_000, "frames: " + changed);
+    assertTrue(changed > 5L * STEPS, "frames: " + changed);
     WorkerCounts three = tallies.counts().get(3);
     assertEquals(0, three.late());
     assertTrue(tallies.counts().get(1).malformed() > STEPS, "seed " + SEED);

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.testing.Nightly;
+import dev.garrison.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * datagram is counted exactly once.
  */
 class IntakeFuzzTest {
-  private static final int DATAGRAMS = Nightly.tries(1_000_000);
+  private static final int DATAGRAMS = Nightly.tries(Tier.choose(100_000, 1_000_000));
   private static final int STEPS = 100;
   private static final int DIMENSION = 3 * FORMAT.coordinates() + 100;
   private static final int HONEST = 0;
@@ -40,7 +41,7 @@ class IntakeFuzzTest {
   private long fed;
 
   @Test
-  void aMillionMutatedDatagramsChangeNothingOfAnHonestRow() {
+  void mutatedDatagramsChangeNothingOfAnHonestRow() {
     intake.admit(0, key(1), ImmutableSet.of(HONEST));
     intake.admit(1, key(2), ImmutableSet.of(LIAR));
     for (long step = 0; step < STEPS; step++) {
@@ -78,8 +79,10 @@ class IntakeFuzzTest {
         "seed " + seed);
     DatagramCounts lies = intake.counts().get(LIAR);
     // No kind of mutation has gone missing from this test
-    assertTrue(Math.min(lies.late(), Math.min(lies.repeated(), lies.malformed())) > 10_000);
-    assertTrue(Math.min(strays.unknown(), Math.min(strays.forged(), strays.replayed())) > 10_000);
+    assertTrue(
+        Math.min(lies.late(), Math.min(lies.repeated(), lies.malformed())) > DATAGRAMS / 100);
+    assertTrue(
+        Math.min(strays.unknown(), Math.min(strays.forged(), strays.replayed())) > DATAGRAMS / 100);
   }
 
   /** A datagram as somebody without a key can make it; never one that is authentic and new. */

@@ -10,6 +10,7 @@ import java.io.PipedOutputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LifelineTest {
@@ -34,6 +35,7 @@ class LifelineTest {
   }
 
   @Test
+  @Tag("long")
   void endsAfterALongSilenceAndNotWhileSomebodyIsHeard() throws Exception {
     try (PipedOutputStream out = new PipedOutputStream();
         PipedInputStream in = new PipedInputStream(out)) {

@@ -18,9 +18,11 @@ import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Samples;
 import dev.garrison.experiments.Weight;
 import dev.garrison.testing.Nightly;
+import dev.garrison.testing.QuickCases;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +61,7 @@ class PublishedNetsTest {
 
   @ParameterizedTest
   @MethodSource("trained")
+  @Tag("long")
   void trainsThreeSteps(PublishedNet net) {
     Batch batch = new Samples(images(net.smallest()), 4, 5).batch();
     try (Replica replica = new Replica(net.model(), batch.shape(), ReplicaOptions.defaults());
@@ -100,6 +103,7 @@ class PublishedNetsTest {
     "resnet32, 32",
     "densenet121, 32"
   })
+  @QuickCases({1, 5})
   void slopesAreThoseOfTheLoss(String spec, int side) {
     Batch batch = new Samples(images(side), 4, 5).batch();
     Model model = PublishedNet.model(spec);

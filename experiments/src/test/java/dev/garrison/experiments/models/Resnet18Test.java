@@ -25,6 +25,11 @@ class Resnet18Test extends ResnetContract {
   }
 
   @Override
+  boolean isQuick() {
+    return true;
+  }
+
+  @Override
   ResidualOracle oracle(Norm norm) {
     return new ResidualOracle(false, new int[] {2, 2, 2, 2}, norm);
   }

@@ -25,6 +25,11 @@ class Resnet50Test extends ResnetContract {
   }
 
   @Override
+  boolean isQuick() {
+    return false;
+  }
+
+  @Override
   ResidualOracle oracle(Norm norm) {
     return new ResidualOracle(true, new int[] {3, 4, 6, 3}, norm);
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
@@ -22,10 +23,12 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Samples;
 import dev.garrison.experiments.Weight;
+import dev.garrison.testing.Tier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +51,9 @@ abstract class ResnetContract {
   abstract double tolerance();
 
   abstract ResidualOracle oracle(Norm norm);
+
+  /** Whether the default tier compares the net with its oracle. */
+  abstract boolean isQuick();
 
   @ParameterizedTest
   @EnumSource
@@ -128,6 +134,7 @@ abstract class ResnetContract {
   @ParameterizedTest
   @EnumSource(names = "RUNNING", mode = EnumSource.Mode.EXCLUDE)
   void answersAgreeWithTheOracle(Norm norm) {
+    assumeTrue(Tier.isFull() || isQuick(), "runs with -Pfull");
     Batch batch = new Samples(TINY, 2, 5).batch();
     float[] values = disturbed(norm);
     double[] exact = moved(values, new double[values.length], 0);
@@ -149,6 +156,7 @@ abstract class ResnetContract {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void slopesAgreeWithTheOracle(Norm norm) {
     Batch batch = new Samples(TINY, 4, 5).batch();
     float[] values = disturbed(norm);
@@ -201,6 +209,7 @@ abstract class ResnetContract {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void stepsAgainstTheGradientLowerTheLoss(Norm norm) {
     Batch batch = new Samples(TINY, 4, 5).batch();
     try (Replica replica = replica(norm);
@@ -225,6 +234,7 @@ abstract class ResnetContract {
   }
 
   @Test
+  @Tag("long")
   void anAnswerDependsOnTheOtherExamplesWhereTheyAreNormalizedTogether() {
     Batch both = new Samples(TINY, 2, 5).batch();
     Batch one = new Samples(TINY, 1, 5).batch();

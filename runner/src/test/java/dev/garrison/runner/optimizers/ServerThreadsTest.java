@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("process")
+@Tag("long")
 class ServerThreadsTest {
   @Test
   void givesTheSameBitsForEveryNumberOfThreads() throws Exception {

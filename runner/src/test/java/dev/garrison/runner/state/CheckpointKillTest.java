@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("long")
 class CheckpointKillTest {
   private static final long SEED = 20260103;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(value = 5, unit = MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("process")
+@Tag("long")
 class RedTeamProcessesTest {
   @TempDir private Path folder;
   private final List<String> seen = new ArrayList<>();

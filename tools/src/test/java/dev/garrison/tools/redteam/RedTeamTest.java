@@ -328,6 +328,7 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
+  @Tag("long")
   void whatAPluginPrintsIsNotTakenForAReply() throws IOException {
     String own = " --plugins " + OwnAttack.compile(folder);
     assertEquals(

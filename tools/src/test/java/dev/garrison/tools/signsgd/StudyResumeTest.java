@@ -139,6 +139,7 @@ class StudyResumeTest {
 
   /** What is on the disk is what a killed process leaves, while other threads write. */
   @Test
+  @Tag("long")
   void goesOnFromWhatIsOnTheDiskAtAnyMoment() throws IOException {
     Path whole = folder.resolve("whole");
     List<Path> killed = new ArrayList<>();
@@ -230,6 +231,7 @@ class StudyResumeTest {
 
   @Test
   @Tag("process")
+  @Tag("long")
   void goesOnAfterSigkill() throws Exception {
     Path killed = folder.resolve("killed");
     Process process =

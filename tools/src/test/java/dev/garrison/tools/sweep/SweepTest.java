@@ -109,6 +109,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void aRunWhoseProcessDiesGoesOnToTheSameBits() throws IOException {
     sweep(
         0,
@@ -127,6 +128,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void twoSweepsMakeEachRunOnce() throws Exception {
     String[] words = words("'max-step': 5, aggregator: median, seeds: 8", "--processes", "1");
     try (RunningProgram one = new RunningProgram(OwnJvm.brief(Sweep.class, words))) {
@@ -177,6 +179,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void givesUpAHostThatNeverAnswers() throws Exception {
     Outcome outcome =
         Outcome.of(
@@ -218,6 +221,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void aCaseHasFewerSeedsAndNodesHaveTheirOwnScore() throws IOException {
     String table =
         sweep(
@@ -240,6 +244,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void aPartOfAGridIsTunedUnderAllAttacksAndCountsForTheWhole() throws IOException {
     String grid =
         "'max-step': 2, aggregator: [median, average], attack: [reverse, zero], tune: {lr: [0.1, 0.2]}";
@@ -257,6 +262,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void theFirstSeedsAreAPartThatCountsForTheWhole() throws IOException {
     String grid = "'max-step': 2, aggregator: median, seeds: [7, 3, 5]";
     sweep(0, words(grid, "--processes", "1", "--seeds", "2"));
