@@ -4,7 +4,7 @@
 
   <groupId>dev.garrison</groupId>
   <artifactId>garrison</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Garrison</name>
   <description>Byzantine-resilient distributed training of TensorFlow models on the JVM</description>
@@ -43,7 +43,6 @@
     <commons-cli.version>1.10.0</commons-cli.version>
     <hipparchus.version>4.1</hipparchus.version>
     <commons-csv.version>1.14.1</commons-csv.version>
-    <errorprone.version>2.42.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <grpc.version>1.85.1</grpc.version>
@@ -68,9 +67,19 @@
     <tensorflow.version>1.1.0</tensorflow.version>
 
     <!-- JVM arguments of a test run; modules add to them. bin/launch has the same limit, and says why -->
-    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000</garrison.test.jvm>
-    <!-- More options of Error Prone; .ci/run turns its checks off in the first of two builds -->
-    <garrison.errorprone/>
+    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC ${garrison.test.jit}</garrison.test.jvm>
+    <!-- Most tests end before the optimizing compiler would pay. Without it there are no vector
+         kernels, so the modules that test those, and the profile "full", clear this -->
+    <garrison.test.jit>-XX:TieredStopAtLevel=1</garrison.test.jit>
+    <garrison.test.excluded>long</garrison.test.excluded>
+    <garrison.full>false</garrison.full>
+    <!-- Surefire's and failsafe's own properties, so that a command line can change them -->
+    <forkCount>2</forkCount>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.printSummary>false</surefire.printSummary>
+    <!-- For -pl MODULE -am, whose other modules lack the class that is asked for -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The TensorFlow native library: chosen by the profiles below -->
     <tensorflow.native>linux-x86_64</tensorflow.native>
   </properties>
@@ -360,21 +369,13 @@
           <version>3.14.1</version>
           <configuration>
             <parameters>true</parameters>
+            <!-- .ci/lint reports them, and Error Prone's -->
+            <showWarnings>false</showWarnings>
             <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- JMH generates code in benchmarks -->
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${garrison.errorprone}</arg>
-              <arg>-Xlint:all,-processing,-serial,-options</arg>
-              <arg>-Xdoclint:all,-missing</arg>
+              <arg>-proc:none</arg>
+              <!-- Or each use of sun.misc.Signal, which has no replacement, brings a warning -->
+              <arg>-XDignore.symbol.file</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -403,12 +404,13 @@
             <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests that start JVMs: those are failsafe's, and all others are not -->
-            <excludedGroups>process</excludedGroups>
+            <excludedGroups>process | ${garrison.test.excluded}</excludedGroups>
             <environmentVariables>
               <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
             </environmentVariables>
             <systemPropertyVariables>
-              <jqwik.database>target/jqwik-database</jqwik.database>
+              <garrison.full>${garrison.full}</garrison.full>
+              <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -473,15 +475,17 @@
             <include>**/*IT.java</include>
           </includes>
           <!-- Not as groups, which .ci/run gives -->
-          <excludedGroups>!process</excludedGroups>
+          <excludedGroups>!process | ${garrison.test.excluded}</excludedGroups>
           <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
+            <GARRISON_JAVA_OPTS>${garrison.test.jit}</GARRISON_JAVA_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
             <garrison.root>${project.basedir}/..</garrison.root>
-            <jqwik.database>target/jqwik-database</jqwik.database>
+            <garrison.full>${garrison.full}</garrison.full>
+            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -511,14 +515,19 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- For .ci/lint and .ci/compatible -->
+            <id>classpath</id>
+            <phase>prepare-package</phase>
             <goals>
-              <goal>check</goal>
+              <goal>build-classpath</goal>
             </goals>
-            <phase>verify</phase>
+            <configuration>
+              <outputFile>${project.build.directory}/classpath.txt</outputFile>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -526,6 +535,15 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Every test, at its full size -->
+      <id>full</id>
+      <properties>
+        <garrison.full>true</garrison.full>
+        <garrison.test.excluded>nothing</garrison.test.excluded>
+        <garrison.test.jit/>
+      </properties>
+    </profile>
     <profile>
       <id>release</id>
       <build>

@@ -4,12 +4,18 @@
   <parent>
     <groupId>dev.garrison</groupId>
     <artifactId>garrison</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>garrison-aggregators</artifactId>
   <name>Garrison aggregators</name>
   <description>Gradient aggregation rules and the vector kernels under them</description>
+
+  <properties>
+    <!-- Vector kernels need the optimizing compiler, which keeps a second core busy -->
+    <garrison.test.jit/>
+    <forkCount>1</forkCount>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -45,6 +51,8 @@
             </goals>
             <configuration>
               <classifier>test-kit</classifier>
+              <!-- release asks for it with -Dmaven.test.skip too: then it is empty -->
+              <skip>false</skip>
               <includes>
                 <include>**/*AggregatorContract*.class</include>
                 <include>**/aggregators/Rows.class</include>
@@ -75,52 +83,69 @@
               </systemPropertyVariables>
             </configuration>
           </execution>
-          <!-- Without vectors: all kernels, and that every rule gives the same with them -->
-          <execution>
-            <id>scalar</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <argLine>-Djava.awt.headless=true</argLine>
-              <reportNameSuffix>scalar</reportNameSuffix>
-              <test>**/kernels/*Test,*Test#givesTheSameBits*+agreesWith*</test>
-              <systemPropertyVariables>
-                <garrison.expected-kernel>scalar</garrison.expected-kernel>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <!-- Narrower vectors than this machine's: the bits must not change -->
-          <execution>
-            <id>vector-256</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <argLine>${garrison.test.jvm} -XX:MaxVectorSize=32</argLine>
-              <reportNameSuffix>vector-256</reportNameSuffix>
-              <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,MemberMatrixTest,RowGramTest,LargestValuesTest,SparseLayersTest,*Test#givesTheSameBits*</test>
-              <systemPropertyVariables>
-                <garrison.expected-kernel>vector-(128|256)</garrison.expected-kernel>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>vector-128</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <argLine>${garrison.test.jvm} -XX:MaxVectorSize=16</argLine>
-              <reportNameSuffix>vector-128</reportNameSuffix>
-              <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,LargestValuesTest,SparseLayersTest,*Test#givesTheSameBits*</test>
-              <systemPropertyVariables>
-                <garrison.expected-kernel>vector-128</garrison.expected-kernel>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The default tier compares the kernels in SameBitsTest -->
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <!-- Without vectors: all kernels, and that every rule gives the same with them -->
+              <execution>
+                <id>scalar</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>-Djava.awt.headless=true</argLine>
+                  <reportNameSuffix>scalar</reportNameSuffix>
+                  <test>**/kernels/*Test,*Test#givesTheSameBits*+agreesWith*</test>
+                  <systemPropertyVariables>
+                    <garrison.expected-kernel>scalar</garrison.expected-kernel>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <!-- Narrower vectors than this machine's: the bits must not change -->
+              <execution>
+                <id>vector-256</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>${garrison.test.jvm} -XX:MaxVectorSize=32</argLine>
+                  <reportNameSuffix>vector-256</reportNameSuffix>
+                  <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,MemberMatrixTest,RowGramTest,LargestValuesTest,SparseLayersTest,*Test#givesTheSameBits*</test>
+                  <systemPropertyVariables>
+                    <garrison.expected-kernel>vector-(128|256)</garrison.expected-kernel>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>vector-128</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>${garrison.test.jvm} -XX:MaxVectorSize=16</argLine>
+                  <reportNameSuffix>vector-128</reportNameSuffix>
+                  <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,LargestValuesTest,SparseLayersTest,*Test#givesTheSameBits*</test>
+                  <systemPropertyVariables>
+                    <garrison.expected-kernel>vector-128</garrison.expected-kernel>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.garrison</groupId>
     <artifactId>garrison</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>garrison-benchmarks</artifactId>
@@ -14,6 +14,9 @@
   <properties>
     <!-- No library -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- SteadyStateTest counts what optimized code allocates -->
+    <garrison.test.jit/>
+    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>
@@ -69,21 +72,22 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
               <version>${jmh.version}</version>
             </path>
           </annotationProcessorPaths>
-          <compilerArgs combine.children="append">
+          <!-- Without the parent's -proc:none: JMH generates code -->
+          <compilerArgs combine.self="override">
             <arg>--add-modules</arg>
             <arg>jdk.incubator.vector</arg>
           </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
-        <!-- JMH beside the runner's distribution: see docs/benchmarks.md -->
+        <!-- JMH beside the runner's distribution: see docs/performance.md -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -45,6 +45,21 @@ class LaunchTest {
   }
 
   @Test
+  void showsEachModuleAsItStarts() throws Exception {
+    tree.script(
+        "tools/bin/mvn",
+        """
+        echo '[INFO] Building Garrison core 0.2.0          [3/8]'
+        echo '[INFO] Building jar: core/target/garrison-core-0.2.0.jar'
+        echo '[ERROR] broken'
+        exit 1
+        """);
+    assertEquals(
+        List.of(BUILDING, "  [3/8] Garrison core", "[ERROR] broken"),
+        SourceTree.end(2, start()).subList(0, 3));
+  }
+
+  @Test
   void whoRunsKeepsItsJarsWhateverIsBuiltMeanwhile() throws Exception {
     Process first = start();
     Path jar = jar(first);
