@@ -1,0 +1,36 @@
+# shellcheck shell=bash
+# What the checks share. They source this in the root of a clone.
+
+# The latest release: public types are held to it, and files added since are linted
+released=977222c0
+# Tools and engines that are fetched or built once
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/garrison-ci
+mkdir -p "$cache"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
+fail() {
+  printf 'error: %s\n' "$1" >&2
+  exit 2
+}
+
+git cat-file -e "$released" || fail "commit $released is not in this clone; run git fetch --unshallow"
+
+need_build() {
+  [ -f release/target/classpath.txt ] || fail "the project is not built; run mvn -B package -DskipTests"
+}
+
+# jar_of GROUP:ARTIFACT:VERSION[:jar:CLASSIFIER]: fetches it, and prints its path
+jar_of() {
+  local folder=$cache/${1//:/-}
+  compgen -G "$folder/*.jar" && return
+  mvn -B -q -N dependency:copy "-Dartifact=$1" "-DoutputDirectory=$folder" >&2 && compgen -G "$folder/*.jar"
+}
+
+# python_with NAME REQUIREMENT...: makes a virtual environment with them, and prints its Python
+python_with() {
+  local folder=$cache/$1
+  shift
+  [ -x "$folder/bin/pip" ] || python3 -m venv "$folder" >&2 || return
+  "$folder/bin/pip" install -q --disable-pip-version-check --no-compile "$@" >&2 && echo "$folder/bin/python"
+}
