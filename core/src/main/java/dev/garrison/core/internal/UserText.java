@@ -37,6 +37,9 @@ public final class UserText extends Reader {
   /** Whether Windows-1252 is still possible: nothing names an encoding, and all so far is ASCII. */
   private boolean undecided;
 
+  /** A zero byte betrays a binary file, unless the user has said that it is text. */
+  private boolean zerosAllowed;
+
   private boolean guessed;
   private boolean ended;
   private long line = 1;
@@ -157,6 +160,7 @@ public final class UserText extends Reader {
               .or(() -> named);
       decoder = known.orElse(UTF_8).newDecoder();
       undecided = mayGuess && known.isEmpty();
+      zerosAllowed = named.isPresent();
       return this;
     } catch (UserException e) {
       close();
@@ -203,7 +207,7 @@ public final class UserText extends Reader {
       if (c == '\r' || c == '\n') {
         line += c == '\n' && previous == '\r' ? 0 : 1;
         column = 1;
-      } else if (c == 0) {
+      } else if (c == 0 && !zerosAllowed) {
         throw refusal("not text: it has a zero byte");
       } else {
         undecided &= c < 128;

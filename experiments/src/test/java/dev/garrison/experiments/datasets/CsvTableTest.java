@@ -291,7 +291,7 @@ class CsvTableTest {
                 .toArray(String[]::new));
     assertEquals(
         "csv: t.csv: column 0: has 1600 different words, such as \"person0\", and at most 1000"
-            + " can be inputs; leave it out with drop:0, or group its words",
+            + " can be inputs; leave it out with drop:0 (several: drop:a+b), or group its words",
         message);
   }
 }

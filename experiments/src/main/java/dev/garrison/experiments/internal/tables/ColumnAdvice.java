@@ -23,7 +23,7 @@ final class ColumnAdvice {
 
   static UserException tooMany(Field field, String count, Notes notes) {
     return notes.refusal(
-        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s, or group its words"
+        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words"
             .formatted(
                 field,
                 count,

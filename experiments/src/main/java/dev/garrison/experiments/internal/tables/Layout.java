@@ -210,7 +210,7 @@ final class Layout {
         .anyMatch(Layout::isValue);
   }
 
-  private static boolean hasValues(Row row) {
+  static boolean hasValues(Row row) {
     return row.cells().stream().anyMatch(Layout::isValue);
   }
 

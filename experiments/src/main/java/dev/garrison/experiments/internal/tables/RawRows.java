@@ -64,7 +64,7 @@ final class RawRows {
         add(row);
       } catch (Mistake e) {
         if (mistakes++ < TableLimits.NAMED_MISTAKES) {
-          named.add(e.getMessage());
+          named.add(file.explain(row, e));
         }
       }
     }

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVParser;
@@ -32,7 +34,7 @@ final class Records implements AutoCloseable {
   private long rowLength;
   private long line;
 
-  private Records(UserText text, TableFormat format, Notes notes) {
+  private Records(UserText text, TableFormat format, List<String> expected, Notes notes) {
     this.text = text;
     this.notes = notes;
     literal = format.literal();
@@ -43,21 +45,28 @@ final class Records implements AutoCloseable {
       head = blanked(head, 1);
     } else {
       separator =
-          format.separator().orElse(literal ? Separators.ofFirstLine(head) : Separators.of(head));
+          format
+              .separator()
+              .orElse(literal ? Separators.ofFirstLine(head) : Separators.of(head, expected));
     }
     parser = Separators.parser(new Source(head), separator);
     records = parser.iterator();
   }
 
-  static Records open(Path file, TableFormat format, Notes notes) {
+  static Records open(Path file, TableFormat format, List<String> expected, Notes notes) {
     UserText text;
     try {
-      text = UserText.open(file, format.encoding());
+      text =
+          UserText.open(
+              file,
+              format.literal()
+                  ? format.encoding().or(() -> Optional.of(StandardCharsets.UTF_8))
+                  : format.encoding());
     } catch (UserException e) {
       throw new UserException("csv: " + e.getMessage(), e);
     }
     try {
-      return new Records(text, format, notes);
+      return new Records(text, format, expected, notes);
     } catch (RuntimeException e) {
       text.close();
       throw e;

@@ -40,8 +40,12 @@ final class Separators {
    */
   private record Fit(char separator, int rows, int start) {}
 
-  /** Of the separators that give many rows one width, that whose table begins first. */
-  static char of(String head) {
+  /**
+   * Of the separators that give many rows one width, that whose table begins first.
+   *
+   * @param expected names of columns, in which a space separates nothing
+   */
+  static char of(String head, List<String> expected) {
     List<Fit> fits =
         BY_NAME.values().stream()
             .filter(sign -> sign != ' ' && head.indexOf(sign) >= 0)
@@ -50,7 +54,9 @@ final class Separators {
     int most = fits.stream().mapToInt(Fit::rows).max().orElse(0);
     if (most == 0) {
       Fit spaces = fit(head, ' ');
-      return spaces.rows() > 1 && spaces.start() == 0 ? ' ' : ',';
+      String first = ColumnNames.key(head.strip().lines().findFirst().orElse(""));
+      boolean oneName = expected.stream().map(ColumnNames::key).anyMatch(first::equals);
+      return !oneName && spaces.rows() > 1 && spaces.start() == 0 ? ' ' : ',';
     }
     return fits.stream()
         .filter(fit -> 2 * fit.rows() >= most)

@@ -57,7 +57,7 @@ final class TableFile implements AutoCloseable {
    * @param expected names that help to find the header
    */
   static TableFile open(Path file, TableFormat format, List<String> expected, Notes notes) {
-    Records records = Records.open(file, format, notes);
+    Records records = Records.open(file, format, expected, notes);
     try {
       return new TableFile(records, format, expected, notes);
     } catch (RuntimeException e) {
@@ -157,6 +157,18 @@ final class TableFile implements AutoCloseable {
               "expected %d cells, as in the first line, got %d; correct it (a cell with a separator in it needs quotes)"
                   .formatted(names.size(), row.width()));
     }
+  }
+
+  /** A mistake's message, with its likely cause if the row looks like a second header. */
+  String explain(Row row, Mistake mistake) {
+    boolean units =
+        header.isPresent()
+            && sample.size() > 1
+            && row.equals(sample.get(0))
+            && !Layout.hasValues(row)
+            && Layout.hasValues(sample.get(1));
+    return mistake.getMessage()
+        + (units ? "; if this line holds units or more names, delete it" : "");
   }
 
   /** The first examples, which {@link #next} gives too. */

@@ -59,7 +59,7 @@ public final class TableReader implements AutoCloseable {
       try {
         parse(row);
       } catch (Mistake e) {
-        throw file.notes().refusal(e.getMessage()).because(e);
+        throw file.notes().refusal(file.explain(row, e)).because(e);
       }
       encoder.write(raw, inputs, count * encoder.width());
     }

@@ -23,6 +23,8 @@ final class ValueParser {
 
   private boolean bareIntegers;
   private String unit = "";
+  private boolean unitless;
+  private boolean warnedOfPercent;
 
   ValueParser(TableFile file, String column, boolean date) {
     this.file = file;
@@ -69,6 +71,7 @@ final class ValueParser {
       return Double.NaN;
     }
     checkUnit(row, cell, readings.unit());
+    checkPercent(readings);
     if (ordered.isDecided()) {
       if (Double.isNaN(ordered.pick(readings))) {
         throw mistake(
@@ -137,6 +140,18 @@ final class ValueParser {
             "column %s: cells like %s are read as %s"
                 .formatted(
                     column, Notes.quoted(cell), unit.equals("%") ? "hundredths" : "numbers"));
+  }
+
+  private void checkPercent(Readings readings) {
+    unitless |= readings.unit().isEmpty() && readings.any() != 0;
+    if (unitless && unit.equals("%") && !warnedOfPercent) {
+      warnedOfPercent = true;
+      file.notes()
+          .warn(
+              "column "
+                  + column
+                  + ": only some cells have a percent sign; 5% is read as 0.05, but 5 as 5");
+    }
   }
 
   private String about(Row row, String cell, double value) {

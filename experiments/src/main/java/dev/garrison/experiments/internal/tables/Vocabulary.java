@@ -13,7 +13,8 @@ final class Vocabulary {
   private final boolean literal;
   private final List<String> words = new ArrayList<>();
   private final Map<String, Integer> spellings = new HashMap<>();
-  private final Map<String, Integer> keys = new HashMap<>();
+  private final Map<String, Integer> same = new HashMap<>();
+  private final Map<String, Integer> alike = new HashMap<>();
 
   /** Starts empty, for {@link #learn}. */
   Vocabulary(boolean literal) {
@@ -25,7 +26,8 @@ final class Vocabulary {
     this(literal);
     for (String word : known) {
       spellings.put(word, words.size());
-      keys.merge(Words.alike(word), words.size(), (first, second) -> UNKNOWN);
+      same.putIfAbsent(Words.same(word), words.size());
+      alike.merge(Words.alike(word), words.size(), (first, second) -> UNKNOWN);
       words.add(word);
     }
   }
@@ -36,7 +38,7 @@ final class Vocabulary {
     if (known != null) {
       return known;
     }
-    int number = keys.computeIfAbsent(literal ? word : Words.same(word), key -> words.size());
+    int number = same.computeIfAbsent(literal ? word : Words.same(word), key -> words.size());
     spellings.put(word, number);
     if (number == words.size()) {
       words.add(word);
@@ -48,10 +50,10 @@ final class Vocabulary {
 
   /** The number of this word, or of the only one that is spelt alike; else {@link #UNKNOWN}. */
   int find(String word) {
-    Integer exact = spellings.get(word);
-    return exact != null
+    int exact = spellings.getOrDefault(word, UNKNOWN);
+    return exact != UNKNOWN || literal
         ? exact
-        : literal ? UNKNOWN : keys.getOrDefault(Words.alike(word), UNKNOWN);
+        : same.getOrDefault(Words.same(word), alike.getOrDefault(Words.alike(word), UNKNOWN));
   }
 
   boolean has(String spelling) {

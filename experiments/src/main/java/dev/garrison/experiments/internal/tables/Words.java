@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Spellings of one word. */
 final class Words {
   private static final CharMatcher PADDING =
-      CharMatcher.whitespace().or(CharMatcher.anyOf("\ufeff\u200b")).precomputed();
+      CharMatcher.whitespace().or(CharMatcher.anyOf("\0\ufeff\u200b")).precomputed();
 
   /** Without leading zeros, which make a code. */
   private static final Pattern WHOLE =
