@@ -4,11 +4,20 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.schema.Schema;
 
 /** Examples by index. Immutable, any thread. */
 public interface Dataset {
   /** Shape of each example. */
   DataShape shape();
+
+  /**
+   * How raw examples become these, and what their targets mean. Unless overridden, they are arrays
+   * that are taken as they are, and classes are named by their numbers.
+   */
+  default Schema schema() {
+    return Schema.of(shape());
+  }
 
   /** Number of examples, at least 1. */
   int size();

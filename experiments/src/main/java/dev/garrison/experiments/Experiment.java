@@ -49,6 +49,17 @@ public interface Experiment {
             .with(ModelFile.class, file));
   }
 
+  /**
+   * An experiment of parts that a Java program has at hand.
+   *
+   * @param batchSize examples per worker and step
+   * @throws IllegalArgumentException if the parts do not fit each other
+   */
+  static Experiment of(
+      Dataset train, Dataset test, Model model, int batchSize, Partition partition) {
+    return new PlainExperiment(train, test, model, batchSize, partition);
+  }
+
   /** Training examples. */
   Dataset train();
 
@@ -65,10 +76,10 @@ public interface Experiment {
 
   /**
    * How raw examples become the inputs of {@link #test}, and what the model's outputs mean. Unless
-   * overridden, they are arrays that are taken as they are, and classes are named by their numbers.
+   * overridden, what that dataset says.
    */
   default Schema schema() {
-    return Schema.of(train().shape());
+    return test().schema();
   }
 
   /** The model; it fits the data. */

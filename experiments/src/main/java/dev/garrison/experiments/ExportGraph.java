@@ -1,6 +1,7 @@
 package dev.garrison.experiments;
 
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.schema.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,12 @@ final class ExportGraph {
             predictions(inputs)));
     variables.declare(meta);
     meta.getMetaInfoDefBuilder().addTags(SavedModelBundle.DEFAULT_TAG);
+  }
+
+  /** Adds the signature {@code raw}, which shares the variables. */
+  void addRaw(Schema schema) {
+    RawSignature raw = new RawSignature(tf.withSubScope(ModelExport.RAW), schema);
+    addSignature(ModelExport.RAW, raw.inputs(), raw.outputs(predictions(raw.encoded())));
   }
 
   private Operand<TFloat32> predictions(Operand<TFloat32> inputs) {

@@ -15,6 +15,7 @@ import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.Session;
+import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.buffer.DataBuffers;
@@ -158,7 +159,7 @@ final class ExportVariables {
         from += weight.size();
       }
       runner.fetch(saver.getSaveTensorName()).run().close();
-    } catch (TensorFlowException e) {
+    } catch (TensorFlowException | TFInvalidArgumentException e) {
       throw new IOException(Reason.of(e).lines().findFirst().orElse(""), e);
     } finally {
       tensors.forEach(TFloat32::close);

@@ -7,6 +7,8 @@ import com.google.common.primitives.Floats;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -25,6 +27,9 @@ public final class ModelExport {
 
   /** Name of the signature's output of a regression: one real value per example. */
   public static final String PREDICTIONS = "predictions";
+
+  /** Name of the signature that takes raw examples and answers in the label's terms. */
+  public static final String RAW = "raw";
 
   private ModelExport() {}
 
@@ -65,6 +70,21 @@ public final class ModelExport {
    * @throws UserException if the folder exists or cannot be written
    */
   public static void savedModel(Path dir, Model model, DataShape data, Parameters parameters) {
+    savedModel(dir, model, data, Optional.empty(), parameters);
+  }
+
+  /** The same with the signature {@code raw} and the file {@code schema.json} of an experiment. */
+  public static void savedModel(Path dir, Experiment experiment, Parameters parameters) {
+    savedModel(
+        dir,
+        experiment.model(),
+        experiment.train().shape(),
+        Optional.of(experiment.schema()),
+        parameters);
+  }
+
+  private static void savedModel(
+      Path dir, Model model, DataShape data, Optional<Schema> schema, Parameters parameters) {
     float[] values =
         Floats.concat(
             values("parameters", model.weights(data), Optional.of(parameters)),
@@ -78,7 +98,7 @@ public final class ModelExport {
       try {
         // A temporary folder is its owner's alone; the one that stays has the usual permissions.
         Path written = temporary.resolve("model");
-        write(Files.createDirectory(written), model, data, values);
+        write(Files.createDirectory(written), model, data, schema, values);
         Files.move(written, target, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
@@ -101,10 +121,19 @@ public final class ModelExport {
     return values;
   }
 
-  private static void write(Path dir, Model model, DataShape data, float[] values)
+  private static void write(
+      Path dir, Model model, DataShape data, Optional<Schema> schema, float[] values)
       throws IOException {
     try (Graph graph = Graphs.empty()) {
-      new ExportGraph(graph, model, data).write(dir, values);
+      ExportGraph export = new ExportGraph(graph, model, data);
+      if (schema.isPresent()) {
+        export.addRaw(schema.get());
+        Files.writeString(dir.resolve(Schema.FILE_NAME), schema.get().toJson());
+        if (schema.get().inputs() instanceof TableInputs table) {
+          Files.writeString(dir.resolve(InputKeys.FILE), InputKeys.toJson(table));
+        }
+      }
+      export.write(dir, values);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.garrison.experiments;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.schema.Schema;
 
 /**
  * A subset of a data set's examples, streamed by that data set. Immutable, any thread.
@@ -15,6 +16,11 @@ record Subset(Dataset all, int[] indices) implements Dataset {
   @Override
   public DataShape shape() {
     return all.shape();
+  }
+
+  @Override
+  public Schema schema() {
+    return all.schema();
   }
 
   @Override

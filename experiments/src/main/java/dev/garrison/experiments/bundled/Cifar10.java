@@ -1,10 +1,13 @@
 package dev.garrison.experiments.bundled;
 
+import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.datasets.CifarFiles;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -37,5 +40,24 @@ public final class Cifar10 extends DatasetExperiment {
         options,
         registry,
         () -> CifarFiles.of10().load(dataDir, images.choices()));
+  }
+
+  @Override
+  public Schema schema() {
+    return new Schema(
+        test().schema().inputs(),
+        new Label.Classes(
+            "label",
+            ImmutableList.of(
+                "airplane",
+                "automobile",
+                "bird",
+                "cat",
+                "deer",
+                "dog",
+                "frog",
+                "horse",
+                "ship",
+                "truck")));
   }
 }

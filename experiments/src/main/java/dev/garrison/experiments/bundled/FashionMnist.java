@@ -1,10 +1,13 @@
 package dev.garrison.experiments.bundled;
 
+import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.datasets.MnistFiles;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -39,5 +42,24 @@ public final class FashionMnist extends DatasetExperiment {
         options,
         registry,
         () -> pixels.of(MnistFiles.ofFashion().load(dataDir)));
+  }
+
+  @Override
+  public Schema schema() {
+    return new Schema(
+        test().schema().inputs(),
+        new Label.Classes(
+            "label",
+            ImmutableList.of(
+                "T-shirt/top",
+                "Trouser",
+                "Pullover",
+                "Dress",
+                "Coat",
+                "Sandal",
+                "Shirt",
+                "Sneaker",
+                "Bag",
+                "Ankle boot")));
   }
 }

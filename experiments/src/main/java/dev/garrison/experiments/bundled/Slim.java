@@ -15,6 +15,7 @@ import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.datasets.OffsetLabels;
 import dev.garrison.experiments.objectives.CrossEntropy;
+import dev.garrison.experiments.schema.Schema;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.logging.log4j.LogManager;
@@ -96,6 +97,11 @@ public final class Slim implements Experiment {
   @Override
   public DataFingerprint fingerprint() {
     return experiment.fingerprint();
+  }
+
+  @Override
+  public Schema schema() {
+    return options.labelsOffset() == 0 ? experiment.schema() : test.schema();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import dev.garrison.experiments.internal.Draws;
+import dev.garrison.experiments.schema.ImageInputs;
 import java.util.SplittableRandom;
 
 /**
@@ -18,6 +19,16 @@ final class CifarnetImages implements ImagePreparation {
   private static final double LEAST_DEVIATION = 1 / Math.sqrt(ImageBlock.BYTES);
 
   private final ShiftedImages shifted = ShiftedImages.ofLevels(Border.BLACK);
+
+  @Override
+  public ImageInputs inputs() {
+    return new ImageInputs(
+        ImageBlock.SIDE,
+        ImageBlock.SIDE,
+        shifted.inputs().channels(),
+        ImageInputs.Resize.NONE,
+        true);
+  }
 
   @Override
   public void plain(byte[] pixels, int from, float[] inputs, int to) {

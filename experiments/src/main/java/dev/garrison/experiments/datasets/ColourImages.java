@@ -9,6 +9,8 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -50,6 +52,11 @@ final class ColourImages implements Dataset {
   @Override
   public DataShape shape() {
     return shape;
+  }
+
+  @Override
+  public Schema schema() {
+    return new Schema(preparation.inputs(), Label.of(shape));
   }
 
   @Override

@@ -8,6 +8,9 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -50,6 +53,15 @@ final class EncodedImageDataset implements Dataset {
   @Override
   public DataShape shape() {
     return shape;
+  }
+
+  @Override
+  public Schema schema() {
+    int side = shape.input().get(0);
+    ImmutableList<String> names = images.classNames();
+    return new Schema(
+        new ImageInputs(side, side, ImageOps.SCALING, ImageInputs.Resize.CENTER_CROP, false),
+        names.size() == shape.classes() ? new Label.Classes("label", names) : Label.of(shape));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.datasets;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Batch;
@@ -8,6 +9,11 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -27,6 +33,7 @@ public final class ImageDataset implements Dataset {
 
   private float less;
   private float divisor = 255;
+  private Scaling scaling = Scaling.NONE;
 
   /**
    * Takes the arrays over; the caller no longer writes to them.
@@ -69,6 +76,7 @@ public final class ImageDataset implements Dataset {
    */
   public ImageDataset scaled(double mean, double std) {
     ImageDataset scaled = new ImageDataset(shape, pixels, labels);
+    scaled.scaling = new Scaling(mean, std);
     scaled.less = (float) (255 * mean);
     scaled.divisor = (float) (255 * std);
     for (int level = 0; level < LEVELS; level++) {
@@ -82,6 +90,22 @@ public final class ImageDataset implements Dataset {
   @Override
   public DataShape shape() {
     return shape;
+  }
+
+  @Override
+  public Schema schema() {
+    List<Integer> sizes = shape.input();
+    // Pixels without an axis for channels are arrays, which their user scales
+    return sizes.size() != 3
+        ? Schema.of(shape)
+        : new Schema(
+            new ImageInputs(
+                sizes.get(0),
+                sizes.get(1),
+                ImmutableList.copyOf(Collections.nCopies(sizes.get(2), scaling)),
+                ImageInputs.Resize.NONE,
+                false),
+            Label.of(shape));
   }
 
   @Override

@@ -1,5 +1,9 @@
 package dev.garrison.experiments.datasets;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Floats;
+import dev.garrison.experiments.schema.Scaling;
 import java.util.List;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
@@ -30,6 +34,11 @@ final class ImageOps {
 
   /** Short side before the middle is taken, per side of that middle. */
   private static final double MARGIN = 256.0 / 224;
+
+  /** ImageNet's mean and deviation of red, green and blue. */
+  static final ImmutableList<Scaling> SCALING =
+      ImmutableList.of(
+          new Scaling(0.485, 0.229), new Scaling(0.456, 0.224), new Scaling(0.406, 0.225));
 
   private final Ops tf;
 
@@ -194,6 +203,7 @@ final class ImageOps {
   private Operand<TFloat32> normalized(Operand<TFloat32> levels) {
     Operand<TFloat32> values = tf.math.mul(levels, tf.constant(1 / 255f));
     return tf.math.div(
-        tf.math.sub(values, tf.array(0.485f, 0.456f, 0.406f)), tf.array(0.229f, 0.224f, 0.225f));
+        tf.math.sub(values, tf.constant(Floats.toArray(Lists.transform(SCALING, Scaling::mean)))),
+        tf.constant(Floats.toArray(Lists.transform(SCALING, Scaling::deviation))));
   }
 }

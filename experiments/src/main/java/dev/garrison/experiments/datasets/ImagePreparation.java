@@ -1,9 +1,13 @@
 package dev.garrison.experiments.datasets;
 
+import dev.garrison.experiments.schema.ImageInputs;
 import java.util.SplittableRandom;
 
 /** Makes a net's inputs of the bytes of an {@link ImageBlock}. Immutable, any thread. */
 interface ImagePreparation {
+  /** What {@link #plain} does, for a schema. */
+  ImageInputs inputs();
+
   /**
    * Prepares an image as evaluations have it: nothing is drawn.
    *

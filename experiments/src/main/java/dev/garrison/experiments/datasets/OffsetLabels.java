@@ -7,6 +7,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
 
 /**
  * Examples whose classes are counted from another number on. TF-Slim's ImageNet has 1001 classes,
@@ -36,6 +38,15 @@ public final class OffsetLabels implements Dataset {
   @Override
   public DataShape shape() {
     return shape;
+  }
+
+  @Override
+  public Schema schema() {
+    Schema before = data.schema();
+    Label.Classes classes = (Label.Classes) before.label();
+    return new Schema(
+        before.inputs(),
+        new Label.Classes(classes.name(), classes.names().subList(offset, classes.names().size())));
   }
 
   @Override

@@ -1,6 +1,10 @@
 package dev.garrison.experiments.datasets;
 
+import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Scaling;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * The usual preparation of small colour images. In training an image gets a border of 4 pixels, of
@@ -14,8 +18,10 @@ final class ShiftedImages implements ImagePreparation {
 
   private final Border border;
   private final float[][] values;
+  private final ImmutableList<Scaling> channels;
 
-  private ShiftedImages(Border border, float[][] values) {
+  private ShiftedImages(Border border, float[][] values, ImmutableList<Scaling> channels) {
+    this.channels = channels;
     this.border = border;
     this.values = values;
   }
@@ -33,12 +39,23 @@ final class ShiftedImages implements ImagePreparation {
         values[channel][level] = (float) ((level / 255.0 - mean[channel]) / deviation[channel]);
       }
     }
-    return new ShiftedImages(border, values);
+    return new ShiftedImages(
+        border,
+        values,
+        IntStream.range(0, values.length)
+            .mapToObj(k -> new Scaling(mean[k], deviation[k]))
+            .collect(ImmutableList.toImmutableList()));
   }
 
   /** With values from 0 to 255. */
   static ShiftedImages ofLevels(Border border) {
     return normalized(border, new double[3], new double[] {1 / 255.0, 1 / 255.0, 1 / 255.0});
+  }
+
+  @Override
+  public ImageInputs inputs() {
+    return new ImageInputs(
+        ImageBlock.SIDE, ImageBlock.SIDE, channels, ImageInputs.Resize.NONE, false);
   }
 
   @Override

@@ -25,6 +25,7 @@ import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.Signature;
+import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.op.Ops;
 import org.tensorflow.proto.AttrValue;
@@ -160,7 +161,11 @@ public record InferenceGraph(
    * @throws UserException naming the operation
    */
   public void checkSafe() {
-    SafeOperations.check(graph);
+    try {
+      SafeOperations.check(graph);
+    } catch (UserException e) {
+      throw e.withRemedy("--trusted lets it run all the same");
+    }
   }
 
   /**
@@ -184,12 +189,11 @@ public record InferenceGraph(
       try (Result result = runner.run()) {
         float[][] values = new float[variables.size()][];
         for (int i = 0; i < values.length; i++) {
-          values[i] = new float[Math.toIntExact(result.get(i).size())];
-          result.get(i).asRawTensor().data().asFloats().read(values[i]);
+          values[i] = Tensors.values(result.get(i));
         }
         return Floats.concat(values);
       }
-    } catch (TensorFlowException e) {
+    } catch (TensorFlowException | TFInvalidArgumentException e) {
       throw new UserException(
           "the files in its folder variables are missing or damaged; copy or export it again", e);
     }

@@ -1,0 +1,183 @@
+package dev.garrison.experiments.inference.internal;
+
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.tables.TableFormat;
+import dev.garrison.experiments.internal.tables.TableReader;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Turns raw examples into a model's inputs, as its schema says. What does not fit the schema is a
+ * {@link UserException}. Any thread.
+ */
+public final class ExampleEncoder implements AutoCloseable {
+  private final Schema schema;
+  private final Optional<ImageEncoder> images;
+
+  /** The caller closes it. */
+  public ExampleEncoder(Schema schema) {
+    this.schema = schema;
+    images =
+        schema.inputs() instanceof ImageInputs image
+            ? Optional.of(new ImageEncoder(image))
+            : Optional.empty();
+  }
+
+  /**
+   * Opens a table, a NumPy file, an image or a folder of images.
+   *
+   * @param tableFormat like {@code decimal:comma}; empty to detect it
+   */
+  public Examples open(Path input, String tableFormat) {
+    if (!Files.exists(input)) {
+      throw new UserException(input + ": no such file or folder; " + wanted());
+    }
+    boolean pictures = Files.isDirectory(input) || ImageExamples.isImage(input);
+    boolean arrays = !pictures && input.toString().matches("(?is).*\\.np[yz]");
+    if (schema.inputs() instanceof TableInputs && !pictures && !arrays) {
+      return new Rows(
+          TableReader.open(
+              input,
+              schema,
+              tableFormat.isEmpty() ? TableFormat.AUTO : TableFormat.parse(tableFormat)));
+    }
+    if (!arrays && !(pictures && images.isPresent())) {
+      throw new UserException(input + ": not what this model takes; " + wanted());
+    }
+    if (!tableFormat.isEmpty()) {
+      throw UserException.option("table", input + " is not a table; leave the option out");
+    }
+    return arrays ? new ArrayExamples(input, this) : new ImageExamples(input, images.get());
+  }
+
+  private String wanted() {
+    if (schema.inputs() instanceof TableInputs) {
+      return "give a table with the columns that it was trained on";
+    }
+    return "give %san .npz file with examples of shape %s"
+        .formatted(images.isPresent() ? "JPEG or PNG images, or " : "", schema.inputs().shape());
+  }
+
+  /** Encodes an array, the pixels of an image, or the cells of a table of numbers. */
+  public float[] encode(float[] raw, List<Integer> shape) {
+    if (schema.inputs() instanceof TableInputs table
+        && !table.columns().stream().allMatch(Column.Numeric.class::isInstance)) {
+      throw new UserException(
+          "the model takes categories, which an array cannot hold; " + wanted());
+    }
+    List<Integer> own = schema.inputs().shape();
+    if (images.isPresent()
+        && raw.length > 0
+        && shape.size() == 3
+        && shape.get(2).equals(own.get(2))) {
+      return images.get().encode(raw, shape.get(0), shape.get(1));
+    }
+    if (!fits(shape, raw.length)) {
+      throw new UserException(
+          "has shape %s, but the model takes %s; reshape it".formatted(shape, own));
+    }
+    if (images.isPresent()) {
+      return images.get().encode(raw, own.get(0), own.get(1));
+    }
+    float[] encoded = new float[raw.length];
+    for (int i = 0; i < raw.length; i++) {
+      encoded[i] =
+          schema.inputs() instanceof TableInputs table
+              ? scaled((Column.Numeric) table.columns().get(i), raw[i])
+              : finite(raw[i]);
+    }
+    return encoded;
+  }
+
+  /** Encodes a table's row, whose cells are found by the columns' names. */
+  public float[] encode(Map<String, ?> row) {
+    if (!(schema.inputs() instanceof TableInputs table)) {
+      throw new UserException("the model was not trained on a table; give an array");
+    }
+    float[] encoded = new float[table.width()];
+    int at = 0;
+    for (Column column : table.columns()) {
+      if (!row.containsKey(column.name())) {
+        throw new UserException(
+            "the row has no column \"%s\"; give null for a missing cell".formatted(column.name()));
+      }
+      Object cell = row.get(column.name());
+      if (column instanceof Column.Numeric numeric) {
+        encoded[at] = scaled(numeric, number(numeric, cell));
+      } else if (cell != null) {
+        int category = ((Column.Categorical) column).categories().indexOf(cell.toString());
+        if (category < 0) {
+          throw new UserException(
+              "column \"%s\" has no category \"%s\"; spell it as the schema does, or give null"
+                  .formatted(column.name(), cell));
+        }
+        encoded[at + category] = 1;
+      }
+      at += column.width();
+    }
+    return encoded;
+  }
+
+  /** A flat example fits too, and axes of length 1 do not count. */
+  private boolean fits(List<Integer> shape, int length) {
+    return shape.size() <= 1
+        ? length == schema.shape().features()
+        : squeezed(shape).equals(squeezed(schema.inputs().shape()));
+  }
+
+  private static List<Integer> squeezed(List<Integer> shape) {
+    return shape.stream().filter(size -> size != 1).toList();
+  }
+
+  private static double number(Column.Numeric column, Object cell) {
+    if (cell == null) {
+      return Double.NaN;
+    } else if (cell instanceof Number number) {
+      return number.doubleValue();
+    } else if (column.date() && cell instanceof LocalDate date) {
+      return (double) date.toEpochDay();
+    }
+    throw new UserException(
+        "column \"%s\": expected a %s, got a %s"
+            .formatted(
+                column.name(),
+                column.date() ? "LocalDate" : "Number",
+                cell.getClass().getSimpleName()));
+  }
+
+  private static float scaled(Column.Numeric column, double cell) {
+    return finite(column.scaling().apply(Double.isNaN(cell) ? column.fill() : cell));
+  }
+
+  private static float finite(float value) {
+    if (!Float.isFinite(value)) {
+      throw new UserException("an input is " + value + "; give finite numbers");
+    }
+    return value;
+  }
+
+  @Override
+  public void close() {
+    images.ifPresent(ImageEncoder::close);
+  }
+
+  private record Rows(TableReader reader) implements Examples {
+    @Override
+    public int read(float[] inputs, int maxRows) {
+      return reader.read(inputs, maxRows);
+    }
+
+    @Override
+    public void close() {
+      reader.close();
+    }
+  }
+}
