@@ -10,6 +10,7 @@ import dev.garrison.tools.detox.Detox;
 import dev.garrison.tools.evaluate.Evaluate;
 import dev.garrison.tools.peer.Peer;
 import dev.garrison.tools.plot.Plot;
+import dev.garrison.tools.predict.internal.Predict;
 import dev.garrison.tools.redteam.RedTeam;
 import dev.garrison.tools.replay.Replay;
 import dev.garrison.tools.signsgd.SignSgd;
@@ -49,6 +50,7 @@ class ArchitectureTest {
         Detox.class,
         Peer.class,
         Evaluate.class,
+        Predict.class,
         Sweep.class,
         Replay.class,
         Watch.class);

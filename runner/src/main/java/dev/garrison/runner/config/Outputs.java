@@ -63,7 +63,13 @@ public record Outputs(
 
   private static Path made(String experiment, String aggregator) {
     String simple = aggregator.substring(aggregator.lastIndexOf('.') + 1);
-    return Path.of("runs", TIME.format(LocalDateTime.now()) + "-" + experiment + "-" + simple);
+    return Path.of(
+        "runs",
+        TIME.format(LocalDateTime.now())
+            + "-"
+            + experiment.substring(experiment.lastIndexOf('.') + 1)
+            + "-"
+            + simple);
   }
 
   /** The same with another run folder, including the files that are in it by default. */

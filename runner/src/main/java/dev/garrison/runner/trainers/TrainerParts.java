@@ -57,6 +57,18 @@ public final class TrainerParts implements AutoCloseable {
     checkCodec();
   }
 
+  /** The same with an experiment that exists already, in the place of the configuration's. */
+  public TrainerParts(
+      PluginRegistry registry,
+      RunConfig config,
+      Transport transport,
+      StopSignal stop,
+      Experiment experiment) {
+    this(registry, config, transport, stop);
+    DataCheck.quick(experiment);
+    this.experiment = experiment;
+  }
+
   /** Creates the run's other plugins. */
   public PluginRegistry registry() {
     return registry;
@@ -175,7 +187,7 @@ public final class TrainerParts implements AutoCloseable {
    * @param dir does not exist yet
    */
   public void export(Path dir, Parameters parameters) {
-    ModelExport.savedModel(dir, experiment().model(), experiment().train().shape(), parameters);
+    ModelExport.savedModel(dir, experiment(), parameters);
   }
 
   @Override

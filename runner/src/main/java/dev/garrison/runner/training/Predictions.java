@@ -1,10 +1,10 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.Batch;
-import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.internal.DurableFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -18,12 +18,12 @@ import java.nio.file.Path;
  */
 final class Predictions {
   private final BufferedWriter out;
-  private final boolean classes;
+  private final Label label;
   private long row;
 
-  private Predictions(BufferedWriter out, boolean classes) {
+  private Predictions(BufferedWriter out, Label label) {
     this.out = out;
-    this.classes = classes;
+    this.label = label;
   }
 
   /** Replaces a file; it is complete, or what it was. */
@@ -32,8 +32,7 @@ final class Predictions {
     try {
       Files.createDirectories(temporary.getParent());
       try (BufferedWriter out = Files.newBufferedWriter(temporary)) {
-        DataShape data = experiment.test().shape();
-        Predictions all = new Predictions(out, data.isClassification());
+        Predictions all = new Predictions(out, experiment.schema().label());
         out.write("example,target,predicted\n");
         replica.evaluate(model, experiment.test(), experiment.evalBatchSize(), all::add);
       }
@@ -60,9 +59,11 @@ final class Predictions {
       for (int i = 0; i < targets.length; i++) {
         out.write(row++ + ",");
         out.write(
-            classes
-                ? (int) targets[i] + "," + greatest(outputs, i * width, width)
-                : "" + targets[i] + "," + outputs[i * width]);
+            label instanceof Label.Value value
+                ? Prediction.inUnits(targets[i], value.scaling())
+                    + ","
+                    + Prediction.inUnits(outputs[i * width], value.scaling())
+                : (int) targets[i] + "," + greatest(outputs, i * width, width));
         out.write('\n');
       }
     } catch (IOException e) {

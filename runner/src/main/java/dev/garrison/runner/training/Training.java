@@ -11,6 +11,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.runner.config.Outputs;
@@ -27,6 +28,7 @@ import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.training.internal.ExperimentObject;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
 import java.io.IOException;
@@ -69,17 +71,15 @@ public final class Training implements AutoCloseable {
   private Optional<Ending> ending = Optional.empty();
 
   private Training(
-      PluginRegistry registry,
-      RunConfig config,
-      StopSignal stop,
       int terminalWidth,
       Optional<RunObserver> observer,
       TrainerParts parts,
       Trainer trainer,
       RunFolder folder) {
-    this.registry = registry;
+    RunConfig config = parts.config();
+    this.registry = parts.registry();
     this.config = config.inSteps(trainer::stepsPerEpoch);
-    this.stop = stop;
+    this.stop = parts.stop();
     this.terminalWidth = terminalWidth;
     this.observer = observer;
     this.parts = parts;
@@ -107,6 +107,7 @@ public final class Training implements AutoCloseable {
       throw UserException.option(
           "predictions", "this model tells its loss and no outputs; leave it out");
     }
+    ModelFiles.check(config.outputs(), parts.experiment());
     Optional<String> initialWeights =
         restored ? RunStart.recorded(latest.get(), config) : RunStart.initialize(trainer, parts);
     this.provenance =
@@ -137,6 +138,41 @@ public final class Training implements AutoCloseable {
     }
   }
 
+  /** Like {@link #run(RunConfig)}, and keeps the model. The caller closes the result. */
+  public static TrainedRun fit(RunConfig config) {
+    try (PluginRegistry registry =
+            PluginRegistry.load(Kinds.ALL, RunConfig.plugins(config.options()));
+        Training training = prepare(registry, config, new StopSignal(), 0)) {
+      return training.fit();
+    }
+  }
+
+  /**
+   * Trains on an object, in this process, and keeps the model. The caller closes the result.
+   *
+   * @param config names no experiment, model, batch size, partition or cluster
+   */
+  public static TrainedRun fit(RunConfig config, Experiment experiment) {
+    RunConfig named = ExperimentObject.configure(config, experiment);
+    try (PluginRegistry registry =
+            PluginRegistry.load(Kinds.ALL, RunConfig.plugins(config.options()));
+        Training training =
+            prepare(
+                new TrainerParts(
+                    registry, named, transport(registry, named), new StopSignal(), experiment),
+                0,
+                Optional.empty())) {
+      training.trainer.warnings().forEach(LOG::warn);
+      warnOfMissingGpu(named);
+      return training.fit();
+    }
+  }
+
+  private TrainedRun fit() {
+    RunResult result = run();
+    return new TrainedRun(result, parts.experiment(), trainer.parameters());
+  }
+
   /**
    * Builds everything and restores the latest checkpoint, if there is one. If the run is to end
    * with standard input, starts to watch it first, since building may take long.
@@ -154,7 +190,9 @@ public final class Training implements AutoCloseable {
       // Nothing else reads standard input from here on, and the run may begin much later
       EndOfInput.watch(stop::ask);
     }
-    Training training = prepare(registry, config, transport, stop, terminalWidth, Optional.empty());
+    Training training =
+        prepare(
+            new TrainerParts(registry, config, transport, stop), terminalWidth, Optional.empty());
     training.trainer.warnings().forEach(LOG::warn);
     warnOfMissingGpu(config);
     return training;
@@ -176,7 +214,7 @@ public final class Training implements AutoCloseable {
       PluginRegistry registry, RunConfig asked, StopSignal stop, RunObserver observer) {
     RunConfig config = UpgradedRun.config(registry, asked);
     Transport transport = transport(registry, config);
-    return prepare(registry, config, transport, stop, 0, Optional.of(observer));
+    return prepare(new TrainerParts(registry, config, transport, stop), 0, Optional.of(observer));
   }
 
   private static Transport transport(PluginRegistry registry, RunConfig config) {
@@ -190,19 +228,12 @@ public final class Training implements AutoCloseable {
   }
 
   private static Training prepare(
-      PluginRegistry registry,
-      RunConfig config,
-      Transport transport,
-      StopSignal stop,
-      int terminalWidth,
-      Optional<RunObserver> observer) {
-    TrainerParts parts = new TrainerParts(registry, config, transport, stop);
-    RunFolder folder = new RunFolder(config.outputs());
+      TrainerParts parts, int terminalWidth, Optional<RunObserver> observer) {
+    RunFolder folder = new RunFolder(parts.config().outputs());
     Optional<Trainer> trainer = Optional.empty();
     try {
       trainer = Optional.of(trainer(parts));
-      return new Training(
-          registry, parts.config(), stop, terminalWidth, observer, parts, trainer.get(), folder);
+      return new Training(terminalWidth, observer, parts, trainer.get(), folder);
     } catch (RuntimeException e) {
       folder.close();
       trainer.ifPresent(Trainer::close);
@@ -420,6 +451,7 @@ public final class Training implements AutoCloseable {
     Optional<String> before = restored ? RunFolder.description(dir) : Optional.empty();
     RunFolder.describe(
         dir, provenance.json(config, parts.replica().dimension(), firstStep, before));
+    ModelFiles.write(dir, parts.experiment());
   }
 
   /**

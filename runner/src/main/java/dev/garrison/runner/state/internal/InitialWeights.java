@@ -7,15 +7,23 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.RunConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /** The weights that {@code --init-from} gives a new run. Immutable. */
 public final class InitialWeights {
   /** The option, and the property of a run's identity that has the hash of the weights. */
   public static final String OPTION = "init-from";
+
+  private static final Logger LOG = LogManager.getLogger();
 
   private final Path dir;
   private final StoredModel stored;
@@ -55,6 +63,7 @@ public final class InitialWeights {
    * @throws UserException if they are those of another model
    */
   public float[] valuesFor(Experiment experiment) {
+    StoredModel.schema(dir).ifPresent(before -> compare(before, experiment.schema()));
     DataShape data = experiment.train().shape();
     List<Weight> wanted =
         ImmutableList.copyOf(
@@ -72,6 +81,41 @@ public final class InitialWeights {
       throw misfit(stored.values().length + " weights", Long.toString(size));
     }
     return stored.values();
+  }
+
+  /**
+   * Weights of the right shape are still wrong for other columns, or for these in another order.
+   */
+  private void compare(Schema before, Schema now) {
+    if (before.digest().equals(now.digest())) {
+      return;
+    }
+    if (!(before.inputs() instanceof TableInputs there
+        && now.inputs() instanceof TableInputs here)) {
+      LOG.warn(
+          "--init-from: {} was trained with other classes, or on inputs prepared otherwise", dir);
+      return;
+    }
+    String remedy = "add schema:" + dir.resolve(Schema.FILE_NAME) + " to the experiment";
+    if (!layout(there).equals(layout(here)) || !classes(before).equals(classes(now))) {
+      throw UserException.option(
+              OPTION, dir, "its columns, categories or classes are not this table's, in this order")
+          .withRemedy(remedy);
+    }
+    LOG.warn(
+        "--init-from: this table is scaled otherwise than that of {}; to scale it alike, {}",
+        dir,
+        remedy);
+  }
+
+  private static List<Object> layout(TableInputs table) {
+    return table.columns().stream()
+        .<Object>map(column -> column instanceof Column.Numeric ? column.name() : column)
+        .toList();
+  }
+
+  private static List<String> classes(Schema schema) {
+    return schema.label() instanceof Label.Classes classes ? classes.names() : List.of();
   }
 
   private UserException misfit(String there, String here) {

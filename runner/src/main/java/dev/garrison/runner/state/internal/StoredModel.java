@@ -9,6 +9,8 @@ import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import java.io.IOException;
@@ -65,7 +67,7 @@ public final class StoredModel {
   }
 
   private static StoredModel ofRun(Path dir, int threads) throws IOException {
-    if (!Files.isRegularFile(dir.resolve("run.json"))) {
+    if (SavedRun.find(dir).isEmpty()) {
       throw new UserException(Files.exists(dir) ? "neither a run nor an export" : "no such folder")
           .withRemedy("name a folder that has run.json or " + EXPORTED_GRAPH);
     }
@@ -87,6 +89,11 @@ public final class StoredModel {
 
   private static InferenceGraph graph(Path file) throws IOException {
     return InferenceGraph.parse(ModelFile.HERE.read(file).read());
+  }
+
+  /** The schema in a run's folder or an export; empty for those of version 0.1. */
+  public static Optional<Schema> schema(Path dir) {
+    return Optional.of(dir.resolve(Schema.FILE_NAME)).filter(Files::exists).map(Schema::read);
   }
 
   /** A copy of a model's parameters, followed by its running averages. */

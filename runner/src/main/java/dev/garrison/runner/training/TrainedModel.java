@@ -1,0 +1,141 @@
+package dev.garrison.runner.training;
+
+import com.google.common.primitives.Ints;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.inference.internal.ExampleEncoder;
+import dev.garrison.experiments.inference.internal.Examples;
+import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.inference.internal.InferenceSession;
+import dev.garrison.experiments.schema.Schema;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * A trained model that predicts from raw examples. It needs neither the training data nor the
+ * model's code. An example that does not fit its {@link #schema} is a {@link UserException}. Any
+ * thread; close it to free TensorFlow's memory.
+ */
+public final class TrainedModel implements AutoCloseable {
+  private static final int BATCH_ROWS = 1024;
+  private static final int BATCH_VALUES = 1 << 19;
+
+  private final Schema schema;
+  private final int width;
+  private final InferenceSession session;
+  private final ExampleEncoder encoder;
+
+  TrainedModel(Schema schema, InferenceGraph graph, float[] values) {
+    this.schema = schema;
+    this.width = Math.max(1, schema.shape().classes());
+    this.session = new InferenceSession(graph, values, schema.shape());
+    this.encoder = new ExampleEncoder(schema);
+  }
+
+  /**
+   * Loads an export, or the latest checkpoint of a run's folder.
+   *
+   * @throws UserException if it is neither, or if the model may do more than compute
+   */
+  public static TrainedModel load(Path runOrExport) {
+    return ModelFiles.load(runOrExport, false);
+  }
+
+  /** Like {@link #load}, but the model may do more than compute, such as use files. */
+  public static TrainedModel loadTrusted(Path runOrExport) {
+    return ModelFiles.load(runOrExport, true);
+  }
+
+  /** What the model takes, and what its answers mean. */
+  public Schema schema() {
+    return schema;
+  }
+
+  /**
+   * Predicts one example, row-major: an array, pixels from 0 to 255, or the unscaled cells of a
+   * table of numbers.
+   */
+  public Prediction predict(float... example) {
+    return prediction(session.run(encoder.encode(example, List.of(example.length)), 1), 0, 1);
+  }
+
+  /**
+   * Predicts one row of a table.
+   *
+   * @param row by column name: a {@link Number}, a {@link java.time.LocalDate}, a category, or null
+   *     for a missing cell; other columns are ignored
+   */
+  public Prediction predict(Map<String, ?> row) {
+    return prediction(session.run(encoder.encode(row), 1), 0, 1);
+  }
+
+  /**
+   * Streams the predictions for a table, a NumPy file, an image or a folder of images, in order.
+   *
+   * @return the number of examples
+   */
+  public long predict(Path input, Consumer<Prediction> each) {
+    try (Examples examples = encoder.open(input, "")) {
+      return stream(examples, each);
+    }
+  }
+
+  /**
+   * Streams the CSV that {@code garrison predict} writes.
+   *
+   * @param tableFormat as its option {@code --table}; empty to detect a table's format
+   * @return the number of examples
+   */
+  public long writeCsv(Path input, String tableFormat, Appendable out) throws IOException {
+    try (Examples examples = encoder.open(input, tableFormat)) {
+      return stream(examples, new PredictionCsv(schema.label(), examples.files(), out));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private long stream(Examples examples, Consumer<Prediction> each) {
+    int features = schema.shape().features();
+    int batch = Ints.constrainToRange(BATCH_VALUES / Math.max(features, width), 1, BATCH_ROWS);
+    float[] inputs = new float[batch * features];
+    long count = 0;
+    int rows = batch;
+    while (rows == batch) {
+      rows = examples.read(inputs, batch);
+      if (rows == 0) {
+        break;
+      }
+      float[] outputs = session.run(inputs, rows);
+      if (outputs.length != rows * width) {
+        throw new UserException(
+            "the model's outputs are not those of schema.json; restore that file");
+      }
+      for (int row = 0; row < rows; row++) {
+        each.accept(prediction(outputs, row, ++count));
+      }
+    }
+    return count;
+  }
+
+  private Prediction prediction(float[] outputs, int row, long number) {
+    float[] own = Arrays.copyOfRange(outputs, row * width, (row + 1) * width);
+    for (float output : own) {
+      if (!Float.isFinite(output)) {
+        throw new UserException(
+            "example %d: the model answers %s; check that its values are like the training data's, and that the run did not diverge"
+                .formatted(number, output));
+      }
+    }
+    return new Prediction(schema.label(), own);
+  }
+
+  @Override
+  public void close() {
+    session.close();
+    encoder.close();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.state.internal.StoredModel;
+import java.util.Optional;
+
+/** A finished run with its model, see {@link Training#fit}. Any thread. */
+public final class TrainedRun implements AutoCloseable {
+  private final RunResult result;
+  private final Optional<String> obstacle;
+  private final Optional<TrainedModel> model;
+
+  TrainedRun(RunResult result, Experiment experiment, Parameters parameters) {
+    this.result = result;
+    this.obstacle = ModelFiles.obstacle(experiment);
+    this.model =
+        obstacle.isPresent()
+            ? Optional.empty()
+            : Optional.of(ModelFiles.of(experiment, StoredModel.flatten(parameters)));
+  }
+
+  /** The run's scores and folder. */
+  public RunResult result() {
+    return result;
+  }
+
+  /**
+   * The model after the last step; closed with this.
+   *
+   * @throws UserException if it does not give one answer per example, like a model of text
+   */
+  public TrainedModel model() {
+    return model.orElseThrow(() -> new UserException(obstacle.orElseThrow()));
+  }
+
+  @Override
+  public void close() {
+    model.ifPresent(TrainedModel::close);
+  }
+}

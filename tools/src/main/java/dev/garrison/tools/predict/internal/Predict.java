@@ -1,0 +1,153 @@
+package dev.garrison.tools.predict.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.garrison.core.OutputPlace;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Program;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.training.TrainedModel;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.commons.cli.Options;
+
+/** {@code garrison predict}. Exit status 0, 1 if the machine failed, 2 for a user error. */
+public final class Predict {
+  private static final String MODEL = "RUN_OR_EXPORT";
+  private static final String OUTPUT = "output";
+  private static final String HEADER =
+      "Applies a trained model to new examples: a run's latest checkpoint, or an export. It needs neither labels nor the training data.\n\nOptions:";
+  private static final String FOOTER =
+      "\nThe CSV has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/predicting.md.";
+
+  private Predict() {}
+
+  /** Runs the program and ends the process with its status. */
+  public static void main(String[] words) {
+    Terminal.writeToItDirectly();
+    System.exit(run(words));
+  }
+
+  /** Runs the program without ending the process; returns the exit status. */
+  static int run(String... words) {
+    return Program.<RuntimeException>run(
+        () -> {
+          Arguments arguments = Arguments.parse(options(), List.of(MODEL), words);
+          if (arguments.has("help")) {
+            System.out.print(
+                HelpText.of(
+                    Terminal.pageWidth(),
+                    "garrison predict RUN_OR_EXPORT --input PATH [--output FILE] [options]",
+                    HEADER,
+                    options(),
+                    FOOTER));
+          } else {
+            predict(arguments);
+          }
+          return 0;
+        });
+  }
+
+  private static Options options() {
+    OptionSet all = OptionSet.withHelp();
+    all.one("input", "PATH", "a table, an .npz or .npy file, an image, or a folder of images");
+    all.one(OUTPUT, "FILE", "the CSV file to write; default: standard output");
+    all.one(
+        "table",
+        "ARGS",
+        "how the table is written, like separator:tab,decimal:comma; default: detected");
+    all.flag("trusted", "allow a model that may do more than compute, such as use files");
+    return all.options();
+  }
+
+  private static void predict(Arguments arguments) throws IOException {
+    Path dir = Path.of(arguments.operand(0, MODEL, "name a run's folder or an export"));
+    arguments.required("input", "name a table, an .npz file or a folder of images");
+    Path input = arguments.path("input").orElse(Path.of("/dev/stdin"));
+    Optional<Path> output = arguments.path(OUTPUT);
+    String format = arguments.text("table").orElse("");
+    if (output.isPresent()) {
+      check(output.get(), input, dir);
+    }
+    try (TrainedModel model =
+        arguments.has("trusted") ? TrainedModel.loadTrusted(dir) : TrainedModel.load(dir)) {
+      if (output.isPresent()) {
+        long rows = replace(output.get(), model, input, format);
+        System.out.println(
+            "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
+      } else {
+        Writer out = new BufferedWriter(new OutputStreamWriter(new StandardOutput(), UTF_8));
+        model.writeCsv(input, format, out);
+        out.flush();
+      }
+    }
+  }
+
+  private static void check(Path output, Path input, Path dir) throws IOException {
+    OutputPlace.checkFile(OUTPUT, output);
+    RunFileNames.refuse(OUTPUT, output);
+    for (Path needed :
+        List.of(input, dir.resolve(Schema.FILE_NAME), dir.resolve("saved_model.pb"))) {
+      if (Files.exists(output) && Files.exists(needed) && Files.isSameFile(output, needed)) {
+        throw UserException.option(
+            OUTPUT, output, "this command reads that file; name another one");
+      }
+    }
+  }
+
+  /** Replaces a file once all rows are written. */
+  private static long replace(Path output, TrainedModel model, Path input, String format)
+      throws IOException {
+    Path temporary =
+        DurableFiles.temporary(
+            output.resolveSibling("predict-" + UUID.randomUUID()).toAbsolutePath());
+    // A signal ends the process without running the finally block
+    temporary.toFile().deleteOnExit();
+    try {
+      if (!Files.isDirectory(temporary.getParent())) {
+        Files.createDirectories(temporary.getParent());
+      }
+      long rows;
+      try (Writer out = Files.newBufferedWriter(temporary)) {
+        rows = model.writeCsv(input, format, out);
+      }
+      DurableFiles.publish(temporary, output);
+      return rows;
+    } catch (IOException e) {
+      throw Reason.at(output, e);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  /** Unlike {@code System.out}, it reports a full disk or a closed pipe. */
+  private static final class StandardOutput extends OutputStream {
+    @Override
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+      System.out.write(bytes, from, length);
+      if (System.out.checkError()) {
+        throw new IOException("standard output is closed or full");
+      }
+    }
+  }
+}
