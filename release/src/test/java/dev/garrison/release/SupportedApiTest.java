@@ -69,6 +69,7 @@ class SupportedApiTest {
         <body>
         Write programs and plugins against the types on this page.
         Other types are public so that Garrison's own modules can reach them.
+        <h1>Supported types</h1>
         """);
     String separator = "";
     for (String entry : entries("api.txt")) {
