@@ -5,11 +5,11 @@ import com.google.common.collect.ImmutableSet;
 import com.google.gson.GsonBuilder;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The keys of a table's columns in a signature. Python makes parameters of them, and cannot load an
@@ -37,18 +37,27 @@ final class InputKeys {
 
   /** Distinct keys for distinct names. A name that is fit to be a key stays as it is. */
   static Map<String, String> of(List<String> names) {
-    Set<String> taken = new HashSet<>(names);
+    // Python saves keys in lower case, so they must differ in more than that
+    Map<String, String> owners = new HashMap<>();
+    names.stream()
+        .filter(name -> identifier(name).equals(name))
+        .forEach(name -> owners.putIfAbsent(name.toLowerCase(Locale.ROOT), name));
     Map<String, String> keys = new LinkedHashMap<>();
     for (String name : names) {
-      // As TensorFlow for Python rewrites a caller's keywords, so most names work there unchanged
-      String base = name.replaceAll("\\W", "_").replaceFirst("^(?![A-Za-z])", "arg_");
-      String key = RESERVED.contains(base) ? base + "_" : base;
-      for (int number = keys.size(); !key.equals(name) && !taken.add(key); number++) {
-        key = base + "_" + number;
+      String key = identifier(name);
+      int number = keys.size();
+      while (!owners.computeIfAbsent(key.toLowerCase(Locale.ROOT), free -> name).equals(name)) {
+        key = identifier(name) + "_" + number++;
       }
       keys.put(name, key);
     }
     return keys;
+  }
+
+  /** As TensorFlow for Python rewrites a caller's keywords, so most names work there unchanged. */
+  private static String identifier(String name) {
+    String word = name.replaceAll("\\W", "_").replaceFirst("^(?![A-Za-z])", "arg_");
+    return RESERVED.contains(word) ? word + "_" : word;
   }
 
   /** The text of {@link #FILE}. */

@@ -87,12 +87,14 @@ class RunTest {
             "model.ckpt-0.index",
             "model.ckpt-30.data-00000-of-00001",
             "model.ckpt-30.index",
+            "model.pb",
             "plots/accuracy.png",
             "plots/accuracy.svg",
             "plots/loss.png",
             "plots/loss.svg",
             "report.html",
             "run.json",
+            "schema.json",
             "workers.csv"),
         files(dir));
     List<String> evaluations = Files.readAllLines(dir.resolve("eval"));
