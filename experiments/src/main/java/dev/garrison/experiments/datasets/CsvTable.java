@@ -35,7 +35,7 @@ public final class CsvTable {
   /**
    * Reads the table.
    *
-   * @throws UserException naming file and line of a mistake, and what to do
+   * @throws dev.garrison.core.UserException naming file and line of a mistake, and what to do
    */
   public static CsvTable read(CsvChoices choices, CsvOptions options) {
     ImmutableMap.Builder<Kind, String> kinds = ImmutableMap.builder();

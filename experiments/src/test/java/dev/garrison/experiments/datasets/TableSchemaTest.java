@@ -122,6 +122,7 @@ class TableSchemaTest {
     assertEquals(SCHEMA, table.schema());
     assertArrayEquals(new float[] {2, 0, 1, -5, 0, 0}, Tables.inputs(table.split().train()));
     assertEquals(List.of(0, 1, 1), table.split().train().fingerprint().classSizes());
+    Tables.assertSays("\"Cat\" as \"cat\"", table.notes());
     Tables.assertSays("left out: extra", table.notes());
     Tables.assertSays("\"green\" in line 3", table.notes());
   }
@@ -173,7 +174,7 @@ class TableSchemaTest {
     assertArrayEquals(new float[] {5, 6}, streamed("5,,6", schema, ""));
     assertArrayEquals(new float[] {5, 6}, streamed("5,6", schema, ""));
     Tables.assertRefuses("has 4 columns", () -> streamed("5,6,7,8", schema, ""));
-    Tables.assertRefuses("line 2: expected", () -> streamed("5~5,6~7,8", schema, ""));
+    Tables.assertRefuses("has 1 column", () -> streamed("5~5,6~7,8", schema, ""));
   }
 
   @Test

@@ -48,7 +48,7 @@ class TableSpellingsTest {
       x,y~1/2/70 12:00 AM,a~1/13/70 6:00 PM,b | | 1 12.75
       x,y~01.02.1970,a~02.01.1970,b         | date-order:day-first | 31 1
       x,y~19700103,a~19700201,b             | date:x | 2 31
-      x,y~1.2.10,a~1.3.10,b                 | | 1 0 0 1
+      x,y~1.2.10,a~1.3.10,b                 | label:y | 1 0 0 1
       x,y~1,a~-,b~#DIV/0!,a~n.a.,b~3,a      | missing:mean | 1 2 2 2 3
       x,y~1,a~-999.0,b~lost,a~3,b           | missing:drop,missing-values:(-999,lost) | 1 3
       x,y~red,a~NA,b~None,b                 | label:y,missing:mean | 1 0 0 0 0 1

@@ -23,6 +23,7 @@ final class Field {
   private String marker = "";
   private long unknown;
   private String firstUnknown = "";
+  private String firstRespelt = "";
 
   private Field(
       int position,
@@ -85,6 +86,8 @@ final class Field {
     int number = learns ? vocabulary.learn(cell) : vocabulary.find(cell);
     if (number == Vocabulary.UNKNOWN && unknown++ == 0) {
       firstUnknown = Notes.quoted(cell) + " in line " + row.line();
+    } else if (number != Vocabulary.UNKNOWN && firstRespelt.isEmpty() && !vocabulary.has(cell)) {
+      firstRespelt = Notes.quoted(cell) + " as " + Notes.quoted(vocabulary.words().get(number));
     }
     return number == Vocabulary.UNKNOWN ? Double.NaN : number;
   }
@@ -113,6 +116,9 @@ final class Field {
   }
 
   void tellUnknown(Notes notes) {
+    if (!firstRespelt.isEmpty()) {
+      notes.info(this + ": other spellings are read as the schema's, like " + firstRespelt);
+    }
     if (unknown > 0) {
       notes.warn(
           "%s: %s with a category that the model does not know, such as %s; such cells count as none"

@@ -13,7 +13,8 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
   /**
    * Reads a table: twice if there is no schema, first to see what its columns hold.
    *
-   * @throws UserException naming file, line and column of a mistake, and what to do
+   * @throws dev.garrison.core.UserException naming file, line and column of a mistake, and what to
+   *     do
    */
   public static Table load(TableRequest request) {
     return new TableLoader(request).load();

@@ -31,7 +31,7 @@ public final class TableReader implements AutoCloseable {
   /**
    * Opens a file, or a pipe.
    *
-   * @throws UserException if it cannot be read, or lacks an input column
+   * @throws dev.garrison.core.UserException if it cannot be read, or lacks an input column
    */
   public static TableReader open(Path path, Schema schema, TableFormat format) {
     TableFile file = Matching.open(path, format, schema, new Notes(path));
@@ -47,7 +47,7 @@ public final class TableReader implements AutoCloseable {
    * Encodes the next rows, one after the other.
    *
    * @return how many; fewer than asked for only at the end
-   * @throws UserException naming line and column of a mistake
+   * @throws dev.garrison.core.UserException naming line and column of a mistake
    */
   public int read(float[] inputs, int maxRows) {
     for (int count = 0; count < maxRows; count++) {
