@@ -5,10 +5,12 @@ import com.google.common.base.Enums;
 import com.google.common.base.Strings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
@@ -20,6 +22,11 @@ import org.apache.commons.csv.CSVFormat;
  * @param rows a text for each column
  */
 public record TextTable(List<String> columns, List<List<String>> rows) {
+  /** A mean with its interval and counts of runs, whose sign and brackets need no escape. */
+  private static final Pattern ESTIMATE =
+      Pattern.compile(
+          "N( ± N| \\[N, N])?( \\(\\d[\\d a-z]*\\))?".replace("N", "-?[\\d.]+(e[-+]\\d+)?"));
+
   /** How a table is written. */
   public enum Format {
     TEXT,
@@ -65,12 +72,12 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
   public String in(Format format) {
     return switch (format) {
       case TEXT -> text();
-      case CSV -> lines(row -> CSVFormat.RFC4180.format(row.toArray()), "");
+      case CSV -> lines(TextTable::csv, "");
       case MARKDOWN ->
           lines(
               row ->
                   row.stream()
-                      .map(cell -> cell.replace("|", "\\|"))
+                      .map(cell -> ESTIMATE.matcher(cell).matches() ? cell : Escape.markdown(cell))
                       .collect(Collectors.joining(" | ", "| ", " |")),
               "|---".repeat(columns.size()) + "|\n");
       case LATEX ->
@@ -80,7 +87,7 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
               + lines(
                   row ->
                       row.stream()
-                          .map(TextTable::latex)
+                          .map(Escape::latex)
                           .collect(Collectors.joining(" & ", "", " \\\\")),
                   "\\hline\n")
               + "\\end{tabular}\n";
@@ -106,18 +113,15 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
         + rows.stream().map(row -> line.apply(row) + "\n").collect(Collectors.joining());
   }
 
-  private static String latex(String text) {
-    return text.chars()
-        .mapToObj(
-            c ->
-                switch (c) {
-                  case '&', '%', '$', '#', '_', '{', '}' -> "\\" + (char) c;
-                  case '\\' -> "\\textbackslash{}";
-                  case '~', '^' -> "\\" + (char) c + "{}";
-                  case '<', '>', '|' -> "$" + (char) c + "$";
-                  case '±' -> "$\\pm$";
-                  default -> "" + (char) c;
-                })
-        .collect(Collectors.joining());
+  private static String csv(List<String> row) {
+    return row.equals(List.of(""))
+        ? Escape.csvRow(row)
+        : row.stream()
+            .map(
+                cell ->
+                    ESTIMATE.matcher(cell).matches()
+                        ? CSVFormat.RFC4180.format(cell)
+                        : Escape.csv(cell))
+            .collect(Collectors.joining(","));
   }
 }

@@ -8,6 +8,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
@@ -131,7 +132,8 @@ public final class Sweep {
     TextTable table = query.table(format);
     query.warnings().forEach(warning -> System.err.println("warn: " + warning));
     boolean forPeople = format == TextTable.Format.TEXT || format == TextTable.Format.MARKDOWN;
-    System.out.print(
-        forPeople ? query.title() + ":\n\n" + table.in(format) + "\n" : table.in(format));
+    String title =
+        format == TextTable.Format.MARKDOWN ? Escape.markdown(query.title()) : query.title();
+    System.out.print(forPeople ? title + ":\n\n" + table.in(format) + "\n" : table.in(format));
   }
 }
