@@ -25,6 +25,6 @@ record JsonPlace(JsonPlace parent, Object step, int line, int column) {
   }
 
   String located(String message) {
-    return message + " (line " + line + ", column " + column + ")";
+    return Escape.oneLine(message) + " (line " + line + ", column " + column + ")";
   }
 }

@@ -88,6 +88,8 @@ final class JsonSyntax {
         throw at(piece.start())
             .error("not JSON: a typographic quote or a no-break space")
             .withRemedy("type a plain one");
+      } else if (text.startsWith("```", piece.start())) {
+        throw at(piece.start()).error("not JSON: a Markdown fence").withRemedy("remove that line");
       } else if ((c == ']' || c == '}') && previous == ',') {
         cleaned[previousAt] = ' ';
       } else if ("]},:=".indexOf(c) < 0) {

@@ -69,6 +69,7 @@ class UserJsonTest {
         "{} {} | not JSON: more text follows the end (line 1, column 4); check the brackets",
         "[\"C:\\data\"] | not JSON: a backslash must be doubled (line 1, column 6)",
         "'' | not JSON: it is empty (line 1, column 1)",
+        "```json~{}~``` | not JSON: a Markdown fence (line 1, column 1); remove that line",
         "{b: 1} | the key \"a\" is missing (line 1, column 1)",
         "{a: 1} | a: expected a list, got 1 (line 1, column 2)",
         "{a: [1.0, \"2\",~  0.9]} | a[2]: expected an integer, got 0.9 (line 2, column 3)",

@@ -63,7 +63,16 @@ public record Request(
    * @throws UserException naming the option, its value and what was expected
    */
   public static Request parse(String... words) {
-    OptionValues options = ConfigFile.complete(arguments(words));
+    Arguments given = arguments(words);
+    OptionValues options = ConfigFile.complete(given);
+    try {
+      return of(options);
+    } catch (UserException e) {
+      throw ConfigLines.locate(e, given);
+    }
+  }
+
+  private static Request of(OptionValues options) {
     ImmutableList<Path> plugins = RunConfig.plugins(options);
     Action action = action(options);
     Optional<Path> stdoutTo = options.path("stdout-to");
