@@ -83,6 +83,18 @@ public final class ModelExport {
         parameters);
   }
 
+  /**
+   * Exports a model without running averages.
+   *
+   * @deprecated use {@link #savedModel(Path, Model, DataShape, Parameters)}
+   */
+  @Deprecated
+  public static void savedModel(Path dir, Model model, DataShape data, float[] parameters) {
+    try (Parameters copy = Parameters.copyOf(parameters)) {
+      savedModel(dir, model, data, copy);
+    }
+  }
+
   private static void savedModel(
       Path dir, Model model, DataShape data, Optional<Schema> schema, Parameters parameters) {
     float[] values =

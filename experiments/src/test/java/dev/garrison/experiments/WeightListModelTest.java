@@ -10,9 +10,12 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.models.Torchnet;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -77,5 +80,15 @@ class WeightListModelTest {
         assertThrows(UserException.class, () -> gradientAndPrediction(new WithoutOutputs()))
             .getMessage();
     assertTrue(message.contains("WithoutOutputs has no outputs"), message);
+  }
+
+  @Test
+  void anArrayOfParametersIsExported(@TempDir Path temp) {
+    ModelExport.savedModel(
+        temp.resolve("1"),
+        new Wrapper(),
+        DATA,
+        Initializers.parameters(NET.weights(DATA), new Seed(1)));
+    assertTrue(Files.isRegularFile(temp.resolve("1/saved_model.pb")));
   }
 }
