@@ -1,5 +1,7 @@
 package dev.garrison.benchmarks;
 
+import dev.garrison.core.internal.Escape;
+
 /**
  * How long one rule took.
  *
@@ -15,6 +17,7 @@ package dev.garrison.benchmarks;
 record Timing(
     String name, int n, int f, int d, double median, double least, double greatest, double floor) {
   String csv() {
-    return "%s,%d,%d,%d,%s,%s,%s,%s".formatted(name, n, f, d, median, least, greatest, floor);
+    return "%s,%d,%d,%d,%s,%s,%s,%s"
+        .formatted(Escape.csv(name), n, f, d, median, least, greatest, floor);
   }
 }
