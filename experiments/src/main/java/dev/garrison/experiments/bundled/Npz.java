@@ -13,7 +13,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.CsvChoices;
-import dev.garrison.experiments.internal.NpzData;
+import dev.garrison.experiments.internal.npz.NpzData;
 import dev.garrison.experiments.models.CharGru;
 import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Label;

@@ -1,8 +1,8 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.NpyArray;
-import dev.garrison.experiments.internal.NpzFile;
+import dev.garrison.experiments.internal.npz.NpyArray;
+import dev.garrison.experiments.internal.npz.NpzFile;
 import java.nio.file.Path;
 
 /** The rows of a NumPy array. One thread. */

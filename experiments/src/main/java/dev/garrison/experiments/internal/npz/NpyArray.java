@@ -1,4 +1,4 @@
-package dev.garrison.experiments.internal;
+package dev.garrison.experiments.internal.npz;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.ByteStreams;

@@ -1,4 +1,4 @@
-package dev.garrison.experiments.internal;
+package dev.garrison.experiments.internal.npz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
