@@ -10,6 +10,7 @@ import com.google.common.io.MoreFiles;
 import dev.garrison.core.Failure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
@@ -106,6 +107,9 @@ final class SweepRun implements AutoCloseable {
     plan = arguments.has("plan") ? System.out : System.err;
     ordered = sweep(List.of());
     manifests = new Manifests(grid.cells().get(0).options());
+    if (arguments.has("plan")) {
+      manifests.forbidDownloads();
+    }
   }
 
   private static List<Long> firstSeeds(Arguments arguments, List<Long> all) {
@@ -154,7 +158,7 @@ final class SweepRun implements AutoCloseable {
       new Query(planned, store, table);
     }
     describe(tuning, last, tuned);
-    long superseded = planned.supersededIn(folder);
+    long superseded = manifests.absentData().isEmpty() ? planned.supersededIn(folder) : 0;
     if (superseded > 0) {
       plan.printf(
           "note: another build of Garrison finished runs that this sweep does not reuse (%d); they stay available as the sweep %s%n",
@@ -227,7 +231,13 @@ final class SweepRun implements AutoCloseable {
                 : "then %d runs with the chosen values%n".formatted(last.entries().size())));
     List<Manifest> missing =
         Stream.concat(tuning.missing().stream(), last.missing().stream()).distinct().toList();
-    if (!missing.isEmpty() && (arguments.has("plan") || arguments.has("estimate"))) {
+    if (!manifests.absentData().isEmpty()) {
+      plan.printf(
+          "cost: unknown until the data is downloaded; the sweep does that, and so does %s%n",
+          manifests.absentData().stream()
+              .map(spec -> ShellWords.join(List.of("garrison", "data", spec)))
+              .collect(Collectors.joining("; ")));
+    } else if (!missing.isEmpty() && (arguments.has("plan") || arguments.has("estimate"))) {
       System.err.println("measuring a few steps of each kind ...");
       Cost cost = Cost.of(manifests, missing, stop);
       if (!stop.isAsked()) {
