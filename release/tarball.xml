@@ -4,6 +4,11 @@
   <formats>
     <format>tar.gz</format>
   </formats>
+  <files>
+    <file>
+      <source>${project.build.directory}/licences/THIRD-PARTY.txt</source>
+    </file>
+  </files>
   <fileSets>
     <fileSet>
       <directory>${project.basedir}/..</directory>
@@ -15,6 +20,8 @@
         <include>*.md</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>
+        <include>cluster/src/main/**/wire.proto</include>
+        <include>release/api.txt</include>
         <include>Dockerfile</include>
       </includes>
     </fileSet>
