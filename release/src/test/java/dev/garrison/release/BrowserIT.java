@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("extras")
 @NeedsFonts
 class BrowserIT {
   private static final String RUN =
@@ -69,7 +70,9 @@ class BrowserIT {
   void aSweepsPageLeadsToItsRuns() throws Exception {
     Files.writeString(
         folder.resolve("grid.json"),
-        "{dataset: blobs, aggregator: krum, 'nb-workers': 11, 'nb-decl-byz-workers': [1, 2], attack: [none, zero], 'max-step': 5, 'learning-rate': 0.1}");
+        "{dataset: blobs, aggregator: krum, 'nb-workers': 11, 'nb-decl-byz-workers': [1, 2], attack: [none, zero], 'max-step': 5, 'learning-rate': 0.1,"
+            // Enough settings for their table to get a filter
+            + " 'worker-momentum': 0.5, 'worker-clip': 9, 'l2-regularize': 0.001}");
     Files.writeString(folder.resolve("ssh"), "exec bash -c \"$2\"");
     desk.run(0, "bin/sweep grid.json --on ssh:here --submit 'bash ssh'");
     assertEquals("%PDF", desk.run(0, "head -c 4 runs/sweeps/grid/breakdown.pdf").out());

@@ -54,6 +54,14 @@ public final class Html {
     return new Part("<code>" + escape(text) + "</code>");
   }
 
+  /** A recorded command like {@code bin/runner ...}, in the form that works from any folder. */
+  public static Part command(String recorded) {
+    return code(
+        recorded
+            .replaceFirst("^bin/runner ", "garrison train ")
+            .replaceFirst("^bin/", "garrison "));
+  }
+
   /** A link to a file, by its relative path. */
   public static Part link(String text, String path) {
     return new Part("<a href=\"./%s\">%s</a>".formatted(escape(address(path)), escape(text)));

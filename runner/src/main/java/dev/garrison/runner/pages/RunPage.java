@@ -89,7 +89,7 @@ public final class RunPage {
     page.heading("To repeat this run");
     // The stored options of an earlier release lack the arguments that were added since
     page.paragraph(
-        Html.code(
+        Html.command(
             RunOptions.command(
                 earlierFormat
                     ? OptionValues.none().with("from", dir)

@@ -36,7 +36,8 @@ async function refresh() {
     if (!answer.ok) throw new Error(await answer.text());
     const fresh = new DOMParser().parseFromString(await answer.text(), "text/html");
     const [before, after] = [document, fresh].map(page => page.querySelectorAll("main > p, tbody, img"));
-    if (before.length !== after.length) {
+    const columns = page => [...page.querySelectorAll("thead")].map(head => head.textContent).join();
+    if (before.length !== after.length || columns(document) !== columns(fresh)) {
       document.querySelector("main").replaceWith(fresh.querySelector("main"));
     } else {
       before.forEach((part, k) => part.contains(document.activeElement) || part.replaceWith(after[k]));

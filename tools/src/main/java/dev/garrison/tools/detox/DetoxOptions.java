@@ -23,7 +23,7 @@ final class DetoxOptions {
           + " the workers being adversaries. First prints the equivalent garrison train"
           + " command.\n\nOptions:";
   private static final String FOOTER =
-      "\nbin/evaluate scores the checkpoints. The same command resumes a stopped run."
+      "\ngarrison evaluate scores the checkpoints. The same command resumes a stopped run."
           + " Exit status: 0 done, or shut down gracefully on a signal; 1 the machine failed; 2"
           + " a mistake in the command; 3 the model diverged; 130 ended at once by a second"
           + " Ctrl-C.";

@@ -21,7 +21,7 @@ final class Page {
     Html page = new Html("Attacks against " + defence.rules());
     page.paragraph(Html.text(defence.setting()));
     page.paragraph(Html.text(verdict(findings)));
-    page.paragraph(Html.code(command));
+    page.paragraph(Html.command(command));
     page.table(
         "Final accuracy",
         List.of(

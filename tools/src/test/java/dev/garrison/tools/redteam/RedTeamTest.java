@@ -83,7 +83,7 @@ class RedTeamTest {
     assertEquals(4, Files.readAllLines(report("redteam-attacks.csv")).size());
     String page = Files.readString(report("redteam.html"));
     assertTrue(page.contains("<th scope=\"row\">reverse</th>"), page);
-    assertTrue(page.contains("<code>bin/redteam --experiment logreg "), page);
+    assertTrue(page.contains("<code>garrison redteam --experiment logreg "), page);
     assertTrue(Files.size(report("redteam.png")) > 0);
     assertTrue(
         printed()

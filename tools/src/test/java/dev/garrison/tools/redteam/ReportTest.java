@@ -77,7 +77,7 @@ class ReportTest {
     assertFalse(page.contains("http:") || page.contains("https:"), page);
     assertTrue(page.contains("src=\"data:image/svg+xml;base64,AQI=\""), page);
     assertTrue(
-        page.contains("<code>bin/redteam --attacks &#39;own&lt;b&gt;,z:1&#39;</code>"), page);
+        page.contains("<code>garrison redteam --attacks &#39;own&lt;b&gt;,z:1&#39;</code>"), page);
     assertTrue(
         page.contains(
             "3 of 4 runs were done. Worst final accuracy: 0.0000 under own&lt;b&gt;,z:1, seed 1."

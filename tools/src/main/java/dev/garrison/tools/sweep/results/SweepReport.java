@@ -97,7 +97,7 @@ public final class SweepReport {
     if (!charts.containsKey("curves")) {
       page.paragraph(
           Html.text(
-              "The grid is too large for some figures. bin/sweep query --where draws a part."));
+              "The grid is too large for some figures. garrison sweep query --where draws a part."));
     }
     cells(page);
     DurableFiles.write(folder.resolve(RunPage.FILE), page.toString());
@@ -156,7 +156,7 @@ public final class SweepReport {
     Html page = new Html(sweep.title());
     page.paragraph(
         Html.text(progress() + ". A run that diverged counts as accuracy 0 from then on."));
-    page.paragraph(Html.code(sweep.command()));
+    page.paragraph(Html.command(sweep.command()));
     sweep.notes().forEach(note -> page.paragraph(Html.text(note)));
     return page;
   }
@@ -190,7 +190,7 @@ public final class SweepReport {
               : Html.text(""));
       row.add(
           cell.isPossible()
-              ? Html.folded("show", Html.code(store.run(first.key()).manifest().command()))
+              ? Html.folded("show", Html.command(store.run(first.key()).manifest().command()))
               : Html.folded("why not", Html.code(first.obstacle())));
       rows.add(row);
     }
