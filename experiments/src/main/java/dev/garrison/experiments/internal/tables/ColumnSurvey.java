@@ -40,7 +40,7 @@ final class ColumnSurvey {
       double value = number.any();
       fractions |=
           value != Math.rint(value)
-              || number.isAmbiguous() && number.second() != Math.rint(number.second());
+              || (number.isAmbiguous() && number.second() != Math.rint(number.second()));
       counting &= numbers++ == 0 || value == previous + 1;
       previous = value;
       remember(value);
