@@ -51,12 +51,11 @@ final class ExportVariables {
     this.trainable = parameters.size();
     for (Weight weight : weights) {
       String name = nodeName(weight);
+      // TFLite looks a variable up by its shared name, so that must be its node's
+      String node = name.replace('/', '.') + "." + handles.size();
       VarHandleOp handle =
-          named(name + ".variable")
-              .varHandleOp(
-                  TFloat32.class,
-                  shape(weight),
-                  VarHandleOp.sharedName(name + "." + handles.size()));
+          tf.withName(node)
+              .varHandleOp(TFloat32.class, shape(weight), VarHandleOp.sharedName(node));
       handles.add(handle);
       values.add(named(name).readVariableOp(handle, TFloat32.class));
     }

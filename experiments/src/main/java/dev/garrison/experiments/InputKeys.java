@@ -37,7 +37,7 @@ final class InputKeys {
 
   /** Distinct keys for distinct names. A name that is fit to be a key stays as it is. */
   static Map<String, String> of(List<String> names) {
-    // Python saves keys in lower case, so they must differ in more than that
+    // Python names nodes without regard to case, so keys must differ in more than that
     Map<String, String> owners = new HashMap<>();
     names.stream()
         .filter(name -> identifier(name).equals(name))
