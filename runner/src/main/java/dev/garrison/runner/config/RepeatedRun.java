@@ -3,14 +3,19 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /** The options that {@code --from} takes from a stored run. */
 final class RepeatedRun {
+  private static final Logger LOG = LogManager.getLogger();
+
   /** Found by name, since trainers and transports depend on this package. */
   private static final String KINDS = "dev.garrison.runner.training.Kinds";
 
@@ -25,6 +30,8 @@ final class RepeatedRun {
     if (!run.hasIdentity()) {
       return run.options();
     }
+    Corrections.since(run.format(), run.identity())
+        .forEach(text -> LOG.warn("since that run: {}", text));
     boolean replaced = Stream.of("plugins", "client", "server").anyMatch(given::has);
     // A missing jar is reported when the run starts, perhaps on another machine
     List<Path> plugins =

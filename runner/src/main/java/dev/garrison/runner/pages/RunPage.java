@@ -61,8 +61,7 @@ public final class RunPage {
 
   /** The page of a run as it is now; empty if none has begun in the folder. */
   public static Optional<Html> of(Path dir) throws IOException {
-    return Stream.of("run.json", "metrics.csv", "workers.csv")
-            .allMatch(name -> Files.exists(dir.resolve(name)))
+    return Stream.of(SavedRun.FILE, "metrics.csv").allMatch(name -> Files.exists(dir.resolve(name)))
         ? Optional.of(new RunPage(dir).page())
         : Optional.empty();
   }
@@ -80,11 +79,15 @@ public final class RunPage {
     RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
     result(curves).ifPresent(page::lead);
     page.paragraph(Html.text(progress()));
-    WorkersSection workers = new WorkersSection(dir, identity, excluded, steps);
-    workers.findings(page);
+    // A killed run of format 1 lacks this file
+    Optional<WorkersSection> workers =
+        Files.exists(dir.resolve("workers.csv"))
+            ? Optional.of(new WorkersSection(dir, identity, excluded, steps))
+            : Optional.empty();
+    workers.ifPresent(section -> section.findings(page));
     figures(page, curves);
     ClassesSection.add(page, dir);
-    workers.table(page);
+    workers.ifPresent(section -> section.table(page));
     SettingsSection.add(page, identity);
     page.heading("To repeat this run");
     // The stored options of an earlier release lack the arguments that were added since

@@ -121,7 +121,7 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
               "steps 1 to %d are older than checksums, so they cannot be verified".formatted(old))
           .withRemedy(
               later == null || later >= claimed.lastKey()
-                  ? "resume the run, and verify the new steps"
+                  ? "later steps can be, from a checkpoint before them: resume with --checkpoint-keep 2 or more"
                   : "try --verify " + later + "..");
     }
     if (run.get(RunChange::all).stream().anyMatch(change -> change.step() >= start)) {
