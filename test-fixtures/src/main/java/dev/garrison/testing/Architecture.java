@@ -26,7 +26,20 @@ public final class Architecture {
 
   /** Fails where packages depend on each other in a circle. */
   public static void assertNoCycles(JavaClasses classes) {
-    slices().matching("dev.garrison.(**)").should().beFreeOfCycles().check(classes);
+    slices()
+        .matching("dev.garrison.(**)")
+        .should()
+        .beFreeOfCycles()
+        // Core's parsers use its internal readers, which report through types that the API keeps in
+        // core
+        .ignoreDependency(
+            JavaClass.Predicates.resideInAPackage("dev.garrison.core.internal"),
+            DescribedPredicate.describe(
+                "core's error reporting",
+                (JavaClass type) ->
+                    type.getName()
+                        .matches("dev\\.garrison\\.core\\.(UserException|Reason|NearestName)")))
+        .check(classes);
   }
 
   /**
