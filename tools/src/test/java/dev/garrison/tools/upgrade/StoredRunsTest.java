@@ -241,7 +241,7 @@ class StoredRunsTest {
     try (RunningProgram program =
         new RunningProgram(OwnJvm.brief(Main.class, endless.toArray(String[]::new)))) {
       program.await("step 5:");
-      program.close();
+      program.signal("KILL");
       assertEquals(137, program.status());
     }
     // The description is migrated, but the latest checkpoint is still the release's
