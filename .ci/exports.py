@@ -50,7 +50,7 @@ def table(header: list[str], rows: list[list[str]], label: str) -> Case:
     cells = {name: [row[k] for row in test] for k, name in enumerate(names)}
     truth = cells.pop(label)
     files = "file:train/rows.csv,test-file:test.csv"
-    spec = f"csv,{files},label:{label if header else 'last'},missing:mean,model:mlp"
+    spec = f"csv,{files},label:{label if header else 'last'},missing:mean"
     return Case(spec, "test.csv", {k: column(v) for k, v in cells.items()}, truth)
 
 
@@ -70,7 +70,11 @@ def invented(regression: bool) -> Case:
         noise = [f"{draw.random():.3f}" if k % 7 else "" for _ in range(6)]
         label = f"{price:.2f}" if regression else ["low", "high"][price > 220_000]
         rows.append([f"{area:.1f}", town, *noise, label])
-    return table(["Area (m²)", "class", "a b", "a_b", "A_b", "self", "From", "2nd", "y"], rows, "y")
+    return table(
+        ["Area (m²)", "class", "a b", "a_b", "A_b", "self", "From", "2nd", "y"],
+        rows,
+        "y",
+    )
 
 
 def penguins() -> Case:
@@ -84,7 +88,11 @@ def photos() -> Case:
     seen, pixels = both = draw.integers(0, 200, (2, 40, 45, 61, 3), dtype=np.uint8)
     both[:, 20:, :, :, 0] += 3
     truth = ["grey"] * 20 + ["red"] * 20
-    for folder, images in ("train/train", seen), ("train/val", pixels), ("test", pixels):
+    for folder, images in (
+        ("train/train", seen),
+        ("train/val", pixels),
+        ("test", pixels),
+    ):
         for k, name in enumerate(truth):
             tf.io.write_file(f"{folder}/{name}/{k:02}.png", tf.io.encode_png(images[k]))
     spec = "imagenet,data-dir:train,image-size:28,model:cnn-norm,batch-size:4"
@@ -93,7 +101,9 @@ def photos() -> Case:
 
 def cifar10(preprocessing: str) -> Case:
     shutil.copytree(DATA / "cifar10", "train", dirs_exist_ok=True)
-    names = [line.split(":")[1] for line in Path("train/labels.txt").read_text().split()]
+    names = [
+        line.split(":")[1] for line in Path("train/labels.txt").read_text().split()
+    ]
     pixels, truth = [], []
     for k, record in enumerate(tf.data.TFRecordDataset("train/cifar10_test.tfrecord")):
         features = tf.train.Example.FromString(record.numpy()).features.feature
@@ -120,7 +130,10 @@ def by_python(raw: dict[str, Any]) -> dict[str, Any]:
     shape = loaded.signatures["serving_default"].inputs[0].shape[1:]
     inputs = np.random.default_rng(1).random((3, *shape), np.float32)
     for key, value in loaded.signatures["serving_default"](tf.constant(inputs)).items():
-        for other in again.signatures["serving_default"], lite.get_signature_runner("serving_default"):
+        for other in (
+            again.signatures["serving_default"],
+            lite.get_signature_runner("serving_default"),
+        ):
             np.testing.assert_allclose(other(inputs=inputs)[key], value, atol=1e-4)
     return {
         "Python": loaded.signatures["raw"](**tensors),
@@ -146,18 +159,27 @@ def check(name: str, case: Case) -> None:
     result = dict(word.split("=") for word in printed.splitlines()[-1].split()[1:])
     shutil.rmtree("train")
     label = json.loads(Path("export/schema.json").read_text("utf-8"))["label"]
-    answers = {f"predict {model}": by_garrison(model, case.examples) for model in ("run", "export")}
+    answers = {
+        f"predict {model}": by_garrison(model, case.examples)
+        for model in ("run", "export")
+    }
     for way, answer in (answers | by_python(case.raw)).items():
         predicted = np.asarray(answer["prediction"])
         if "classes" in label:
             own = [label["classes"].index(truth) for truth in case.truth]
             shares = np.asarray(answer["probabilities"])[range(len(own)), own]
-            scores = {"top1-X-acc": np.mean(predicted.astype(str) == case.truth), "loss": -np.log(shares).mean()}
+            scores = {
+                "top1-X-acc": np.mean(predicted.astype(str) == case.truth),
+                "loss": -np.log(shares).mean(),
+            }
         else:
             errors = predicted.astype(float) - np.array(case.truth, float)
             scores = {"loss": np.mean((errors / label["deviation"]) ** 2)}
         for key, score in scores.items():
-            print(f"{name}, {way}: {key} {score:.4f}, in the run {result[key]}", flush=True)
+            print(
+                f"{name}, {way}: {key} {score:.4f}, in the run {result[key]}",
+                flush=True,
+            )
             assert abs(score - float(result[key])) < 6e-5
 
 
@@ -166,7 +188,10 @@ CASES: dict[str, tuple[str, Callable[[], Case]]] = {
     "table": ("", lambda: invented(regression=False)),
     "regression": ("", lambda: invented(regression=True)),
     "photos": ("", photos),
-    "spambase": ("spambase/spambase.data", lambda: table([], read_csv(DATA / "spambase/spambase.data"), "57")),
+    "spambase": (
+        "spambase/spambase.data",
+        lambda: table([], read_csv(DATA / "spambase/spambase.data"), "57"),
+    ),
     "penguins": ("tables/penguins.csv", penguins),
     "cifar10": ("cifar10/cifar10_test.tfrecord", lambda: cifar10("standard")),
     "cifarnet": ("cifar10/cifar10_test.tfrecord", lambda: cifar10("cifarnet")),
