@@ -272,6 +272,7 @@ class ClusterRunTest {
     assertTrue(outcome.err().contains("eval:0 at 127.0.0.1:" + evaluator.port() + ": ready"));
     assertFalse(outcome.err().contains("evaluating here"), outcome.err());
     assertEquals(evaluations(here), evaluations(there));
+    assertEquals(-1, Files.mismatch(here.resolve("classes.json"), there.resolve("classes.json")));
 
     evaluator.kill();
     StopSignal stop = new StopSignal();

@@ -45,6 +45,7 @@ class ReportTest {
     assertTrue(top.contains("2 of 9 workers look faulty"), top);
     assertTrue(top.contains("Workers 3, 7: excluded at 20 of 20 steps"), top);
     assertTrue(page.contains("<code>garrison train --"), page);
+    assertTrue(top.contains("simulated in workers 3, 7."), top);
     for (String absent :
         List.of(":unset", "datagrams", "malformed", "classSizes", "regularize", "per class")) {
       assertFalse(page.contains(absent), absent);

@@ -50,7 +50,7 @@ final class WorkersSection {
     found.removeAll("");
     page.lead(
         found.isEmpty()
-            ? "No worker stands out."
+            ? "No faulty worker was identified."
             : "%d of %d workers %s faulty."
                 .formatted(found.size(), workers.size(), found.size() == 1 ? "looks" : "look"));
     for (String evidence : found.keySet().stream().limit(MOST_FINDINGS).toList()) {
@@ -73,7 +73,10 @@ final class WorkersSection {
     if (attackersChange) {
       return "The simulated attackers change at every step. ";
     }
-    return attackers.isEmpty() ? "" : "Simulated attackers: " + list(attackers) + ". ";
+    return attackers.isEmpty()
+        ? ""
+        : "The attack is simulated in %s %s. "
+            .formatted(attackers.size() == 1 ? "worker" : "workers", list(attackers));
   }
 
   private static String list(Iterable<Integer> ids) {
