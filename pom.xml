@@ -369,12 +369,10 @@
           <version>3.14.1</version>
           <configuration>
             <parameters>true</parameters>
-            <!-- .ci/lint reports them, and Error Prone's -->
+            <!-- .ci/lint reports them. No option hides those on sun.misc.Signal, so .mvn/jvm.config does -->
             <showWarnings>false</showWarnings>
             <compilerArgs>
               <arg>-proc:none</arg>
-              <!-- Or each use of sun.misc.Signal, which has no replacement, brings a warning -->
-              <arg>-XDignore.symbol.file</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -12,6 +12,7 @@ import dev.garrison.aggregators.gossip.rules.Gts;
 import dev.garrison.aggregators.gossip.rules.SsClip;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
+import dev.garrison.testing.QuickCases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -166,6 +167,7 @@ class AveragingTest {
     "ss-clip, 4, 0, 0.1",
     "ss-clip, 8, 1, Infinity"
   })
+  @QuickCases({1, 2})
   void breaksWhereItShould(String name, int liars, double least, double most) {
     double spectral = ratio(rule(name), new Spectral(), liars);
     assertTrue(spectral >= least && spectral <= most, name + liars + " " + spectral);
