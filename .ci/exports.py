@@ -99,6 +99,21 @@ def photos() -> Case:
     return Case(spec, "test", {"pixels": pixels}, truth)
 
 
+def check_text() -> None:
+    """A model of text has no single answer, but its export works like the others."""
+    Path("text").write_text("the quick brown fox " * 20)
+    garrison(
+        "train --experiment text,path:text,length:8 --aggregator average --nb-workers 1"
+        " --learning-rate 1 --max-step 5 --no-progress --checkpoint-dir - --export-dir export"
+    )
+    answers = by_python({"inputs": np.array([list(b"the quic")], np.float32)})
+    for answer in answers.values():
+        np.testing.assert_allclose(
+            answer["probabilities"], answers["Python"]["probabilities"], atol=1e-6
+        )
+    print("text: " + ", ".join(answers) + " agree")
+
+
 def cifar10(preprocessing: str) -> Case:
     shutil.copytree(DATA / "cifar10", "train", dirs_exist_ok=True)
     names = [
@@ -116,7 +131,7 @@ def cifar10(preprocessing: str) -> Case:
 
 
 def by_python(raw: dict[str, Any]) -> dict[str, Any]:
-    if "pixels" not in raw:
+    if Path("export/raw-inputs.json").exists():
         keys = json.loads(Path("export/raw-inputs.json").read_text("utf-8"))
         raw = {key: raw[name] for name, key in keys.items()}
     tensors = {key: tf.constant(value) for key, value in raw.items()}
@@ -199,15 +214,18 @@ CASES: dict[str, tuple[str, Callable[[], Case]]] = {
 
 
 def main() -> None:
-    for name in sys.argv[1:] or CASES:
-        needs, make = CASES[name]
+    for name in sys.argv[1:] or [*CASES, "text"]:
+        needs, make = ("", None) if name == "text" else CASES[name]
         if needs and not (DATA / needs).exists():
             print(f"--- {name} is skipped: no {needs} in GARRISON_DATA_DIR")
             continue
         with tempfile.TemporaryDirectory() as folder:
             os.chdir(folder)
             os.mkdir("train")
-            check(name, make())
+            if make:
+                check(name, make())
+            else:
+                check_text()
             os.chdir(GARRISON.parent)
 
 

@@ -29,8 +29,12 @@ final class Sequences {
   static Operand<TFloat32> embed(
       Pass pass, DataShape data, Operand<TFloat32> inputs, Operand<TFloat32> table) {
     Ops tf = pass.tf();
+    // TFLite has no ClipByValue
     Operand<TFloat32> inRange =
-        tf.clipByValue(inputs, tf.constant(0f), tf.constant((float) data.classes() - 1));
+        tf.select(
+            tf.math.greater(inputs, tf.constant(0f)),
+            tf.math.minimum(inputs, tf.constant((float) data.classes() - 1)),
+            tf.constant(0f));
     Operand<TInt32> numbers = tf.dtypes.cast(inRange, TInt32.class);
     return tf.gather(table, numbers, tf.constant(0));
   }
