@@ -52,11 +52,18 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
       int colon = CharMatcher.anyOf(":=").indexIn(token);
       String key = colon < 0 ? token : token.substring(0, colon).trim();
       if (colon < 0 || !KEY.matcher(key).matches()) {
-        throw new UserException(name + ": expected key:value, got \"" + token + "\"");
+        UserException refusal =
+            new UserException(name + ": expected key:value, got \"" + token + "\"");
+        throw all.isEmpty() || token.isBlank()
+            ? refusal
+            : refusal.withRemedy("put a value with commas in parentheses, as key:(a,b)");
       }
       String value = unwrap(token.substring(colon + 1).trim());
       if (all.putIfAbsent(key, value) != null) {
-        throw new UserException(name + ": argument \"" + key + "\" is given twice");
+        throw new UserException(name + ": argument \"" + key + "\" is given twice")
+            .withRemedy(
+                "give it once; if it takes a list, write %s:(%s,%s)"
+                    .formatted(key, all.get(key), value));
       }
     }
     return new PluginSpec(name, ImmutableMap.copyOf(all));

@@ -71,7 +71,8 @@ class PluginSpecTest {
         "rule,:5 | rule: expected key:value, got \":5\"",
         "rule,2m:5 | rule: expected key:value, got \"2m:5\"",
         "rule,m m:5 | rule: expected key:value, got \"m m:5\"",
-        "rule,m:5,m:6 | rule: argument \"m\" is given twice",
+        "rule,m:5,m:6 | rule: argument \"m\" is given twice; give it once; if it takes a list, write m:(5,6)",
+        "rule,m:5,6 | rule: expected key:value, got \"6\"; put a value with commas in parentheses, as key:(a,b)",
         "rule,m:(5 | \"rule,m:(5\": \"(\" without \")\"",
         "rule,m:5) | \"rule,m:5)\": \")\" without \"(\"",
         "rule,m:)( | \"rule,m:)(\": \")\" without \"(\"",
@@ -84,7 +85,10 @@ class PluginSpecTest {
   @Test
   void theSplitFormNamesWhatIsWrong() {
     assertRefused("rule: expected key:value, got \"m 5\"", PluginSpec.of("rule"), "m 5");
-    assertRefused("rule: argument \"m\" is given twice", PluginSpec.parse("rule,m:5"), "m:6");
+    assertRefused(
+        "rule: argument \"m\" is given twice; give it once; if it takes a list, write m:(5,6)",
+        PluginSpec.parse("rule,m:5"),
+        "m:6");
     assertRefused("\"m:(5\": \"(\" without \")\"", PluginSpec.of("rule"), "m:(5");
   }
 
