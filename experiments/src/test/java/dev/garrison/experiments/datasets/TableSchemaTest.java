@@ -167,6 +167,23 @@ class TableSchemaTest {
     Tables.assertRefuses(message, () -> streamed(text, SCHEMA, ""));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      colour,net_pay~red,9~,~red,8               | line 3 holds no example
+      colour,net_pay~~red,8                      | line 2 holds no example
+      colour,net_pay~red,9~red,900               | line 3: column net_pay: "900" is more than 20 deviations
+      colour,net_pay,who~red,9,"a~b"~red,50,c~~~ |
+      """)
+  void predictionsThatWouldMisleadAreNamed(String text, String warning) {
+    try (TableReader reader = TableReader.open(Tables.write(folder, text), SCHEMA)) {
+      reader.read(new float[30], 10);
+      Tables.assertSays(warning, reader.notes());
+    }
+  }
+
   @Test
   void withoutAHeaderPositionsCountWithOrWithoutTheLabel() {
     Schema schema =

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,8 @@ class TableSpellingsTest {
       ,x,y~7,5,a~2,6,b                      | number:0 | 7 5 2 6
       ,Unnamed: 0,x,y~0,4,5,a~1,9,6,b       | | 5 6
       "",x,y~Ann,5,a~Bo,6,b                 | | 5 6
+      "x" "y"~"1" 5 "a"~"3" 6 "b"           | | 5 6
+      x\ty~1\t5\ta~2\t6\tb                  | label:y | 5 6
       ID,x,y~1,5,a~2,8,b~3,6,a              | | 5 8 6
       p,"q,r",x,s,y~1,2,5,3,a~1,2,6,3,b     | drop:(p,q,r,3) | 5 6
       p,q,x,y~1,2,5,a~1,2,6,b               | drop:p+Q | 5 6
@@ -96,6 +99,7 @@ class TableSpellingsTest {
       x,y~$1,a~€2,b                 | | line 3: column x: "€2" has another unit
       x;y~1;a~2;b~12,34,5;a         | | expected a number
       x,y~1,a~2,b~inf,a             | | expected a number
+      x,y~1,5,a~2,5,b               | label:y | expected 2 cells
       x,y~1e39,a~-1e39,b            | | too large
       x,y~kg,~1,a~2,b               | label:y | if this line holds units
       x,y~1,a~2,b                   | drop:y | column y is the label
@@ -119,6 +123,9 @@ class TableSpellingsTest {
           """
       x       | %d kg | since "0 kg" is no number
       x       | %d    | counts the rows
+      index   | %d7   | looks like an identifier
+      zip     | 01%d7 | say category:zip
+      born    | 31.01.%02d | a year from 1969 to 2068
       user_id | %d7   | looks like an identifier
       """)
   void doubtfulColumnsAreNamed(String name, String cell, String warning) {
@@ -142,6 +149,28 @@ class TableSpellingsTest {
     Tables.assertRefuses("encoding:NAME", () -> unscaled(text, null));
     assertEquals(1, unscaled(text, "encoding:utf-8").schema().shape().features());
     assertEquals(2, unscaled(text, "reading:literal").schema().shape().features());
+  }
+
+  @Test
+  void tooManyClassesAreRefused() {
+    String rows =
+        IntStream.rangeClosed(0, TableLimits.CLASSES)
+            .mapToObj(k -> "~1,c" + k)
+            .collect(Collectors.joining());
+    Tables.assertRefuses(
+        "more classes than the limit of 100000", () -> unscaled("x,y" + rows, "reading:literal"));
+  }
+
+  @Test
+  @Tag("long") // It takes a million cells
+  void tooManyInputsAreRefused() {
+    int columns = TableLimits.INPUTS / TableLimits.CATEGORIES + 1;
+    String rows =
+        IntStream.range(0, TableLimits.CATEGORIES)
+            .mapToObj(k -> (Character.toString('一' + k) + ",").repeat(columns) + k % 2)
+            .collect(Collectors.joining("~"));
+    Tables.assertRefuses(
+        "1001000 inputs, more than the limit", () -> unscaled(rows, "reading:literal"));
   }
 
   @Test

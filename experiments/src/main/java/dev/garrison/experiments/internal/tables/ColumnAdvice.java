@@ -17,7 +17,9 @@ final class ColumnAdvice {
 
   private static final Pattern NUMBER_LIKE =
       Pattern.compile("[-+<>~]? ?\\d[\\d.,:/-]*+ ?[\\p{L}°/²³]{0,10}");
-  private static final Pattern ID = Pattern.compile("(?:^|[ _.-])(?i:id)$|\\p{Ll}I[Dd]$");
+  private static final Pattern ID =
+      Pattern.compile(
+          "(?:^|[ _.-])(?i:id)$|\\p{Ll}I[Dd]$|^(?i:index|idx|level_0|row[ _.]?(?:id|num|number|names?)?|\\.{3}1)$");
 
   private ColumnAdvice() {}
 

@@ -21,6 +21,7 @@ final class ColumnSurvey {
   private boolean fractions;
   private boolean counting = true;
   private boolean codes = true;
+  private boolean zeroPadded;
   private double previous;
 
   ColumnSurvey(TableFile file, String name, Predicate<String> missing) {
@@ -42,6 +43,7 @@ final class ColumnSurvey {
           value != Math.rint(value)
               || (number.isAmbiguous() && number.second() != Math.rint(number.second()));
       counting &= numbers++ == 0 || value == previous + 1;
+      zeroPadded |= cell.length() > 2 && cell.charAt(0) == '0' && Character.isDigit(cell.charAt(1));
       previous = value;
       remember(value);
     } else if (!literal && asDates.observe(cell).isValid()) {
@@ -85,6 +87,11 @@ final class ColumnSurvey {
 
   boolean holdsIntegers() {
     return numbers > 0 && numbers == filled && !fractions;
+  }
+
+  /** Whether its numbers are like the postal code 01067. */
+  boolean holdsNumericCodes() {
+    return kind() == Kind.NUMBER && zeroPadded && !fractions;
   }
 
   /** Whether each cell is one more than the last. */

@@ -68,6 +68,14 @@ final class Dates {
     return new Readings(days(c, b, a) + time, days(c, a, b) + time, "");
   }
 
+  /** Whether the century of a valid date is a guess. */
+  static boolean hasShortYear(String cell) {
+    Matcher date = DATE.matcher(cell.toLowerCase(Locale.ROOT));
+    return date.lookingAt()
+        && date.group(5).length() == 2
+        && (isWord(date.group(1)) || date.group(1).length() < 4);
+  }
+
   private static boolean isWord(String part) {
     return Character.isLetter(part.charAt(0));
   }

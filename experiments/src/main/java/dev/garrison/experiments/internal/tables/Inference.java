@@ -157,6 +157,10 @@ final class Inference {
       notes.warn(
           "%s counts the rows, which gives the label away if they are sorted; drop:%s leaves it out"
               .formatted(column, name));
+    } else if (survey.holdsNumericCodes()) {
+      notes.warn(
+          "%s has leading zeros, but is read as quantities; if it holds codes, say category:%s"
+              .formatted(column, name));
     } else if (survey.kind() == Kind.DATE) {
       notes.info(
           "%s holds dates, which are read as days; category:%s makes each a category"

@@ -56,7 +56,8 @@ final class Separators {
       Fit spaces = fit(head, ' ');
       String first = ColumnNames.key(head.strip().lines().findFirst().orElse(""));
       boolean oneName = expected.stream().map(ColumnNames::key).anyMatch(first::equals);
-      return !oneName && spaces.rows() > 1 && spaces.start() == 0 ? ' ' : ',';
+      boolean quotedNames = first.startsWith("\"") && first.contains("\" \"");
+      return quotedNames || (!oneName && spaces.rows() > 1 && spaces.start() == 0) ? ' ' : ',';
     }
     return fits.stream()
         .filter(fit -> 2 * fit.rows() >= most)

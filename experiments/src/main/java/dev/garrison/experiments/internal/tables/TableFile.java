@@ -48,7 +48,26 @@ final class TableFile implements AutoCloseable {
     header = start.header() ? Optional.of(top) : Optional.empty();
     sample = first.subList(start.titles() + (start.header() ? 1 : 0), first.size());
     ahead = sample.iterator();
-    names = new ColumnNames(header, width(top), notes);
+    if (lacksIndexName(top)) {
+      notes.warn(
+          "line %d has one name too few, so each row's first cell is taken for its number, as R writes it; otherwise add the name"
+              .formatted(top.line()));
+      Row padded = new Row(top.line(), Stream.concat(Stream.of(""), top.cells().stream()).toList());
+      names = new ColumnNames(Optional.of(padded), padded.width(), notes);
+    } else {
+      names = new ColumnNames(header, width(top), notes);
+    }
+  }
+
+  /** As from R's write.table. Between commas, the extra cell could come from a decimal comma. */
+  private boolean lacksIndexName(Row top) {
+    return header.isPresent()
+        && !format.literal()
+        && Character.isWhitespace(separator())
+        && sample.stream()
+            .allMatch(row -> row.width() == top.width() + 1 && row.cell(0).matches("[1-9]\\d*"))
+        && sample.stream().anyMatch(row -> !row.cell(top.width()).isEmpty())
+        && sample.stream().map(row -> row.cell(0)).distinct().count() == sample.size();
   }
 
   /**
@@ -174,6 +193,11 @@ final class TableFile implements AutoCloseable {
   /** The first examples, which {@link #next} gives too. */
   List<Row> sample() {
     return sample;
+  }
+
+  /** 0 without a header. */
+  long headerLine() {
+    return header.map(Row::line).orElse(0L);
   }
 
   ColumnNames names() {

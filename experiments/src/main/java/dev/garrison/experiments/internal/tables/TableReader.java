@@ -14,12 +14,14 @@ public final class TableReader implements AutoCloseable {
   private final TableFile file;
   private final Fields fields;
   private final RowEncoder encoder;
+  private final PredictionAdvice advice;
   private final double[] raw;
 
   private TableReader(TableFile file, Schema schema) {
     this.file = file;
     fields = new Matching(file, schema).fields(false);
     encoder = new RowEncoder(Matching.table(schema, file.notes()));
+    advice = new PredictionAdvice(file, fields, Matching.table(schema, file.notes()).columns());
     raw = new double[fields.all().size()];
   }
 
@@ -61,6 +63,7 @@ public final class TableReader implements AutoCloseable {
       } catch (Mistake e) {
         throw file.notes().refusal(file.explain(row, e)).because(e);
       }
+      advice.check(row, raw);
       encoder.write(raw, inputs, count * encoder.width());
     }
     return maxRows;

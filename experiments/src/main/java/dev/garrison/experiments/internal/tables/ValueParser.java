@@ -25,6 +25,7 @@ final class ValueParser {
   private String unit = "";
   private boolean unitless;
   private boolean warnedOfPercent;
+  private boolean warnedOfYear;
 
   ValueParser(TableFile file, String column, boolean date) {
     this.file = file;
@@ -72,6 +73,7 @@ final class ValueParser {
     }
     checkUnit(row, cell, readings.unit());
     checkPercent(readings);
+    checkYear(cell);
     if (ordered.isDecided()) {
       if (Double.isNaN(ordered.pick(readings))) {
         throw mistake(
@@ -151,6 +153,16 @@ final class ValueParser {
               "column "
                   + column
                   + ": only some cells have a percent sign; 5% is read as 0.05, but 5 as 5");
+    }
+  }
+
+  private void checkYear(String cell) {
+    if (date && !warnedOfYear && Dates.hasShortYear(cell)) {
+      warnedOfYear = true;
+      file.notes()
+          .warn(
+              "column %s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits"
+                  .formatted(column, Notes.quoted(cell)));
     }
   }
 

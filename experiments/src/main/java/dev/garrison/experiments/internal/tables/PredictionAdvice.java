@@ -1,0 +1,60 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.experiments.schema.Column;
+import java.util.BitSet;
+import java.util.List;
+
+/** Warns of new examples that can be read, but whose predictions would mislead. One thread. */
+final class PredictionAdvice {
+  /** In deviations from the training mean. */
+  private static final int FAR = 20;
+
+  private final TableFile file;
+  private final Fields fields;
+  private final List<Column> columns;
+  private final BitSet warnedOfRange = new BitSet();
+  private boolean warnedOfGap;
+  private long previousLine;
+
+  PredictionAdvice(TableFile file, Fields fields, List<Column> columns) {
+    this.file = file;
+    this.fields = fields;
+    this.columns = columns;
+    previousLine = file.headerLine();
+  }
+
+  /** Takes each example in turn, with its raw values. */
+  void check(Row row, double[] raw) {
+    checkGap(row);
+    for (int k = 0; k < raw.length; k++) {
+      if (isFar(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
+        warnedOfRange.set(k);
+        Field field = fields.all().get(k);
+        file.notes()
+            .warn(
+                "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation"
+                    .formatted(row.line(), field, Notes.quoted(field.cell(row)), FAR));
+      }
+    }
+  }
+
+  /** A deviation of 1 marks an unscaled or constant column, whose range is unknown. */
+  private static boolean isFar(Column column, double value) {
+    return column instanceof Column.Numeric numeric
+        && numeric.scaling().deviation() != 1
+        && Math.abs(numeric.scaling().apply(value)) > FAR;
+  }
+
+  /** Predictions that are pasted beside the table would be off from a skipped row on. */
+  private void checkGap(Row row) {
+    long lines = row.line() - previousLine;
+    if (!warnedOfGap && lines > 1 && lines > String.join(",", row.cells()).lines().count()) {
+      warnedOfGap = true;
+      file.notes()
+          .warn(
+              "line %d holds no example and gets no prediction, so later predictions move up; delete such lines before you join the two files"
+                  .formatted(previousLine + 1));
+    }
+    previousLine = row.line();
+  }
+}
