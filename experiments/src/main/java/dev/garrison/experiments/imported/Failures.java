@@ -2,7 +2,6 @@ package dev.garrison.experiments.imported;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import org.tensorflow.exceptions.TensorFlowException;
 
 /** What TensorFlow says about somebody's model, in one line. */
 final class Failures {
@@ -13,7 +12,7 @@ final class Failures {
    *
    * @param what cannot be done
    */
-  static UserException of(String what, TensorFlowException failure) {
+  static UserException of(String what, RuntimeException failure) {
     return new UserException(
         "saved-model: %s: %s"
             .formatted(what, Reason.of(failure).lines().findFirst().orElse("no reason given")),

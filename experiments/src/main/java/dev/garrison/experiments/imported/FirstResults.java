@@ -10,6 +10,8 @@ import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import java.util.Arrays;
+import org.tensorflow.exceptions.TFInvalidArgumentException;
+import org.tensorflow.exceptions.TFUnimplementedException;
 import org.tensorflow.exceptions.TensorFlowException;
 
 /** Computes what a model from elsewhere says about a first batch. */
@@ -34,7 +36,7 @@ public final class FirstResults {
       requireFinite(
           "loss of evaluate",
           (float) replica.evaluate(parameters, some, experiment.evalBatchSize()).loss());
-    } catch (TensorFlowException e) {
+    } catch (TensorFlowException | TFInvalidArgumentException | TFUnimplementedException e) {
       throw Failures.of("a first batch cannot be computed", e);
     }
   }

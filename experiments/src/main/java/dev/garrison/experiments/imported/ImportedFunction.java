@@ -13,6 +13,8 @@ import org.tensorflow.ConcreteFunction;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Signature;
+import org.tensorflow.exceptions.TFInvalidArgumentException;
+import org.tensorflow.exceptions.TFUnimplementedException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.op.Ops;
 import org.tensorflow.proto.GraphDef;
@@ -141,7 +143,7 @@ final class ImportedFunction {
       try (ConcreteFunction function = ConcreteFunction.create(whole.build(), source)) {
         return function.call(tf, arguments);
       }
-    } catch (TensorFlowException e) {
+    } catch (TensorFlowException | TFInvalidArgumentException | TFUnimplementedException e) {
       throw Failures.of("signature " + name + " cannot be read", e);
     }
   }

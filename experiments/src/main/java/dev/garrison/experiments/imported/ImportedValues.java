@@ -10,6 +10,8 @@ import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
+import org.tensorflow.exceptions.TFInvalidArgumentException;
+import org.tensorflow.exceptions.TFUnimplementedException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.op.Ops;
 
@@ -41,7 +43,7 @@ record ImportedValues(ImportedFunction initial, String output) implements Initia
         }
         result.get(0).asRawTensor().data().asFloats().read(parameters, from, to - from);
       }
-    } catch (TensorFlowException e) {
+    } catch (TensorFlowException | TFInvalidArgumentException | TFUnimplementedException e) {
       throw Failures.of("signature initial cannot be computed", e);
     }
   }

@@ -80,6 +80,15 @@ class SavedModelTest {
   }
 
   @Test
+  void refusesAModelWhoseOperationRejectsItsArgument() {
+    write(
+        "bad", tf -> initial(tf, tf.debugging.checkNumerics(tf.math.log(tf.constant(0f)), "log")));
+    Experiment experiment = experiments.create(spec("bad", "logreg"));
+    String message = assertThrows(UserException.class, () -> tryOut(experiment)).getMessage();
+    assertTrue(message.startsWith("saved-model: signature initial cannot be computed: "), message);
+  }
+
+  @Test
   void refusesResultsThatAreNotFinite() {
     write("log", tf -> initial(tf, tf.math.log(tf.constant(0f))));
     assertRefused("log", "initial parameters: not finite, -Infinity");
