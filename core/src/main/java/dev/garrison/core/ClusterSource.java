@@ -7,6 +7,7 @@ import dev.garrison.core.internal.UserJson;
 import dev.garrison.core.internal.UserText;
 import java.io.File;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -125,8 +126,9 @@ public final class ClusterSource {
    * @param form precedes the file's name in messages
    */
   private static String content(String form, String file) {
+    Path path = UserPath.parse(file);
     try {
-      return UserText.readAll(UserPath.parse(file));
+      return UserText.readAll(path);
     } catch (UserException e) {
       throw new UserException(
           SUBJECT
