@@ -99,6 +99,16 @@
   <profiles>
     <profile>
       <id>release</id>
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <!-- As in cloud -->
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+            <version>${slf4j.version}</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
       <!-- With their libraries, whose licences the tarball lists -->
       <dependencies>
         <dependency>
