@@ -1,13 +1,17 @@
 package dev.garrison.runner.config;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -37,8 +41,31 @@ final class RepeatedRun {
     List<Path> plugins =
         RunConfig.plugins(replaced ? given : run.options()).stream().filter(Files::exists).toList();
     try (PluginRegistry registry = PluginRegistry.load(kinds(), plugins)) {
-      return run.options(registry);
+      return withoutReplacedArguments(run.options(registry), run.options(), given);
     }
+  }
+
+  /**
+   * An option like {@code --attack-args} replaces the stored one. An upgrade writes all arguments
+   * into the plugin's own option, so those of both lists are removed from there.
+   */
+  private static OptionValues withoutReplacedArguments(
+      OptionValues upgraded, OptionValues stored, OptionValues given) {
+    OptionValues options = upgraded;
+    for (String option : upgraded.given()) {
+      String split = option + "-args";
+      String text = upgraded.text(option).orElse("");
+      if (given.has(split) && text.contains(",")) {
+        List<String> keys =
+            Stream.concat(stored.all(split).stream(), given.all(split).stream())
+                .map(word -> word.replaceFirst("(?s)[:=].*", "").strip().replace('_', '-'))
+                .toList();
+        PluginSpec spec = PluginSpec.parse(text);
+        Map<String, String> kept = Maps.filterKeys(spec.args(), key -> !keys.contains(key));
+        options = options.with(option, new PluginSpec(spec.name(), ImmutableMap.copyOf(kept)));
+      }
+    }
+    return options;
   }
 
   private static List<PluginKind<?>> kinds() {

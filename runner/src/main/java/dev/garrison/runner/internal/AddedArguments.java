@@ -128,11 +128,19 @@ public final class AddedArguments {
   }
 
   private static OptionValues replace(OptionValues options, String option, List<PluginSpec> specs) {
-    return options
-        .without(Set.of(option + "-args"))
-        .without(
-            option.equals("experiment") ? Set.of("model", "batch-size", "partition") : Set.of())
-        .with(option, specs.stream().map(PluginSpec::toString).toList());
+    OptionValues replaced =
+        options
+            .without(Set.of(option + "-args"))
+            .with(option, specs.stream().map(PluginSpec::toString).toList());
+    // Shorthands stay options of their own, since they outlast --from RUN --experiment OTHER
+    for (String shorthand : List.of("model", "batch-size", "partition")) {
+      if (option.equals("experiment")
+          && options.has(shorthand)
+          && specs.get(0).args().containsKey(shorthand)) {
+        replaced = replaced.with(shorthand, specs.get(0).args().get(shorthand));
+      }
+    }
+    return replaced;
   }
 
   private JsonObject rewrite(JsonObject identity, PluginTree.Rewrite rewrite) {
