@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 record Hosts(String source, ClusterSpec spec) {
   /** In {@code HOST:N}, a number up to this counts slots, as for MPICH; a greater one is a port. */
-  private static final int MOST_SLOTS = 256;
+  private static final int MOST_SLOTS = 64;
 
   private static final Pattern NUMBERED = Pattern.compile("\\h*[^\\s:]+:([1-9]\\d{0,4})\\h*");
   private static final Pattern SLOTS = Pattern.compile("slots\\s*=");
