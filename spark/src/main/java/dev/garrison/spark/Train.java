@@ -1,13 +1,6 @@
 package dev.garrison.spark;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +31,7 @@ public final class Train {
   public static void main(String[] words) throws IOException, InterruptedException {
     int status;
     try {
-      status = run(withConfigInline(words));
+      status = run(InlineConfig.of(words));
     } catch (Refusal e) {
       status = e.report();
     }
@@ -70,37 +63,6 @@ public final class Train {
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
       return train(spark, nodes, words);
     }
-  }
-
-  /** Executors do not see the driver's files. */
-  private static List<String> withConfigInline(String... words) {
-    List<String> all = new ArrayList<>();
-    for (String word : words) {
-      all.addAll(
-          word.matches("(?s)--(config|from)(=.*)?")
-              ? List.of(word.replaceFirst("^--from", "--config").split("=", 2))
-              : List.of(word));
-    }
-    int at = all.indexOf("--config") + 1;
-    if (at > 0 && at < all.size() && !all.get(at).strip().startsWith("{")) {
-      try {
-        all.set(at, text(Path.of(all.get(at))));
-      } catch (IOException e) {
-        throw new Refusal("--config " + all.get(at) + ": cannot be read on the driver: " + e);
-      }
-    }
-    return all;
-  }
-
-  /** Spark's driver lacks the other modules, so their reader of text is not available here. */
-  private static String text(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-    return (utf16 ? UTF_16 : UTF_8)
-        .newDecoder()
-        .decode(ByteBuffer.wrap(bytes))
-        .toString()
-        .replaceFirst("^\uFEFF", "");
   }
 
   private static int nodes(SparkConf conf) {
