@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
+import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,5 +31,13 @@ class SweepLimitTest {
     Outcome outcome = Outcome.of(() -> Sweep.run(new StopSignal(), grid.toString(), "--plan"));
     assertEquals(2, outcome.status());
     assertTrue(outcome.err().contains(count + " runs, and the limit is 100,000"), outcome.err());
+  }
+
+  @Test
+  void aStoredSweepAboveTheLimitOpens(@TempDir Path dir) throws IOException {
+    Files.writeString(
+        dir.resolve(SweepFile.NAME),
+        "{entries: " + Collections.nCopies(100_001, "{seed: 1}") + "}");
+    assertEquals(100_001, SweepFile.read(dir).entries().size());
   }
 }

@@ -2,9 +2,9 @@ package dev.garrison.tools.sweep.store;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
@@ -22,12 +22,14 @@ final class JsonFiles {
 
   private static final String BUILD = "garrison";
 
+  /** Read without the rest: as a tree, a large sweep needs several times its records' memory. */
+  private record Marks(JsonElement format, JsonElement garrison) {}
+
   private JsonFiles() {}
 
   /** Whether this build wrote a file. */
   static boolean isOfThisBuild(Path file) {
-    return new JsonPrimitive(EarlierResults.thisBuild())
-        .equals(read(file, JsonObject.class).get(BUILD));
+    return new JsonPrimitive(EarlierResults.thisBuild()).equals(read(file, Marks.class).garrison());
   }
 
   static void write(Path file, Object record) throws IOException {
@@ -39,11 +41,15 @@ final class JsonFiles {
 
   static <T> T read(Path file, Class<T> type) {
     try {
-      if (!(JsonParser.parseString(Files.readString(file)) instanceof JsonObject json)) {
-        throw new JsonParseException("not an object");
+      String text = Files.readString(file);
+      Marks marks = GSON.fromJson(text, Marks.class);
+      if (marks == null) {
+        throw new JsonParseException("empty");
       }
-      StoredFormat.SWEEP.check(file, json);
-      return GSON.fromJson(json, type);
+      if (marks.format() != null) {
+        StoredFormat.SWEEP.check(file, marks.format().toString());
+      }
+      return GSON.fromJson(text, type);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (JsonParseException e) {
