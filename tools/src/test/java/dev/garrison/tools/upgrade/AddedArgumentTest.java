@@ -9,13 +9,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.Arg;
+import dev.garrison.core.ArgGroup;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.Model;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.RunChange;
+import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.replay.Replay;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Parameter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -140,5 +147,25 @@ class AddedArgumentTest {
     train(0, "new", "--max-step 1");
     assertNotEquals(checksums("whole").get(0), checksums("new").get(0));
     assertFalse(train(0, "new", "--max-step 1").err().contains("size:2"));
+  }
+
+  /** A run does not record its experiment's default model, so no earlier value would reach it. */
+  @Test
+  void bundledModelsGainOnlyArgumentsWhoseDefaultsKeepTheirBehaviour() {
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      registry.list(Model.KIND).forEach(model -> assertNoEarlierValue(model.type()));
+    }
+  }
+
+  private static void assertNoEarlierValue(Class<?> type) {
+    for (Constructor<?> constructor : type.getConstructors()) {
+      for (Parameter parameter : constructor.getParameters()) {
+        if (parameter.isAnnotationPresent(ArgGroup.class)) {
+          assertNoEarlierValue(parameter.getType());
+        } else if (parameter.isAnnotationPresent(Arg.class)) {
+          assertEquals(Arg.NONE, parameter.getAnnotation(Arg.class).earlier(), type.getName());
+        }
+      }
+    }
   }
 }
