@@ -3,6 +3,7 @@ package dev.garrison.core;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
+import dev.garrison.core.internal.WholeNumbers;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
@@ -91,9 +92,9 @@ record ArgType(Class<?> value, Class<?> optional) {
 
   private Object parseValue(String text) {
     if (value == int.class) {
-      return Ints.tryParse(text);
+      return Ints.tryParse(WholeNumbers.plain(text));
     } else if (value == long.class) {
-      return Longs.tryParse(text);
+      return Longs.tryParse(WholeNumbers.plain(text));
     } else if (value == double.class || value == float.class) {
       return parseReal(text);
     } else if (value == boolean.class) {

@@ -14,6 +14,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.internal.WholeNumbers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -108,7 +109,7 @@ public class OptionValues {
 
   /** A word among an option's values as an integer that is at least {@code least}. */
   public int checkInteger(String option, String value, int least) {
-    Integer number = Ints.tryParse(value);
+    Integer number = Ints.tryParse(WholeNumbers.plain(value));
     if (number == null || number < least) {
       String bound = least == Integer.MIN_VALUE ? "an integer" : "an integer >= " + least;
       throw UserException.expected(option, bound, value);
@@ -121,7 +122,7 @@ public class OptionValues {
     return text(option)
         .map(
             value ->
-                Optional.ofNullable(Longs.tryParse(value))
+                Optional.ofNullable(Longs.tryParse(WholeNumbers.plain(value)))
                     .orElseThrow(() -> UserException.expected(option, "an integer", value)))
         .orElse(fallback);
   }

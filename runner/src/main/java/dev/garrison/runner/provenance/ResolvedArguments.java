@@ -13,6 +13,7 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.WholeNumbers;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,7 +64,7 @@ public record ResolvedArguments(PluginRegistry registry) {
 
   private String value(ArgDescription argument, String text) {
     return switch (argument.type()) {
-      case "int", "long" -> Objects.toString(Longs.tryParse(text), text);
+      case "int", "long" -> Objects.toString(Longs.tryParse(WholeNumbers.plain(text)), text);
       case "float", "double" -> Objects.toString(Doubles.tryParse(text), text);
       case "plugin" -> nested(PluginSpec.parse(text)).toString();
       default -> text;

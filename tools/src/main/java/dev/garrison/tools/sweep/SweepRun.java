@@ -106,7 +106,7 @@ final class SweepRun implements AutoCloseable {
     tables = grid.tables().stream().map(Query::parse).map(this::narrowed).toList();
     plan = arguments.has("plan") ? System.out : System.err;
     ordered = sweep(List.of());
-    manifests = new Manifests(grid.cells().get(0).options());
+    manifests = new Manifests(GridLines.locating(file, grid.cells().get(0)::options));
     if (arguments.has("plan")) {
       manifests.forbidDownloads();
     }
@@ -141,13 +141,8 @@ final class SweepRun implements AutoCloseable {
 
   /** Returns the exit status. */
   int run() throws IOException, InterruptedException {
-    Stage tuning = new Stage(manifests, store, true);
-    List<Setting> tunedCells = tunedCells();
-    for (long seed : grid.tuningSeeds()) {
-      tunedCells.forEach(
-          cell -> grid.candidates().forEach(candidate -> tuning.add(cell, candidate, seed)));
-    }
-    Stage last = finalStage(tuning);
+    Stage tuning = GridLines.locating(file, this::tuningStage);
+    Stage last = GridLines.locating(file, () -> finalStage(tuning));
     boolean tuned = tuning.missing().isEmpty();
     if (last.runs().isEmpty()) {
       throw new UserException("no run can be made: " + last.entries().get(0).obstacle());
@@ -203,6 +198,16 @@ final class SweepRun implements AutoCloseable {
     }
     Set<Setting> defences = cells.stream().map(Tuning::defence).collect(Collectors.toSet());
     return grid.cells().stream().filter(cell -> defences.contains(Tuning.defence(cell))).toList();
+  }
+
+  private Stage tuningStage() {
+    Stage tuning = new Stage(manifests, store, true);
+    List<Setting> tunedCells = tunedCells();
+    for (long seed : grid.tuningSeeds()) {
+      tunedCells.forEach(
+          cell -> grid.candidates().forEach(candidate -> tuning.add(cell, candidate, seed)));
+    }
+    return tuning;
   }
 
   /** Seed by seed, so that an interrupted sweep has something of every cell. */
