@@ -83,7 +83,7 @@ class SavedModelTest {
   void refusesAModelWhoseOperationRejectsItsArgument() {
     write(
         "bad", tf -> initial(tf, tf.debugging.checkNumerics(tf.math.log(tf.constant(0f)), "log")));
-    Experiment experiment = experiments.create(spec("bad", "logreg"));
+    Experiment experiment = experiments.create(spec("bad", "logreg") + ",trusted:true");
     String message = assertThrows(UserException.class, () -> tryOut(experiment)).getMessage();
     assertTrue(message.startsWith("saved-model: signature initial cannot be computed: "), message);
   }
