@@ -407,6 +407,7 @@
               <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
             </environmentVariables>
             <systemPropertyVariables>
+              <garrison.root>${project.basedir}/..</garrison.root>
               <garrison.full>${garrison.full}</garrison.full>
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
             </systemPropertyVariables>

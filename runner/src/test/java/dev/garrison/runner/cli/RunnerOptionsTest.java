@@ -1,6 +1,7 @@
 package dev.garrison.runner.cli;
 
 import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.state.internal.InitialWeights;
 import org.junit.jupiter.api.Test;
 
 class RunnerOptionsTest {
@@ -125,6 +126,7 @@ class RunnerOptionsTest {
             --summary-dir elsewhere
             --evaluation-file elsewhere
             --export-dir elsewhere
+            --init-from nowhere | refused
             --predictions elsewhere
             --stdout-to elsewhere
             --stderr-to elsewhere
@@ -145,6 +147,7 @@ class RunnerOptionsTest {
     // Which options were given is no effect of theirs
     return request.action() instanceof Request.Run run
         ? request.toString().replace(run.config().options().toString(), "")
+            + InitialWeights.of(run.config())
         : request.toString();
   }
 }

@@ -33,6 +33,7 @@ class RedTeamOptionsTest {
                 --processes 2
                 --report-dir elsewhere
                 --overwrite
+                --init-from trained
                 --transport mine
                 --transport-args a:1
                 --trainer mine

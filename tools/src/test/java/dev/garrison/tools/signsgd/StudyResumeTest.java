@@ -204,7 +204,7 @@ class StudyResumeTest {
     }
     Outcome others = run(stopped, new StopSignal(), epoch -> {}, WORDS.replace("-v 2", "-v 1"));
     assertEquals(2, others.status());
-    assertTrue(others.err().contains("is of the run that would go on, and not asked for now"));
+    assertTrue(others.err().contains("is of the run that would resume, and not asked for now"));
     assertWentOn(complete(stopped));
     assertSame(dir(whole), dir(stopped));
   }
