@@ -118,7 +118,8 @@ class StoredRunsTest {
             .err()
             .contains("columns:0 in the checkpoint of step 2, columns:4096 now"));
     assertTrue(run.again(0).err().contains("optimal-empire now searches on both sides"));
-    String second = run.again(0).err();
+    // A machine without fonts warns of that at every run
+    String second = run.again(0).err().replace("warn: no plots", "");
     assertTrue(
         second.contains("using --attack optimal-empire,columns:0") && !second.contains("warn"),
         second);
