@@ -42,6 +42,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <commons-cli.version>1.10.0</commons-cli.version>
     <hipparchus.version>4.1</hipparchus.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fabric8.version>8.0.0</fabric8.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -194,6 +195,12 @@
         <groupId>commons-cli</groupId>
         <artifactId>commons-cli</artifactId>
         <version>${commons-cli.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Reads the tar archives of data sets, and writes the one that is sent to hosts -->
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <!-- Reads tables: quoted cells, and where a quote is in the wrong place -->

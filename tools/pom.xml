@@ -114,8 +114,8 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
               <includeGroupIds>org.xerial,org.ow2.asm,org.apache.commons,commons-logging,org.apache.pdfbox,de.rototor.pdfbox</includeGroupIds>
-              <!-- The runner has it -->
-              <excludeArtifactIds>commons-csv</excludeArtifactIds>
+              <!-- The runner has them -->
+              <excludeArtifactIds>commons-compress,commons-csv,commons-lang3</excludeArtifactIds>
             </configuration>
           </execution>
           <execution>
