@@ -121,6 +121,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
       case AVERAGES -> check(averages().add(message.getAverages().getValues()), "running averages");
       case EVALUATION_ASKED -> evaluate(message.getEvaluationAsked());
       case FILE_PART -> filePart(message.getFilePart().getContents());
+      case TASK -> throw new ViolationException("a task for a site");
       case MESSAGE_NOT_SET -> throw new ViolationException("an empty message");
     }
   }

@@ -141,6 +141,7 @@ final class NodeMessages {
           blameAll("parameters that drifted though they came in full");
         }
       }
+      case HELLO, JOINED -> blameAll("a greeting out of turn");
       case MESSAGE_NOT_SET -> blameAll("an empty message");
     }
   }
