@@ -205,4 +205,10 @@ public final class Fldetector implements Aggregator, Stateful {
     handedOver.clear();
     handedOver.addAll(history);
   }
+
+  @Override
+  public void forget(int worker) {
+    sent.forget(worker);
+    errors.forget(worker);
+  }
 }

@@ -117,4 +117,9 @@ public final class Foolsgold implements Aggregator, Stateful {
   public void restore(Map<String, float[]> state) {
     sums.restore(state);
   }
+
+  @Override
+  public void forget(int worker) {
+    sums.forget(worker);
+  }
 }

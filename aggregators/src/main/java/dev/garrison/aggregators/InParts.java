@@ -1,5 +1,6 @@
 package dev.garrison.aggregators;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.algorithms.RowGroups;
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.core.Arg;
@@ -102,5 +103,10 @@ public final class InParts implements Aggregator, Stateful {
         stateful.restore(StateNames.unprefix("part" + part, state));
       }
     }
+  }
+
+  @Override
+  public void forget(int worker) {
+    Iterables.filter(rules, Stateful.class).forEach(rule -> rule.forget(worker));
   }
 }

@@ -221,4 +221,9 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
           one.evidence = values[4];
         });
   }
+
+  @Override
+  public void forget(int worker) {
+    accounts.remove(worker);
+  }
 }

@@ -63,4 +63,9 @@ public final class ServerMomentum implements PreAggregator, Stateful {
   public void restore(Map<String, float[]> state) {
     momenta.restore(state);
   }
+
+  @Override
+  public void forget(int worker) {
+    momenta.forget(worker);
+  }
 }

@@ -45,4 +45,10 @@ final class WorkerRows implements Stateful {
     handedOver.clear();
     handedOver.addAll(state.keySet());
   }
+
+  @Override
+  public void forget(int worker) {
+    rows.remove("worker" + worker);
+    handedOver.remove("worker" + worker);
+  }
 }

@@ -7,6 +7,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.SitePartition;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -80,14 +81,20 @@ public final class Assignments {
   private static Assignments distinct(Experiment experiment, WorkerSettings settings) {
     ImmutableSet<Integer> without =
         settings.code().isEmpty() ? settings.silent() : ImmutableSet.of();
-    int[][] shards = shards(experiment, settings, settings.count() - without.size());
+    // A site keeps its own examples, whoever else is silent
+    boolean bySeat =
+        experiment.partition() instanceof SitePartition sites
+            && sites.sizes().length() == settings.count();
+    int[][] shards = shards(experiment, settings, settings.count() - (bySeat ? 0 : without.size()));
     ImmutableSortedMap.Builder<Integer, Assignment> all = ImmutableSortedMap.naturalOrder();
     int next = 0;
     for (int id = 0; id < settings.count(); id++) {
       if (!without.contains(id)) {
         Seed seed = settings.seed().derive("worker", id);
         all.put(
-            id, new Assignment(id, shards[next++], seed.derive("batches"), seed.derive("draws")));
+            id,
+            new Assignment(
+                id, shards[bySeat ? id : next++], seed.derive("batches"), seed.derive("draws")));
       }
     }
     return new Assignments(settings, all.buildOrThrow());

@@ -17,4 +17,10 @@ public interface Stateful {
    * @throws IllegalArgumentException if a name is missing or an array has the wrong length
    */
   void restore(Map<String, float[]> state);
+
+  /**
+   * Drops what it remembers of one worker, whose id now belongs to somebody else. Called between
+   * steps. Parts that keep state by worker override it.
+   */
+  default void forget(int worker) {}
 }

@@ -165,4 +165,10 @@ public final class Kardam implements PreAggregator, Stateful {
       workers[id].restore(StateNames.unprefix("worker" + id, state));
     }
   }
+
+  @Override
+  public void forget(int worker) {
+    workers[worker] = new GradientHistory();
+    recent.removeIf(id -> id == worker);
+  }
 }

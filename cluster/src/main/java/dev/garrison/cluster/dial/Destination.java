@@ -27,6 +27,12 @@ public final class Destination {
     this.tls = own.map(credentials -> TlsContexts.client(credentials, slot));
   }
 
+  /** An address whose owner a TLS context verifies. */
+  public Destination(HostAndPort address, SslContext tls) {
+    this.address = address;
+    this.tls = Optional.of(tls);
+  }
+
   /** Prepares a new channel to the node, without any proxy. */
   public NettyChannelBuilder channel() {
     NettyChannelBuilder builder =

@@ -5,6 +5,7 @@ import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.GrpcLog;
 import dev.garrison.cluster.wire.NodeMethod;
 import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -37,7 +38,12 @@ public final class Dialler implements Route {
 
   @Override
   public ManagedChannel channel() {
-    return node.channel()
+    return forFrames(node.channel());
+  }
+
+  /** Builds a channel with the limits and pings of a stream of frames. */
+  public static ManagedChannel forFrames(NettyChannelBuilder builder) {
+    return builder
         // Callbacks only copy values and count; they do not block.
         .directExecutor()
         // The callers repeat requests themselves: they know which are still needed.

@@ -2,10 +2,12 @@ package dev.garrison.cluster.node;
 
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelFile;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * The experiments that a node has loaded. Unused ones are kept until another is built, so that a
@@ -13,7 +15,7 @@ import java.util.Map;
  * callers.
  */
 final class ExperimentCache implements AutoCloseable {
-  private final PluginRegistry registry;
+  private final BiFunction<LoadedExperiment.Need, ModelFile, Experiment> source;
 
   /** The number of runs that use each experiment. */
   private final Map<LoadedExperiment, Integer> users = new HashMap<>();
@@ -25,7 +27,12 @@ final class ExperimentCache implements AutoCloseable {
    * @param registry builds the experiments
    */
   ExperimentCache(PluginRegistry registry) {
-    this.registry = registry;
+    this.source = (need, file) -> Experiment.create(registry, need.experiment(), need.seed(), file);
+  }
+
+  /** For one experiment, whatever a run names. */
+  ExperimentCache(Experiment only) {
+    this.source = (need, file) -> only;
   }
 
   /**
@@ -47,7 +54,7 @@ final class ExperimentCache implements AutoCloseable {
 
   private LoadedExperiment build(LoadedExperiment.Need need, ModelFile file) {
     closeUnused();
-    LoadedExperiment workshop = LoadedExperiment.build(registry, need, file);
+    LoadedExperiment workshop = LoadedExperiment.build(source.apply(need, file), need);
     workerThreads = need.options().workerThreads();
     return workshop;
   }

@@ -1,13 +1,11 @@
 package dev.garrison.cluster.node;
 
-import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import java.util.Optional;
@@ -32,13 +30,11 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
   record Need(PluginSpec experiment, DataFingerprint data, Seed seed, ReplicaOptions options) {}
 
   /**
-   * Builds the experiment and its graph, which may take long.
+   * Builds the graph, which may take long.
    *
-   * @param file where its model is read, if it comes from a file
-   * @throws UserException if the experiment cannot be built here, or has other data
+   * @throws UserException if the experiment has other data
    */
-  static LoadedExperiment build(PluginRegistry registry, Need need, ModelFile file) {
-    Experiment experiment = Experiment.create(registry, need.experiment(), need.seed(), file);
+  static LoadedExperiment build(Experiment experiment, Need need) {
     DataCheck.quick(experiment);
     difference(experiment, need)
         .ifPresent(

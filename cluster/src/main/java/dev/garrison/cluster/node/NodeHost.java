@@ -10,6 +10,7 @@ import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.net.InetAddress;
@@ -49,10 +50,19 @@ public final class NodeHost implements AutoCloseable {
    * @param registry of this installation
    */
   public NodeHost(PluginRegistry registry, Limits limits) {
+    this(registry, limits, new ExperimentCache(registry.foundOnly()));
+  }
+
+  /** A host that computes on one experiment, and builds none that a run names. */
+  public NodeHost(PluginRegistry registry, Experiment only) {
+    this(registry, Limits.DEFAULT, new ExperimentCache(only));
+  }
+
+  private NodeHost(PluginRegistry registry, Limits limits, ExperimentCache workshops) {
     this.registry = registry.foundOnly();
     this.plugins = SharedSetup.plugins(registry);
     this.limits = limits;
-    this.workshops = new ExperimentCache(this.registry);
+    this.workshops = workshops;
     ScheduledThreadPoolExecutor one =
         new ScheduledThreadPoolExecutor(
             1, new ThreadFactoryBuilder().setNameFormat("node-timer-%d").setDaemon(true).build());

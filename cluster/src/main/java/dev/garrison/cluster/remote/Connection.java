@@ -8,8 +8,12 @@ import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.Outbox;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PieceSource;
+import dev.garrison.cluster.wire.RunningAverages;
+import dev.garrison.cluster.wire.proto.Averages;
+import dev.garrison.cluster.wire.proto.EvaluationAsked;
 import dev.garrison.cluster.wire.proto.FilePart;
 import dev.garrison.cluster.wire.proto.Open;
+import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.experiments.Parameters;
@@ -20,6 +24,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -42,7 +47,7 @@ final class Connection {
 
   private static final int END_SECONDS = 5;
 
-  private final ManagedChannel channel;
+  private final Optional<ManagedChannel> channel;
   private final ClientCall<Frame<ToNode>, Frame<ToServer>> call;
   private final Outbox<ToNode> outbox = new Outbox<>(new Line());
   private final AtomicInteger broadcasts = new AtomicInteger();
@@ -54,11 +59,23 @@ final class Connection {
    * @param traffic counts every byte
    */
   Connection(ManagedChannel channel, Traffic traffic) {
-    this.channel = channel;
+    this.channel = Optional.of(channel);
     this.call =
         channel.newCall(
             NodeMethod.TRAIN,
             CallOptions.DEFAULT.withOnReadyThreshold(AHEAD).withStreamTracerFactory(traffic));
+  }
+
+  /** A connection that the other end has dialled, and on which the run is open. */
+  Connection(ClientCall<Frame<ToNode>, Frame<ToServer>> call) {
+    this.channel = Optional.empty();
+    this.call = call;
+  }
+
+  /** Starts to receive. */
+  void start(Consumer<Frame<ToServer>> received, Consumer<End> ended) {
+    call.start(new Listener(received, ended), new Metadata());
+    call.request(1);
   }
 
   /**
@@ -70,8 +87,7 @@ final class Connection {
    */
   void start(
       Open open, ByteSource modelFile, Consumer<Frame<ToServer>> received, Consumer<End> ended) {
-    call.start(new Listener(received, ended), new Metadata());
-    call.request(1);
+    start(received, ended);
     outbox.send(ToNode.newBuilder().setOpen(open).build());
     outbox.send(
         LongStream.iterate(0, from -> from < open.getModelFile(), from -> from + PART)
@@ -134,9 +150,35 @@ final class Connection {
         });
   }
 
-  /** Sends an array after everything queued before; it must not be modified. */
-  void send(int onChannel, long step, float[] values) {
-    outbox.send(onChannel, step, PieceSource.of(values), values.length, () -> {});
+  /** Sends a model's running averages, if it has any. */
+  void sendAverages(Parameters model) {
+    float[] values = new float[model.state().map(Parameters::dimension).orElse(0)];
+    model.state().ifPresent(state -> state.copyTo(values));
+    for (ByteString some : RunningAverages.messages(values)) {
+      send(ToNode.newBuilder().setAverages(Averages.newBuilder().setValues(some)).build());
+    }
+  }
+
+  /** Requests an evaluation. Its parameters are no broadcast, so a step can queue behind them. */
+  void askEvaluation(long step, Parameters model) {
+    sendAverages(model);
+    send(
+        ToNode.newBuilder().setEvaluationAsked(EvaluationAsked.newBuilder().setStep(step)).build());
+    Parameters kept = model.retain();
+    outbox.send(PieceHeader.PARAMETERS, step, PieceSource.of(kept), kept.dimension(), kept::close);
+  }
+
+  /** Sends one vector of a worker's state; it must not be modified. */
+  void sendState(int onChannel, int worker, String name, float[] values) {
+    StateVector vector =
+        StateVector.newBuilder()
+            .setWorker(worker)
+            .setName(name)
+            .setLength(values.length)
+            .setChannel(onChannel)
+            .build();
+    send(ToNode.newBuilder().setStateVector(vector).build());
+    outbox.send(onChannel, 0, PieceSource.of(values), values.length, () -> {});
   }
 
   /** Whether everything queued has been handed to gRPC. */
@@ -159,9 +201,11 @@ final class Connection {
 
   /** Waits up to {@value #END_SECONDS} s until the channel has terminated. */
   void awaitEnd() {
-    channel.shutdownNow();
+    if (channel.isEmpty()) {
+      return;
+    }
     try {
-      channel.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+      channel.get().shutdownNow().awaitTermination(END_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -212,7 +256,7 @@ final class Connection {
     @Override
     public void onClose(Status status, Metadata trailers) {
       outbox.close(() -> {});
-      channel.shutdownNow();
+      channel.ifPresent(ManagedChannel::shutdownNow);
       ended.accept(
           new End(
               !cutBecause.isEmpty()

@@ -3,27 +3,25 @@ package dev.garrison.cluster.remote;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.io.ByteSource;
-import com.google.protobuf.ByteString;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.Backoff;
 import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.internal.InboundRoute;
+import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.PieceHeader;
-import dev.garrison.cluster.wire.PieceSource;
-import dev.garrison.cluster.wire.RunningAverages;
-import dev.garrison.cluster.wire.proto.Averages;
 import dev.garrison.cluster.wire.proto.Evaluated;
-import dev.garrison.cluster.wire.proto.EvaluationAsked;
 import dev.garrison.cluster.wire.proto.Open;
 import dev.garrison.cluster.wire.proto.StateAsked;
 import dev.garrison.cluster.wire.proto.StateRestored;
-import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToNode;
+import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.Reason;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Version;
 import dev.garrison.experiments.Parameters;
+import io.grpc.ClientCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +32,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The parameter server's link to one node. It reconnects with back-off whenever the connection
- * ends, and then restores the state of the node's workers. Any thread.
+ * ends, or waits until a site dials again, and then restores the state of the workers. Any thread.
  */
-final class NodeLink implements AutoCloseable {
+final class NodeLink implements InboundRoute.Link, AutoCloseable {
   /** Time for the node to answer the call, including network, TLS and HTTP/2 setup. */
   private static final Duration REACHED_WITHIN = Duration.ofSeconds(15);
 
@@ -148,10 +146,7 @@ final class NodeLink implements AutoCloseable {
     }
     state = State.CONNECTING;
     Connection next = new Connection(node.channel(), traffic);
-    NodeMessages reader =
-        new NodeMessages(receptions, open.getWorkerCount(), tallies, new Conversation(next));
-    connection = Optional.of(next);
-    inbox = Optional.of(reader);
+    NodeMessages reader = use(next);
     generation++;
     Open.Builder opening = open.toBuilder().setGeneration(generation);
     datagrams.ifPresent(port -> opening.setDatagrams(port.open()));
@@ -166,11 +161,35 @@ final class NodeLink implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
+  private NodeMessages use(Connection next) {
+    connection = Optional.of(next);
+    inbox =
+        Optional.of(
+            new NodeMessages(receptions, open.getWorkerCount(), tallies, new Conversation(next)));
+    return inbox.get();
+  }
+
+  @Override
+  public synchronized void attach(
+      ClientCall<Frame<ToNode>, Frame<ToServer>> call, boolean resumes) {
+    Connection next = new Connection(call);
+    next.start(use(next)::receive, this::ended);
+    state = State.READY;
+    if (resumes && !memory.isEmpty()) {
+      sendMemory();
+    }
+    timer.execute(listener::changed);
+  }
+
   /**
    * Connects in the background; if there is no address, memory or thread for that now, tries again
    * later.
    */
   void dial() {
+    if (node instanceof InboundRoute inbound) {
+      inbound.bind(this);
+      return;
+    }
     try {
       connect();
     } catch (RuntimeException | Error e) {
@@ -192,6 +211,9 @@ final class NodeLink implements AutoCloseable {
     }
     inbox.orElseThrow().allow(ROOM * receptions.size() * proposalBytes());
     expectTaken(0);
+    if (node instanceof InboundRoute inbound && inbound.needsAverages()) {
+      connection.orElseThrow().sendAverages(what.parameters());
+    }
     parameters.send(what, workers, connection.orElseThrow());
     return true;
   }
@@ -222,25 +244,21 @@ final class NodeLink implements AutoCloseable {
 
   /** Requests an evaluation; returns false if the node is not ready or is busy. */
   synchronized boolean askEvaluation(long step, Parameters at) {
-    if (!canTake()) {
+    if (!isReady() || !connection.orElseThrow().isSent()) {
       return false;
     }
-    at.state().ifPresent(this::sendAverages);
-    EvaluationAsked asked = EvaluationAsked.newBuilder().setStep(step).build();
     inbox.orElseThrow().allow(0);
-    connection.orElseThrow().send(ToNode.newBuilder().setEvaluationAsked(asked).build());
-    expectTaken(0);
-    connection.orElseThrow().send(step, at, PieceSource.of(at));
-    return true;
+    return askScores(step, at);
   }
 
-  private void sendAverages(Parameters state) {
-    float[] values = new float[state.dimension()];
-    state.copyTo(values);
-    for (ByteString some : RunningAverages.messages(values)) {
-      Averages message = Averages.newBuilder().setValues(some).build();
-      connection.orElseThrow().send(ToNode.newBuilder().setAverages(message).build());
+  @Override
+  public synchronized boolean askScores(long step, Parameters at) {
+    if (!isReady()) {
+      return false;
     }
+    expectTaken(0);
+    connection.orElseThrow().askEvaluation(step, at);
+    return true;
   }
 
   /**
@@ -304,18 +322,7 @@ final class NodeLink implements AutoCloseable {
     expectTaken(memoryBytes());
     for (int worker : receptions.keySet()) {
       StateNames.unprefix("worker" + worker, memory)
-          .forEach(
-              (name, values) -> {
-                StateVector vector =
-                    StateVector.newBuilder()
-                        .setWorker(worker)
-                        .setName(name)
-                        .setLength(values.length)
-                        .setChannel(memoryChannel())
-                        .build();
-                to.send(ToNode.newBuilder().setStateVector(vector).build());
-                to.send(memoryChannel(), 0, values);
-              });
+          .forEach((name, values) -> to.sendState(memoryChannel(), worker, name, values));
     }
     to.send(ToNode.newBuilder().setStateRestored(StateRestored.getDefaultInstance()).build());
   }
@@ -374,8 +381,10 @@ final class NodeLink implements AutoCloseable {
     }
     if (state != State.CLOSED) {
       state = State.DOWN;
-      reports.down(end.reason());
-      timer.schedule(this::dial, backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+      if (!(node instanceof InboundRoute)) {
+        reports.down(end.reason());
+        timer.schedule(this::dial, backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+      }
     }
   }
 

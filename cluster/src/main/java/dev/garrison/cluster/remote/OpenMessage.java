@@ -4,11 +4,9 @@ import com.google.common.io.ByteSource;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.WorkerSettings;
+import dev.garrison.cluster.internal.PluginMessages;
 import dev.garrison.cluster.wire.NodeMethod;
-import dev.garrison.cluster.wire.proto.Argument;
 import dev.garrison.cluster.wire.proto.Open;
-import dev.garrison.cluster.wire.proto.Plugin;
-import dev.garrison.core.PluginSpec;
 import java.util.Collection;
 
 /**
@@ -32,7 +30,7 @@ record OpenMessage(Open open, ByteSource modelFile) {
         Open.newBuilder()
             .setProtocol(NodeMethod.PROTOCOL)
             .setSession(session)
-            .setExperiment(plugin(run.experiment()))
+            .setExperiment(PluginMessages.of(run.experiment()))
             .addAllWorkers(hosted.stream().sorted().toList())
             .setWorkerCount(workers.count())
             .addAllSilent(workers.silent())
@@ -48,20 +46,12 @@ record OpenMessage(Open open, ByteSource modelFile) {
             .setL2(run.replica().l2())
             .setDimension(run.dimension())
             .setStateSize(run.stateSize())
-            .setCodec(plugin(run.codec().spec()))
+            .setCodec(PluginMessages.of(run.codec().spec()))
             .setKeeps(run.codec().codec().packsSigns())
             .setData(run.setup().data().toJson().toString())
             .putAllPlugins(run.setup().plugins())
             .setModelFile(modelFile.sizeIfKnown().or(0L));
-    workers.localAttack().ifPresent(attack -> open.setLocalAttack(plugin(attack)));
+    workers.localAttack().ifPresent(attack -> open.setLocalAttack(PluginMessages.of(attack)));
     return new OpenMessage(open.buildPartial(), modelFile);
-  }
-
-  private static Plugin plugin(PluginSpec spec) {
-    Plugin.Builder plugin = Plugin.newBuilder().setName(spec.name());
-    spec.args()
-        .forEach(
-            (key, value) -> plugin.addArguments(Argument.newBuilder().setKey(key).setValue(value)));
-    return plugin.build();
   }
 }

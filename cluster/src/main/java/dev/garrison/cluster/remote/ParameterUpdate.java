@@ -34,6 +34,10 @@ final class ParameterUpdate {
     this.change = whole ? Optional.empty() : request.change();
   }
 
+  Parameters parameters() {
+    return request.parameters();
+  }
+
   long step() {
     return request.step();
   }

@@ -2,11 +2,14 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.Waiting;
+import dev.garrison.cluster.internal.InboundRoute;
+import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.UserException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -73,9 +76,27 @@ final class Readiness {
     return links.stream().filter(NodeLink::isReady).mapToInt(l -> l.receptions().size()).sum();
   }
 
+  /** Names the sites that have not answered this step; empty if the workers are on nodes. */
+  Optional<String> sites() {
+    String awaited =
+        links.stream()
+            .filter(link -> link.node() instanceof InboundRoute)
+            .filter(
+                link -> !link.receptions().values().stream().allMatch(ProposalReceiver::isSettled))
+            .map(link -> link.node().toString())
+            .collect(Collectors.joining(", "));
+    return awaited.isEmpty()
+        ? Optional.empty()
+        : Optional.of("waiting for " + PeerText.clean(awaited));
+  }
+
   /** Describes how many nodes are ready and which are missing. */
   @Override
   public String toString() {
+    return sites().orElseGet(this::nodes);
+  }
+
+  private String nodes() {
     List<String> missing =
         links.stream().filter(link -> !link.isReady()).map(link -> link.node().toString()).toList();
     int most = Math.min(MOST_NAMED, missing.size());

@@ -268,7 +268,12 @@ public final class RemotePool implements WorkerPool {
     ask(announcement);
     awaitAnswers(System.nanoTime() + most);
     if (!isEnough(least) && !stopAsked.getAsBoolean()) {
-      LOG.warn("step {}: {} proposals, {} are needed; waiting", step, board.proposals(), least);
+      LOG.warn(
+          "step {}: {} proposals, {} are needed; {}",
+          step,
+          board.proposals(),
+          least,
+          readiness.sites().orElse("waiting"));
     }
     Waiting waiting = new Waiting(longestWait);
     while (!isEnough(least) && !stopAsked.getAsBoolean()) {
@@ -468,6 +473,15 @@ public final class RemotePool implements WorkerPool {
   @Override
   public void restore(Map<String, float[]> state) {
     memories.restore(state);
+  }
+
+  /** Also drops its proposal, if one waits for an asynchronous step. */
+  @Override
+  public void forget(int worker) {
+    memories.forget(worker);
+    Optional.ofNullable(receptions.get(worker))
+        .flatMap(ProposalReceiver::takeArrived)
+        .ifPresent(answer -> rows.give(answer.proposal()));
   }
 
   @Override

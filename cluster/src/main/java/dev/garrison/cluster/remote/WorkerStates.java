@@ -2,6 +2,7 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.core.StateNames;
 import java.time.Duration;
@@ -93,6 +94,13 @@ final class WorkerStates {
       }
     }
     remember(Map.copyOf(state), true);
+  }
+
+  /** Drops a worker's last known state. */
+  void forget(int worker) {
+    remember(
+        Map.copyOf(Maps.filterKeys(latest, name -> !name.startsWith("worker" + worker + "/"))),
+        false);
   }
 
   private void checkMomentum(int worker, Map<String, float[]> state) {

@@ -117,7 +117,7 @@ public final class CertificateAuthority {
     KeyPair keys = newKeys(random);
     return new Credentials(
         certificate(),
-        certificateOf(slot, keys.getPublic(), from, until),
+        certificateOf(slot, keys.getPublic(), from, until, true),
         Pem.privateKey(keys.getPrivate()));
   }
 
@@ -131,10 +131,25 @@ public final class CertificateAuthority {
   public String certify(TaskId slot, String request) {
     Instant from = Instant.now().minus(EARLIER);
     return Enrolment.answer(
-        certificate(), certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY)));
+        certificate(),
+        certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY), true));
   }
 
-  private String certificateOf(TaskId slot, PublicKey key, Instant from, Instant until) {
+  /**
+   * Certifies a key for a year, for dialling only. A client that checks no slot, but only what TLS
+   * libraries do, cannot then take its owner for a server.
+   *
+   * @param request as of {@link Enrolment#request}
+   * @return the certificate, PEM
+   * @throws IllegalArgumentException if the request is no key
+   */
+  public String certifyClient(TaskId slot, String request, Instant now) {
+    Instant from = now.minus(EARLIER);
+    return certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY), false);
+  }
+
+  private String certificateOf(
+      TaskId slot, PublicKey key, Instant from, Instant until, boolean serves) {
     X500Name issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     X509v3CertificateBuilder builder =
         builder(issuer, name(cluster + " node"), from, until, key, random);
@@ -147,13 +162,17 @@ public final class CertificateAuthority {
           Extension.extendedKeyUsage,
           false,
           new ExtendedKeyUsage(
-              new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
+              serves
+                  ? new KeyPurposeId[] {
+                    KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
+                  }
+                  : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}));
       builder.addExtension(
           Extension.subjectAlternativeName,
           false,
           new GeneralNames(
               new GeneralName[] {
-                new GeneralName(GeneralName.dNSName, Identity.DNS_NAME),
+                new GeneralName(GeneralName.dNSName, serves ? Identity.DNS_NAME : "client.invalid"),
                 new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri())
               }));
       builder.addExtension(

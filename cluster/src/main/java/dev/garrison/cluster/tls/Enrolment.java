@@ -26,6 +26,11 @@ public final class Enrolment {
     return Base64.getEncoder().encodeToString(keys.getPublic().getEncoded());
   }
 
+  /** The private key, PEM, for an owner that must survive a restart. */
+  public String privateKey() {
+    return Pem.privateKey(keys.getPrivate());
+  }
+
   /**
    * Completes the credentials.
    *

@@ -2,8 +2,10 @@ package dev.garrison.cluster.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.io.MoreFiles;
 import com.sun.security.auth.module.UnixSystem;
 import dev.garrison.core.UserException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -53,6 +55,19 @@ public record PrivateFolder(Path path, long owner) {
       Files.createDirectories(path, attributes("rwx------"));
     }
     check(path);
+  }
+
+  /** Like {@link #create}, and makes an empty folder private first. */
+  public void adopt() throws IOException {
+    if (POSIX && Files.isDirectory(path) && MoreFiles.listFiles(path).isEmpty()) {
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+    }
+    create();
+  }
+
+  /** Keeps other processes out until the result is closed. One thread of a process at a time. */
+  public Closeable exclusive() throws IOException {
+    return lock()::close;
   }
 
   /** Creates the folder if necessary, and waits until no other process holds the lock. */

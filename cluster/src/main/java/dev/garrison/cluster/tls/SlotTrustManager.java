@@ -133,7 +133,7 @@ final class SlotTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  private static X509ExtendedTrustManager trusting(X509Certificate authority) {
+  static X509ExtendedTrustManager trusting(X509Certificate authority) {
     try {
       KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
       anchors.load(null, null);

@@ -14,10 +14,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
 
 /**
  * TLS 1.3 with certificates on both sides, with BoringSSL if it is available and the JDK's
@@ -82,6 +84,37 @@ public final class TlsContexts {
     }
   }
 
+  /** The context of a server that also lets clients without a certificate connect, to enrol. */
+  public static SslContext enrolling(Credentials own) throws SSLException {
+    return finish(
+        SslContextBuilder.forServer(stream(own.certificate()), stream(own.privateKey()))
+            .clientAuth(ClientAuth.OPTIONAL),
+        SlotTrustManager.trusting(own.authorityCertificate()),
+        provider());
+  }
+
+  /**
+   * The context of a client whose authority certifies only one server.
+   *
+   * @param own empty before the client has enrolled
+   */
+  public static SslContext trusting(X509Certificate authority, Optional<Credentials> own)
+      throws SSLException {
+    SslContextBuilder builder = SslContextBuilder.forClient();
+    own.ifPresent(
+        some -> builder.keyManager(stream(some.certificate()), stream(some.privateKey())));
+    return finish(builder, SlotTrustManager.trusting(authority), provider());
+  }
+
+  /**
+   * Reads a certificate's PEM form.
+   *
+   * @throws IllegalArgumentException if the text is not one certificate
+   */
+  public static X509Certificate certificate(String pem) {
+    return Pem.certificate("certificate", pem);
+  }
+
   /** The slot that the certificate at the other end of a connection names. */
   public static TaskId slot(SSLSession session) {
     try {
@@ -92,7 +125,7 @@ public final class TlsContexts {
   }
 
   private static SslContext finish(
-      SslContextBuilder builder, SlotTrustManager trust, SslProvider provider) throws SSLException {
+      SslContextBuilder builder, TrustManager trust, SslProvider provider) throws SSLException {
     SslContext context =
         GrpcSslContexts.configure(builder, provider)
             .protocols("TLSv1.3")

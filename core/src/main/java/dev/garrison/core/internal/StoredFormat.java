@@ -23,7 +23,9 @@ public enum StoredFormat {
   /** A step's recorded proposals, marked by the last byte of the magic number. */
   PROPOSALS(1),
   /** A schema's JSON. */
-  SCHEMA(1);
+  SCHEMA(1),
+  /** A federation's list of sites, an invitation, a site's home, and a run's {@code sites.json}. */
+  SITES(1);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

@@ -1,7 +1,10 @@
 package dev.garrison.experiments.bundled;
 
 import dev.garrison.core.Arg;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.datasets.Split;
 import java.util.Optional;
 
 /**
@@ -36,5 +39,16 @@ public record Options(
   public Options(
       int batchSize, int evalBatchSize, Optional<PluginSpec> model, PluginSpec partition) {
     this(batchSize, evalBatchSize, model, partition, Optional.empty());
+  }
+
+  /**
+   * Builds the chosen model, with the chosen objective.
+   *
+   * @param experiment its name, for messages
+   * @throws dev.garrison.core.UserException if they are unknown or do not fit the data
+   */
+  public Model modelFor(String experiment, Split data, PluginRegistry registry) {
+    return new DatasetExperiment(
+        experiment, model.orElseThrow().name(), this, registry, () -> data) {}.model();
   }
 }

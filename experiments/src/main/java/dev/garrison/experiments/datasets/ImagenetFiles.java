@@ -88,6 +88,35 @@ public final class ImagenetFiles {
     return EncodedImageDataset.split(found.train(), found.test(), found.classes(), side, folder);
   }
 
+  /**
+   * Finds images in class folders, which may be only some of the classes.
+   *
+   * @param classes names by number
+   * @throws UserException if a folder is none of them
+   */
+  public static Split ofClasses(Path folder, ImmutableList<String> classes, int side) {
+    return EncodedImageDataset.split(
+        among(folder.resolve("train"), classes),
+        among(folder.resolve("val"), classes),
+        classes.size(),
+        side,
+        folder);
+  }
+
+  private static FolderImages among(Path root, ImmutableList<String> classes) {
+    if (!Files.isDirectory(root) || FolderImages.folders(root).isEmpty()) {
+      throw new UserException(
+          root + ": has no class folders; put the images in train/CLASS and val/CLASS");
+    }
+    for (String name : FolderImages.folders(root)) {
+      if (!classes.contains(name)) {
+        throw new UserException(
+            root.resolve(name) + ": is not a class of the schema; rename or remove the folder");
+      }
+    }
+    return FolderImages.list(root, classes);
+  }
+
   private static Found find(String subject, Path folder) {
     Path inner = folder.resolve("train");
     ImmutableList<String> names =

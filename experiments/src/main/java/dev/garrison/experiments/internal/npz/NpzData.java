@@ -6,10 +6,13 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Scaling;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiFunction;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -36,6 +39,26 @@ public record NpzData(Split split, ImmutableList<String> classes) {
     if (task == CsvChoices.Task.REGRESSION && classes.isPresent()) {
       throw new UserException("npz: task:regression has no classes; leave one of the two out");
     }
+    return load(
+        file,
+        (train, test) -> NpzLabels.read(train, test, task, classes),
+        task == CsvChoices.Task.AUTO && classes.isEmpty());
+  }
+
+  /** Reads a file whose targets a schema describes. It may lack classes. */
+  public static NpzData load(Path file, Label label) {
+    if (label instanceof Label.Classes classes) {
+      return load(file, (train, test) -> NpzLabels.among(classes.names(), train, test), false);
+    } else if (!((Label.Value) label).scaling().equals(Scaling.NONE)) {
+      throw new UserException(
+          file
+              + ": the schema scales its targets, and arrays are read as they are; use data that it describes");
+    }
+    return load(file, CsvChoices.Task.REGRESSION, OptionalInt.empty());
+  }
+
+  private static NpzData load(
+      Path file, BiFunction<NpyArray, NpyArray, NpzLabels> reader, boolean guessed) {
     try (NpzFile npz = NpzFile.open(file)) {
       NpyArray xTrain = npz.array("x_train");
       NpyArray yTrain = npz.array("y_train");
@@ -50,7 +73,7 @@ public record NpzData(Split split, ImmutableList<String> classes) {
           values(xTrain) * NpzDataset.bytesPerValue(xTrain)
               + values(xTest) * NpzDataset.bytesPerValue(xTest)
               + (values(yTrain) + values(yTest)) * Float.BYTES);
-      NpzLabels labels = NpzLabels.read(yTrain, yTest, task, classes);
+      NpzLabels labels = reader.apply(yTrain, yTest);
       if (labels.perExample() > 1 && labels.perExample() != xTrain.rowShape().get(0)) {
         throw yTrain.error(
             "has %d values per example; expected one, a one-hot row, or a class for each of the %d positions of x_train"
@@ -61,7 +84,7 @@ public record NpzData(Split split, ImmutableList<String> classes) {
               new NpzDataset(xTrain, labels, 0),
               new NpzDataset(xTest, labels, xTrain.rows()),
               Optional.of(file));
-      if (task == CsvChoices.Task.AUTO && classes.isEmpty()) {
+      if (guessed) {
         LOG.info("npz: y_train is read as {}", meaning(yTrain, labels));
       }
       List<String> unused =

@@ -1,10 +1,12 @@
 package dev.garrison.experiments.internal.npz;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.datasets.CsvChoices;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -60,6 +62,37 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
             values,
             task == CsvChoices.Task.CLASSIFICATION || count.isPresent() || width > 1,
             count);
+  }
+
+  /** Reads names, whole numbers or one-hot rows, each of which must be one of some classes. */
+  static NpzLabels among(ImmutableList<String> classes, NpyArray train, NpyArray test) {
+    if (train.rowSize() > 1) {
+      NpzLabels numbered =
+          read(train, test, CsvChoices.Task.CLASSIFICATION, OptionalInt.of(classes.size()));
+      return new NpzLabels(numbered.values(), numbered.perExample(), classes);
+    }
+    Map<String, Integer> numbers = new HashMap<>();
+    IntStream.range(0, classes.size()).forEach(k -> numbers.putIfAbsent(classes.get(k), k));
+    float[] values = new float[train.rows() + test.rows()];
+    for (int row = 0; row < values.length; row++) {
+      NpyArray array = row < train.rows() ? train : test;
+      String name = array.type().isText() ? array.readText() : readNumber(array);
+      if (!numbers.containsKey(name)) {
+        throw array.error(
+            "\"%s\" is not a class of the schema; correct or remove its examples"
+                .formatted(Escape.excerpt(name)));
+      }
+      values[row] = numbers.get(name).floatValue();
+    }
+    return new NpzLabels(values, 1, classes);
+  }
+
+  private static String readNumber(NpyArray array) {
+    float[] value = new float[1];
+    array.read(value, 0);
+    return value[0] == Math.rint(value[0])
+        ? Long.toString((long) value[0])
+        : Float.toString(value[0]);
   }
 
   private static NpzLabels numeric(

@@ -1,0 +1,94 @@
+package dev.garrison.cluster.internal.federation;
+
+import com.google.common.base.Preconditions;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import com.google.common.net.HostAndPort;
+import com.google.gson.JsonObject;
+import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.cluster.tls.TlsContexts;
+import dev.garrison.cluster.wire.PeerText;
+import dev.garrison.core.NodeAddresses;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.internal.UserText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+
+/**
+ * What a site needs to find the server, to recognize it, and to enrol once.
+ *
+ * @param authority its certificate, PEM
+ * @param token a secret, which {@link #toString} leaves out
+ */
+public record Invitation(
+    String name, HostAndPort address, String authority, String token, Instant expires) {
+  /**
+   * Reads an invitation's file.
+   *
+   * @throws UserException if it is something else
+   */
+  public static Invitation read(Path file) {
+    String text = UserText.readAll(file);
+    if (!UserJson.beginsAsObject(text) || !text.contains("token")) {
+      throw new UserException(
+          file + ": is not an invitation; name the file that garrison site invite wrote");
+    }
+    UserJson json = SiteFiles.parse(file, text);
+    Invitation read =
+        new Invitation(
+            PeerText.clean(json.get("name").text()),
+            address(json.get("address")),
+            json.get("authority").text(),
+            json.get("token").text(),
+            SiteFiles.instant(json.get("expires")));
+    try {
+      Preconditions.checkArgument(read.fingerprint().equals(json.get("fingerprint").text()));
+    } catch (IllegalArgumentException e) {
+      throw new UserException(
+          file
+              + ": its authority is damaged, or does not have its fingerprint; ask for the file again",
+          e);
+    }
+    return read;
+  }
+
+  static HostAndPort address(UserJson value) {
+    try {
+      return NodeAddresses.parse(value.text());
+    } catch (UserException e) {
+      throw value.expected("HOST:PORT").because(e);
+    }
+  }
+
+  /** The SHA-256 of the authority's certificate, for people to compare. */
+  public String fingerprint() {
+    try {
+      return Hashing.sha256().hashBytes(TlsContexts.certificate(authority).getEncoded()).toString();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("was read from its encoding", e);
+    }
+  }
+
+  /** Writes a file that only its owner can read. */
+  public void write(Path file) throws IOException {
+    JsonObject json = StoredFormat.SITES.newObject();
+    json.addProperty("name", name);
+    json.addProperty("address", address.toString());
+    json.addProperty("fingerprint", fingerprint());
+    json.addProperty("token", token);
+    json.addProperty("expires", expires.toString());
+    json.addProperty("authority", authority);
+    MoreFiles.createParentDirectories(file);
+    new PrivateFolder(file.toAbsolutePath().getParent())
+        .writeText(file.getFileName().toString(), SiteFiles.text(json));
+  }
+
+  @Override
+  public String toString() {
+    return "invitation of " + name;
+  }
+}

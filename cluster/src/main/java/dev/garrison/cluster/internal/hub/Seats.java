@@ -1,0 +1,184 @@
+package dev.garrison.cluster.internal.hub;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Floats;
+import dev.garrison.cluster.internal.federation.Member;
+import dev.garrison.cluster.internal.federation.SiteFiles;
+import dev.garrison.cluster.internal.federation.Tenure;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Who sits where in one run, and who did. Calls nobody while it holds its lock. Any thread. */
+final class Seats {
+  private static final String TENURES = "seats/tenures";
+  private static final String VACATED = "seats/vacated";
+
+  private final int count;
+  private final SortedMap<Integer, Tenure> held = new TreeMap<>();
+  private final List<Tenure> former = new ArrayList<>();
+
+  /** Seats whose former holder's state the training loop has yet to drop. */
+  private final Set<Integer> vacated = new TreeSet<>();
+
+  private List<Member> active = List.of();
+  private long step;
+
+  Seats(int count) {
+    this.count = count;
+  }
+
+  /** Sets who may sit, in the order of invitation, and ends the tenures of all others. */
+  synchronized void admit(List<Member> members) {
+    active = members;
+    Set<String> ids = members.stream().map(Member::tokenHash).collect(Collectors.toSet());
+    for (Tenure tenure : List.copyOf(held.values())) {
+      if (!ids.contains(tenure.member())) {
+        former.add(held.remove(tenure.seat()).ended(step));
+        vacated.add(tenure.seat());
+      }
+    }
+  }
+
+  /**
+   * The seat that a member has, or would get now. The k-th member without a seat gets the k-th free
+   * one, so seats follow the order of invitation, whatever the order of arrival.
+   */
+  synchronized OptionalInt offer(Member member) {
+    for (Tenure tenure : held.values()) {
+      if (tenure.member().equals(member.tokenHash())) {
+        return OptionalInt.of(tenure.seat());
+      }
+    }
+    long before = unseated().stream().filter(other -> other.number() < member.number()).count();
+    return Streams.findLast(free().limit(before + 1));
+  }
+
+  private IntStream free() {
+    return IntStream.range(0, count).filter(seat -> !held.containsKey(seat));
+  }
+
+  private List<Member> unseated() {
+    Set<String> seated = held.values().stream().map(Tenure::member).collect(Collectors.toSet());
+    return active.stream().filter(member -> !seated.contains(member.tokenHash())).toList();
+  }
+
+  /**
+   * Seats a member where {@link #offer} says; returns whether the seat's stored state is its own.
+   */
+  synchronized boolean take(int seat, Member member, long examples) {
+    Tenure first =
+        new Tenure(
+            member.name(),
+            member.tokenHash(),
+            seat,
+            step,
+            OptionalLong.empty(),
+            true,
+            examples,
+            Optional.empty());
+    return held.put(seat, held.getOrDefault(seat, first).with(true, examples)) != null
+        && !vacated.contains(seat);
+  }
+
+  synchronized void left(int seat) {
+    held.computeIfPresent(seat, (same, tenure) -> tenure.with(false, tenure.examples()));
+  }
+
+  synchronized void scored(int seat, Tenure.Scores scores) {
+    held.computeIfPresent(seat, (same, tenure) -> tenure.scored(scores));
+  }
+
+  /** Notes how many steps are made. */
+  synchronized void at(long made) {
+    step = made;
+  }
+
+  synchronized List<Integer> vacated() {
+    return List.copyOf(vacated);
+  }
+
+  synchronized void cleared(int seat) {
+    vacated.remove(seat);
+  }
+
+  synchronized long[] claims() {
+    long[] claims = new long[count];
+    held.forEach((seat, tenure) -> claims[seat] = Math.max(1, tenure.examples()));
+    return claims;
+  }
+
+  synchronized long present() {
+    return held.values().stream().filter(Tenure::present).count();
+  }
+
+  /** The names of the sites that have a seat, or would get one, and are not connected. */
+  synchronized List<String> absent() {
+    return Stream.concat(
+            held.values().stream().filter(tenure -> !tenure.present()).map(Tenure::name),
+            unseated().stream().limit(count - held.size()).map(Member::name))
+        .toList();
+  }
+
+  /** Who has a seat or is expected in it, for messages. */
+  synchronized String describe(int seat) {
+    return Optional.ofNullable(held.get(seat))
+        .map(Tenure::name)
+        .or(
+            () ->
+                unseated().stream()
+                    .skip(free().filter(other -> other < seat).count())
+                    .findFirst()
+                    .map(Member::name))
+        .map(name -> "site " + name)
+        .orElse("empty seat " + seat);
+  }
+
+  /** The text of {@code sites.json}. */
+  synchronized String text() {
+    return Tenure.text(
+        Stream.concat(held.values().stream(), former.stream()).toList(),
+        Lists.transform(unseated(), Member::name));
+  }
+
+  /** Checkpoints hold only floats, so the text takes one for each byte. */
+  synchronized Map<String, float[]> state() {
+    float[] flags = new float[count];
+    vacated.forEach(seat -> flags[seat] = 1);
+    return Map.of(TENURES, Floats.toArray(Bytes.asList(text().getBytes(UTF_8))), VACATED, flags);
+  }
+
+  /** Restores the seats; returns the rest of the state. A rehearsal's state has no seats. */
+  synchronized Map<String, float[]> restore(Map<String, float[]> state) {
+    if (state.containsKey(TENURES)) {
+      String text = new String(Bytes.toArray(Floats.asList(state.get(TENURES))), UTF_8);
+      for (Tenure tenure : Tenure.all(SiteFiles.parse(Path.of(TENURES), text))) {
+        if (tenure.until().isPresent()) {
+          former.add(tenure);
+        } else if (tenure.seat() < count) {
+          held.put(tenure.seat(), tenure.with(false, tenure.examples()));
+        }
+      }
+      float[] flags = Arrays.copyOf(state.get(VACATED), count);
+      IntStream.range(0, count).filter(seat -> flags[seat] > 0).forEach(vacated::add);
+    }
+    return Maps.filterKeys(state, name -> !name.startsWith("seats/"));
+  }
+}

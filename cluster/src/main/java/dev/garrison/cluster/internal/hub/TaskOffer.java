@@ -1,0 +1,97 @@
+package dev.garrison.cluster.internal.hub;
+
+import com.google.common.collect.Lists;
+import com.google.common.io.ByteSource;
+import com.google.protobuf.ByteString;
+import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.internal.federation.SiteMethods;
+import dev.garrison.cluster.internal.proto.Task;
+import dev.garrison.cluster.internal.proto.Tensor;
+import dev.garrison.cluster.wire.FrameMarshaller;
+import dev.garrison.cluster.wire.proto.FilePart;
+import dev.garrison.cluster.wire.proto.ToNode;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.sites.SiteRecipe;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What the server asks each site to train.
+ *
+ * @param task without a seat
+ * @param files the schema, then the graph
+ */
+record TaskOffer(Task task, ByteString files) {
+  private static final int PART = 1 << 17;
+
+  /** Room in the task's frame for a seat and a certificate. */
+  private static final int RESERVE = 4096;
+
+  static TaskOffer of(RunSetup run, Federated experiment) throws IOException {
+    Task.Builder task =
+        Task.newBuilder()
+            .setProtocol(SiteMethods.PROTOCOL)
+            .setSeats(run.workers().count())
+            .setDimension(run.dimension())
+            .setStateSize(run.stateSize())
+            .setCodec(run.codec().spec().toString())
+            .setSeed(run.workers().seed().value())
+            .setWorkerMomentum(run.workers().momentum())
+            .setWorkerClip(run.workers().clip())
+            .setL1(run.replica().l1())
+            .setL2(run.replica().l2())
+            .setWorkerThreads(run.replica().workerThreads());
+    if (experiment.recipe().isEmpty()) {
+      DataShape shape = experiment.train().shape();
+      experiment.model().weights(shape).forEach(weight -> task.addTensors(tensor(weight)));
+      experiment
+          .model()
+          .state(shape)
+          .forEach(weight -> task.addTensors(tensor(weight).setState(true)));
+      if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+        throw new UserException(
+            "the tensors' names and shapes exceed the limit of 252 KiB; shorten the names");
+      }
+      return new TaskOffer(task.build(), ByteString.EMPTY);
+    }
+    SiteRecipe recipe = experiment.recipe().get();
+    ByteString schema = ByteString.copyFromUtf8(recipe.schema().toJson());
+    ByteString graph = ByteString.copyFrom(recipe.graph().orElse(ByteSource.empty()).read());
+    task.setModel(recipe.model().map(PluginSpec::toString).orElse(""))
+        .setObjective(recipe.objective().map(PluginSpec::toString).orElse(""))
+        .setBatchSize(recipe.batchSize())
+        .setEvalBatchSize(recipe.evalBatchSize())
+        .setSchemaLength(schema.size())
+        .setGraphLength(graph.size());
+    return new TaskOffer(task.build(), schema.concat(graph));
+  }
+
+  private static Tensor.Builder tensor(Weight weight) {
+    return Tensor.newBuilder()
+        .setName(weight.name())
+        .addAllShape(Lists.transform(weight.shape(), Integer::longValue));
+  }
+
+  /** The messages for one site, each made when it is sent. */
+  Iterator<ToNode> messages(int seat, String certificate) {
+    return Stream.concat(
+            Stream.of(
+                ToNode.newBuilder()
+                    .setTask(task.toBuilder().setSeat(seat).setCertificate(certificate))
+                    .build()),
+            IntStream.iterate(0, from -> from < files.size(), from -> from + PART)
+                .mapToObj(from -> files.substring(from, Math.min(files.size(), from + PART)))
+                .map(
+                    part ->
+                        ToNode.newBuilder()
+                            .setFilePart(FilePart.newBuilder().setContents(part))
+                            .build()))
+        .iterator();
+  }
+}

@@ -1,0 +1,94 @@
+package dev.garrison.cluster.internal.site;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Preconditions;
+import com.google.common.base.Splitter;
+import com.google.common.net.HostAndPort;
+import dev.garrison.core.UserException;
+import io.grpc.HttpConnectProxiedSocketAddress;
+import io.grpc.ProxiedSocketAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.URLDecoder;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A proxy that tunnels with HTTP's CONNECT, and so sees only TLS. Immutable. */
+public final class HttpProxy {
+  private static final Pattern FORM =
+      Pattern.compile("(?:http://)?(?:([^:/]*):([^/]*)@)?([^/@]+)/?");
+
+  private final HostAndPort address;
+  private final Optional<String> user;
+  private final Optional<String> password;
+
+  /**
+   * Reads {@code http://[USER:PASSWORD@]HOST:PORT}.
+   *
+   * @param source names the text in messages, which never repeat it
+   */
+  public HttpProxy(String source, String text) {
+    Matcher form = FORM.matcher(text);
+    try {
+      Preconditions.checkArgument(form.matches());
+      address = HostAndPort.fromString(form.group(3)).withDefaultPort(80);
+      user = decoded(form.group(1));
+      password = decoded(form.group(2));
+    } catch (IllegalArgumentException e) {
+      throw new UserException(
+          source + ": expected http://HOST:PORT or http://USER:PASSWORD@HOST:PORT", e);
+    }
+  }
+
+  private static Optional<String> decoded(String part) {
+    return Optional.ofNullable(part)
+        .map(text -> URLDecoder.decode(text.replace("+", "%2B"), UTF_8));
+  }
+
+  /** The proxy in {@code https_proxy}, unless {@code no_proxy} lists the host or its domain. */
+  public static Optional<HttpProxy> of(Map<String, String> environment, String host) {
+    boolean exempt =
+        Splitter.on(',')
+            .trimResults()
+            .omitEmptyStrings()
+            .splitToStream(Ascii.toLowerCase(variable(environment, "no_proxy").orElse("")))
+            .anyMatch(
+                entry ->
+                    entry.equals("*")
+                        || ("." + Ascii.toLowerCase(host))
+                            .endsWith(entry.replaceFirst("^\\*?\\.?", ".")));
+    return exempt
+        ? Optional.empty()
+        : variable(environment, "https_proxy").map(text -> new HttpProxy("https_proxy", text));
+  }
+
+  private static Optional<String> variable(Map<String, String> environment, String name) {
+    return Stream.of(name, Ascii.toUpperCase(name))
+        .map(key -> environment.getOrDefault(key, ""))
+        .filter(value -> !value.isEmpty())
+        .findFirst();
+  }
+
+  /** The way to a target, whose name the proxy looks up. */
+  ProxiedSocketAddress to(SocketAddress target) throws IOException {
+    return HttpConnectProxiedSocketAddress.newBuilder()
+        .setProxyAddress(
+            new InetSocketAddress(InetAddress.getByName(address.getHost()), address.getPort()))
+        .setTargetAddress((InetSocketAddress) target)
+        .setUsername(user.orElse(null))
+        .setPassword(password.orElse(null))
+        .build();
+  }
+
+  @Override
+  public String toString() {
+    return address.toString();
+  }
+}

@@ -1,0 +1,24 @@
+package dev.garrison.experiments.internal.sites;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.datasets.Split;
+import java.util.Optional;
+
+/** An experiment whose training examples belong to sites. */
+public interface Federated extends Experiment {
+  /** What a site needs to build the model; empty if each brings its own code. */
+  default Optional<SiteRecipe> recipe() {
+    return Optional.empty();
+  }
+
+  /** The server's own examples, if it has any. Their test part is {@link #test}. */
+  default Optional<Split> serverData() {
+    return Optional.empty();
+  }
+
+  /** Each site's examples, if this process rehearses the federation. */
+  default ImmutableList<Split> rehearsed() {
+    return ImmutableList.of();
+  }
+}

@@ -1,0 +1,140 @@
+package dev.garrison.experiments.internal.sites;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.datasets.ImagenetFiles;
+import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.npz.NpzData;
+import dev.garrison.experiments.schema.ArrayInputs;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads one party's examples by a federation's schema. Its errors may quote them. */
+public final class SiteData {
+  private static final ImmutableSet<String> OF_THE_RUN =
+      ImmutableSet.of("model", "objective", "batch-size", "eval-batch-size", "partition");
+  private static final ImmutableMap<String, String> PLACES =
+      ImmutableMap.of("csv", "file", "npz", "file", "imagenet", "data-dir");
+
+  private final PluginRegistry registry;
+  private final PluginSpec spec;
+  private final String kind;
+
+  /**
+   * Finds the mistakes that show without the schema.
+   *
+   * @param given an experiment, of which only the examples are used
+   */
+  public SiteData(PluginRegistry registry, PluginSpec given) {
+    this.registry = registry;
+    kind = registry.describe(Experiment.KIND, given.name()).name();
+    spec = registry.spelled(Experiment.KIND, given);
+    for (String key : spec.args().keySet()) {
+      if (OF_THE_RUN.contains(key)) {
+        throw new UserException("%s: the run decides %s; leave it out".formatted(kind, key));
+      } else if (kind.matches("npz|imagenet") && !key.equals(PLACES.get(kind))) {
+        throw new UserException(
+            "%s: takes only %s here, and the rest from the schema; leave %s out"
+                .formatted(kind, PLACES.get(kind), key));
+      }
+    }
+    if (PLACES.containsKey(kind) && !Files.isReadable(place())) {
+      throw new UserException(place() + ": does not exist, or cannot be read; correct the path");
+    }
+  }
+
+  private Path place() {
+    String path = spec.args().get(PLACES.get(kind));
+    if (path == null) {
+      throw new UserException(
+          "%s: the place of the examples is missing; add %s:PATH"
+              .formatted(kind, PLACES.get(kind)));
+    }
+    return UserPath.parse(path);
+  }
+
+  /** The same, but all rows of a table are test rows too, unless its arguments say which are. */
+  SiteData forTests() {
+    boolean divided = spec.args().containsKey("test-file") || spec.args().containsKey("test-share");
+    return kind.equals("csv") && !divided
+        ? new SiteData(registry, spec.set("test-file", spec.args().get("file")))
+        : this;
+  }
+
+  /**
+   * Reads the examples. They may lack classes and categories.
+   *
+   * @throws UserException if they do not fit the schema
+   */
+  public Split read(Path schemaFile) {
+    Schema schema = Schema.read(schemaFile);
+    return switch (kind) {
+      case "csv" ->
+          experiment(
+              spec.args().containsKey("schema") ? spec : spec.set("schema", schemaFile.toString()),
+              schema);
+      case "npz" -> {
+        Split data = NpzData.load(place(), schema.label()).split();
+        yield checked(
+            data,
+            new Schema(new ArrayInputs(data.train().shape().input()), schema.label()),
+            schema);
+      }
+      case "imagenet" -> images(schema);
+      default -> experiment(spec, schema);
+    };
+  }
+
+  private Split experiment(PluginSpec source, Schema schema) {
+    Experiment read = Experiment.create(registry, source, new Seed(0));
+    return checked(new Split(read.train(), read.test(), read.place()), read.schema(), schema);
+  }
+
+  private Split images(Schema schema) {
+    if (!(schema.inputs() instanceof ImageInputs images
+        && schema.label() instanceof Label.Classes classes)) {
+      throw misfit("it describes no classes of images");
+    }
+    Split data = ImagenetFiles.ofClasses(place(), classes.names(), images.height());
+    return checked(data, new Schema(data.test().schema().inputs(), classes), schema);
+  }
+
+  private Split checked(Split data, Schema found, Schema wanted) {
+    DataShape shape = data.train().shape();
+    if (shape.targets() > 1) {
+      throw misfit("sites train on one target per example, and these have " + shape.targets());
+    } else if (!shape.equals(wanted.shape())) {
+      throw misfit(
+          "expected inputs %s and %d classes, got %s and %d"
+              .formatted(
+                  wanted.shape().input(),
+                  wanted.shape().classes(),
+                  shape.input(),
+                  shape.classes()));
+    } else if (!found.digest().equals(wanted.digest())) {
+      throw misfit("their kind, scaling or classes differ");
+    }
+    return data;
+  }
+
+  private UserException misfit(String why) {
+    return new UserException(
+        "%s: the examples do not fit the schema: %s; use data that it describes"
+            .formatted(spec, why));
+  }
+
+  @Override
+  public String toString() {
+    return spec.toString();
+  }
+}

@@ -1,0 +1,168 @@
+package dev.garrison.experiments.internal.sites;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.ModelFile;
+import dev.garrison.experiments.Partition;
+import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.imported.ImportedModel;
+import dev.garrison.experiments.schema.Schema;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The server's experiment in a federation: a schema and a model. Immutable, any thread. */
+@Plugin(
+    name = "sites",
+    summary =
+        "the examples of sites, known by their schema; --schema selects it; default model logistic, for values linregnet")
+public final class Sites implements Federated {
+  private final SiteRecipe recipe;
+  private final Model model;
+  private final Optional<Split> serverData;
+  private final ImmutableList<Split> rehearsed;
+  private final Dataset train;
+
+  /** Reads the schema, the model, and the examples that are here. */
+  public Sites(
+      @Arg(name = "schema", help = "file of garrison data --write-schema") Path schema,
+      @Arg(name = "model", help = "a net that fits the schema; unset: the default")
+          Optional<PluginSpec> model,
+      @Arg(
+              name = "objective",
+              help =
+                  "training loss; unset: cross-entropy for classes, squared-error for real values")
+          Optional<PluginSpec> objective,
+      @Arg(
+              name = "saved-model",
+              help = "folder with saved_model.pb, in place of a model; unset: none")
+          Optional<Path> savedModel,
+      @Arg(
+              name = "trusted",
+              value = "false",
+              help = "whether the SavedModel may do more than compute, at the server")
+          boolean trusted,
+      @Arg(name = "batch-size", value = "32", min = 1, help = "examples per site and step")
+          int batchSize,
+      @Arg(name = "eval-batch-size", value = "128", min = 1, help = "examples per evaluation batch")
+          int evalBatchSize,
+      @Arg(
+              name = "test-data",
+              help = "the server's own examples; unset: it reports the sites' median scores")
+          Optional<PluginSpec> testData,
+      @Arg(
+              name = "site-data",
+              help =
+                  "each site's examples for a rehearsal, as (a:(SPEC),b:(SPEC)); unset: real sites")
+          Optional<String> siteData,
+      PluginRegistry registry) {
+    Schema read = Schema.read(schema);
+    if (savedModel.isPresent()) {
+      if (model.isPresent() || objective.isPresent()) {
+        throw new UserException(
+            "sites: a SavedModel brings its own net and loss; leave model and objective out");
+      }
+      ImportedModel imported =
+          ImportedModel.load(ModelFile.HERE, savedModel.get(), trusted, read.shape());
+      recipe =
+          new SiteRecipe(
+              read, model, objective, Optional.of(imported.file()), batchSize, evalBatchSize);
+      this.model = imported;
+    } else {
+      if (trusted) {
+        throw new UserException("sites: trusted is about a SavedModel; leave it out");
+      }
+      PluginSpec usual = PluginSpec.of(read.shape().isClassification() ? "logistic" : "linregnet");
+      recipe =
+          new SiteRecipe(
+              read,
+              Optional.of(model.orElse(usual)),
+              objective,
+              Optional.empty(),
+              batchSize,
+              evalBatchSize);
+      this.model = recipe.build(registry, false);
+    }
+    serverData = testData.map(spec -> new SiteData(registry, spec).forTests().read(schema));
+    rehearsed =
+        siteData.stream()
+            .flatMap(list -> PluginSpec.parse("site-data," + list).args().values().stream())
+            .map(spec -> new SiteData(registry, PluginSpec.parse(spec)).read(schema))
+            .collect(toImmutableList());
+    train =
+        rehearsed.isEmpty()
+            ? new AbsentExamples(read)
+            : new JoinedExamples(Lists.transform(rehearsed, Split::train));
+  }
+
+  @Override
+  public Optional<SiteRecipe> recipe() {
+    return Optional.of(recipe);
+  }
+
+  @Override
+  public Optional<Split> serverData() {
+    return serverData;
+  }
+
+  @Override
+  public ImmutableList<Split> rehearsed() {
+    return rehearsed;
+  }
+
+  @Override
+  public Dataset train() {
+    return train;
+  }
+
+  @Override
+  public Dataset test() {
+    return serverData.map(Split::test).orElseGet(() -> new AbsentExamples(schema()));
+  }
+
+  @Override
+  public DataFingerprint fingerprint() {
+    return new DataFingerprint(
+        train.fingerprint(),
+        test().fingerprint(),
+        model instanceof ImportedModel imported ? imported.hash() : null);
+  }
+
+  @Override
+  public Schema schema() {
+    return recipe.schema();
+  }
+
+  @Override
+  public Model model() {
+    return model;
+  }
+
+  @Override
+  public int batchSize() {
+    return recipe.batchSize();
+  }
+
+  @Override
+  public int evalBatchSize() {
+    return recipe.evalBatchSize();
+  }
+
+  @Override
+  public Partition partition() {
+    return rehearsed.isEmpty()
+        ? SitePartition.WHOLE
+        : new SitePartition(
+            ImmutableIntArray.copyOf(rehearsed.stream().mapToInt(site -> site.train().size())));
+  }
+}
