@@ -26,6 +26,8 @@ import java.util.function.Function;
 
 /** Looks at one host through a launcher's shell. Any thread. */
 final class HostCheck {
+  private static final List<String> SYSTEMS =
+      List.of("Linux x86_64", "Linux aarch64", "Darwin arm64");
   private static final int LEAST_FILES = 1024;
   private static final int LEAST_MIB = 1024;
   private static final int MOST_SKEW_SECONDS = 60;
@@ -86,6 +88,20 @@ final class HostCheck {
             platform.equals(facts.get("platform")),
             facts.getOrDefault("platform", "unknown system"),
             "this machine is " + platform + ": deploy from one like the hosts"));
+    String system = facts.getOrDefault("platform", "");
+    if (!system.isEmpty() && !SYSTEMS.contains(system)) {
+      all.add(
+          new Finding(
+              false, system + " is not supported", "use one of " + String.join(", ", SYSTEMS)));
+    }
+    String libc = facts.getOrDefault("libc", "");
+    if (!libc.isEmpty()) {
+      all.add(
+          new Finding(
+              !libc.matches("musl|glibc 2\\.([12][0-9]|3[0-3])"),
+              libc,
+              "TensorFlow needs glibc 2.34 or newer: use a container"));
+    }
     long java = number.apply("java").orElse(0L);
     all.add(
         new Finding(

@@ -1,6 +1,7 @@
 # Read by a host's POSIX shell. Prints facts as lines "@NAME VALUE".
 echo "@clock $(date +%s)"
 echo "@platform $(uname -sm)"
+echo "@libc $(getconf GNU_LIBC_VERSION 2>/dev/null || ldd --version 2>&1 | grep -o '^musl')"
 echo "@files $(ulimit -Hn)"
 echo "@memory $(awk '$1 == "MemAvailable:" { print int($2 / 1024) }' /proc/meminfo 2>/dev/null)"
 echo "@java $(

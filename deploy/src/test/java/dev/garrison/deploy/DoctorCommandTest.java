@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DoctorCommandTest {
   @Test
@@ -77,5 +80,23 @@ class DoctorCommandTest {
                 Optional.empty())
             .get(0)
             .fact());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Linux x86_64, glibc 2.33, glibc 2.33",
+    "Linux x86_64, musl, musl",
+    "Linux aarch64, glibc 2.34, ''",
+    "Darwin arm64, '', ''",
+    "Darwin x86_64, '', Darwin x86_64 is not supported"
+  })
+  void aSystemWithoutTensorFlowIsAProblem(String system, String libc, String problem) {
+    assertEquals(
+        problem,
+        HostCheck.judge(Map.of("platform", system, "libc", libc, "java", "17"), system, 0, 0)
+            .stream()
+            .filter(finding -> !finding.fine())
+            .map(Finding::fact)
+            .collect(Collectors.joining()));
   }
 }

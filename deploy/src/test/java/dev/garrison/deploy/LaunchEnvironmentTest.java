@@ -119,6 +119,21 @@ class LaunchEnvironmentTest {
   }
 
   @Test
+  void theHeapIsMostOfTheMemoryUnlessTheUserDecides() throws Exception {
+    assertTrue(called(Map.of()).contains(" -XX:MaxRAMPercentage=60 "));
+    assertFalse(called(Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxRAMPercentage=9")).contains("MaxRAM"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x86_64, 2", "x86_64-gpu, 1"})
+  void aGpuBuildShowsTensorFlowsWarnings(String build, int level) throws Exception {
+    Files.delete(tree.home().resolve("pom.xml"));
+    tree.script("lib/tensorflow-core-native-1.1.0-linux-" + build + ".jar", "");
+    tree.script("tools/bin/java", "echo \"java $TF_CPP_MIN_LOG_LEVEL\"; cat");
+    assertEquals("java " + level, called(Map.of()));
+  }
+
+  @Test
   void aWrongJavaHomeIsNamed() throws Exception {
     assertEquals(
         List.of(

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the scripts of bin build what they start. */
 @Timeout(60)
@@ -151,5 +153,50 @@ class LaunchTest {
 
   private static FileTime time(int minutes) {
     return FileTime.from(Instant.now().plusSeconds(60L * minutes));
+  }
+
+  @Test
+  void theLockOfAnotherMachineIsWaitedFor() throws Exception {
+    Files.createSymbolicLink(lock, Path.of("99999999@elsewhere"));
+    Process second = start();
+    String said = second.errorReader(UTF_8).readLine();
+    assertTrue(said.startsWith("waiting for another build (process 99999999@elsewhere;"), said);
+    Files.delete(lock);
+    SourceTree.end(0, second);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Linux x86_64, glibc 2.28, has glibc 2.28",
+    "Linux aarch64, musl libc, has musl",
+    "Darwin x86_64, '', Darwin x86_64 is not supported",
+    "Darwin arm64, 13.6, macOS 13.6",
+    "MINGW64_NT x86_64, '', WSL"
+  })
+  void anUnsupportedSystemIsNamedBeforeTheBuild(String system, String version, String expected)
+      throws Exception {
+    tree.script("tools/bin/uname", "echo " + system);
+    tree.script("tools/bin/getconf", "echo " + version);
+    tree.script("tools/bin/sw_vers", "echo " + version);
+    List<String> said = SourceTree.end(2, start());
+    assertTrue(said.size() == 1 && said.get(0).contains(expected), said.toString());
+    assertEquals(
+        List.of(BUILDING), SourceTree.end(0, tree.start(Map.of("GARRISON_ANY_SYSTEM", "1"))));
+  }
+
+  @Test
+  void theGpuProfileOutlastsFailedBuildsUntilOneIsMadeWithoutIt() throws Exception {
+    String jar = "runner/target/garrison/lib/tensorflow-core-native-1.1.0-linux-x86_64";
+    tree.script("tools/bin/mvn", "echo \"$*\" >>builds; rm -rf runner/target/garrison; exit 1");
+    tree.script(jar + "-gpu.jar", "");
+    SourceTree.end(2, start());
+    SourceTree.end(2, start());
+    tree.script(jar + ".jar", "");
+    SourceTree.end(2, start());
+    assertEquals(
+        List.of(true, true, false),
+        Files.readAllLines(home.resolve("builds")).stream()
+            .map(line -> line.contains(" -Pgpu "))
+            .toList());
   }
 }

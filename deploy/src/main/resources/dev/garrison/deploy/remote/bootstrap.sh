@@ -160,6 +160,13 @@ garrison() {
   garrison_host=$(uname -sm)
   [ "$garrison_host" = "$garrison_platform" ] ||
     fail "this host is $garrison_host, the distribution for $garrison_platform; deploy from such a machine"
+  garrison_libc=$(getconf GNU_LIBC_VERSION 2>/dev/null || ldd --version 2>&1 | grep -o '^musl')
+  case $garrison_libc in
+    'glibc 2.'[12][0-9] | 'glibc 2.3'[0-3] | musl)
+      [ -n "${GARRISON_ANY_SYSTEM:-}" ] ||
+        fail "this host has $garrison_libc, and TensorFlow needs glibc 2.34 or newer; run its node in a container"
+      ;;
+  esac
   command -v bash >/dev/null 2>&1 || fail "bash is not installed"
   command -v sha256sum >/dev/null 2>&1 || command -v shasum >/dev/null 2>&1 || fail "neither sha256sum nor shasum is installed"
   garrison_java=$(at_home "$garrison_java")
