@@ -9,7 +9,11 @@ import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.Scope;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,24 +29,26 @@ import java.util.Set;
  */
 public record ClientRequest(
     HostAndPort server, TaskId slot, Optional<Path> credentials, ClientCommand errand) {
-  private static final String CLIENT = "client";
-  private static final String ATTACH = "attach";
-  private static final String STOP_RUN = "stop-run";
 
   /** Options that concern only the client. */
   private static final ImmutableSet<String> HERE =
-      ImmutableSet.of(
-          CLIENT, ATTACH, STOP_RUN, "credentials", "insecure", "stdout-to", "stderr-to");
+      Flags.names(
+          option ->
+              option.scope() == Scope.COMMAND
+                  || List.of(HostFlags.CREDENTIALS, HostFlags.INSECURE).contains(option));
 
   /**
    * Options that the node decides: where a run executes, what code it loads, and when its process
    * ends.
    */
   private static final ImmutableSet<String> THERE =
-      ImmutableSet.of("server", "address-book", "MPI", "plugins", "no-wait", "end-with-stdin");
+      Flags.names(
+          option ->
+              (option.scope() == Scope.LAUNCH && !HERE.contains(option.name()))
+                  || List.of(HostFlags.SERVER, Flags.PLUGINS).contains(option));
 
   static ClientRequest read(OptionValues options, Map<String, String> environment) {
-    if (options.has("server")) {
+    if (HostFlags.SERVER.isGiven(options)) {
       throw new UserException("--server, --client: give one of the two, not both");
     }
     for (String option : THERE) {
@@ -51,19 +57,17 @@ public record ClientRequest(
             "--client, --" + option + ": the node decides that; leave --" + option + " out");
       }
     }
-    if (options.has("insecure") && options.has("credentials")) {
-      throw new UserException("--insecure, --credentials: give one of the two, not both");
-    }
-    String text = options.text(CLIENT).orElseThrow();
+    HostFlags.INSECURE.checkCompany(options);
+    String text = HostFlags.CLIENT.get(options);
     return new ClientRequest(
         address(text),
-        new TaskId(options.text("ps-job-name").orElse("ps"), 0),
-        options.has("insecure")
+        new TaskId(HostFlags.PS_JOB_NAME.get(options), 0),
+        HostFlags.INSECURE.isGiven(options)
             ? Optional.empty()
             : Optional.of(
                 options
-                    .text("credentials")
-                    .map(folder -> OptionValues.path("credentials", folder))
+                    .text(HostFlags.CREDENTIALS.name())
+                    .map(folder -> OptionValues.path(HostFlags.CREDENTIALS.name(), folder))
                     .orElseGet(() -> CredentialStore.clusters(environment))),
         errand(options));
   }
@@ -95,26 +99,24 @@ public record ClientRequest(
   }
 
   private static ClientCommand errand(OptionValues options) {
-    if (options.has(ATTACH) && options.has(STOP_RUN)) {
-      throw new UserException("--attach, --stop-run: give one of the two, not both");
-    }
-    if (!options.has(ATTACH) && !options.has(STOP_RUN)) {
+    HostFlags.ATTACH.checkCompany(options);
+    if (!HostFlags.ATTACH.isGiven(options) && !HostFlags.STOP_RUN.isGiven(options)) {
       return new ClientCommand.Submit(options.without(HERE));
     }
-    Set<String> mayStand = Sets.union(HERE, ImmutableSet.of("ps-job-name"));
+    Set<String> mayStand = Sets.union(HERE, ImmutableSet.of(HostFlags.PS_JOB_NAME.name()));
     for (String option : Sets.difference(options.given(), mayStand)) {
       throw UserException.option(option, "the run was submitted before; leave it out");
     }
-    return options.has(ATTACH)
-        ? new ClientCommand.Attach(options.text(ATTACH).orElse(""))
-        : new ClientCommand.Stop(options.text(STOP_RUN).orElse(""));
+    return HostFlags.ATTACH.isGiven(options)
+        ? new ClientCommand.Attach(options.text(HostFlags.ATTACH.name()).orElse(""))
+        : new ClientCommand.Stop(options.text(HostFlags.STOP_RUN.name()).orElse(""));
   }
 
   private static HostAndPort address(String text) {
     try {
       return NodeAddresses.parse(text);
     } catch (UserException e) {
-      throw e.inOption("client");
+      throw e.inOption(HostFlags.CLIENT.name());
     }
   }
 

@@ -1,6 +1,9 @@
 package dev.garrison.runner.cli;
 
 import dev.garrison.core.cli.HelpText;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.util.List;
 import org.apache.commons.cli.Options;
 
@@ -17,30 +20,26 @@ public final class HelpPage {
           + " run continues.";
 
   private static final String USAGE = "garrison train --aggregator NAME --nb-workers N [options]";
-  private static final List<String> FIRST =
+  private static final List<RunOption<?>> FIRST =
       List.of(
-          "experiment",
-          "dataset",
-          "model",
-          "batch-size",
-          "partition",
-          "aggregator",
-          "pre-aggregators",
-          "attack",
-          "learning-rate",
-          "lr",
-          "plugins",
-          "max-step",
-          "epochs",
-          "seed",
-          "nb-workers",
-          "nb-decl-byz-workers",
-          "f",
-          "nb-real-byz-workers",
-          "worker-momentum",
-          "checkpoint-dir",
-          "config",
-          "from");
+          Flags.EXPERIMENT,
+          Flags.MODEL,
+          Flags.BATCH_SIZE,
+          Flags.PARTITION,
+          Flags.AGGREGATOR,
+          Flags.PRE_AGGREGATORS,
+          Flags.ATTACK,
+          Flags.LEARNING_RATE,
+          Flags.PLUGINS,
+          Flags.MAX_STEP,
+          Flags.MAX_EPOCH,
+          Flags.SEED,
+          Flags.NB_WORKERS,
+          Flags.NB_DECL_BYZ_WORKERS,
+          Flags.NB_REAL_BYZ_WORKERS,
+          Flags.WORKER_MOMENTUM,
+          HostFlags.CHECKPOINT_DIR,
+          HostFlags.CONFIG);
   private static final String EXAMPLE =
 """
 
@@ -57,9 +56,16 @@ Example:
   /** The options that most runs need, and an example. */
   public static String brief(int width) {
     Options all = CommandLineOptions.all();
-    all.getOption("epochs").setDescription(all.getOption("max-epoch").getDescription());
+
     Options first = new Options();
-    FIRST.forEach(name -> first.addOption(all.getOption(name)));
+    for (RunOption<?> option : FIRST) {
+      if (option.equals(Flags.MAX_EPOCH)) {
+        all.getOption(option.alias().orElseThrow()).setDescription(option.help());
+      } else {
+        first.addOption(all.getOption(option.name()));
+      }
+      option.alias().ifPresent(alias -> first.addOption(all.getOption(alias)));
+    }
     return HelpText.of(
             width,
             USAGE,

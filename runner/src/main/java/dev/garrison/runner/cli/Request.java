@@ -10,6 +10,9 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +31,11 @@ public record Request(
 
   /** Options that print something and exit. Help and version take precedence over them. */
   private static final ImmutableList<String> PAGES =
-      ImmutableList.of("list", "describe", "describe-assignment", "check-data");
+      ImmutableList.of(
+          HostFlags.LIST.name(),
+          HostFlags.DESCRIBE.name(),
+          HostFlags.DESCRIBE_ASSIGNMENT.name(),
+          HostFlags.CHECK_DATA.name());
 
   /** What to do. */
   public sealed interface Action {}
@@ -75,10 +82,10 @@ public record Request(
   private static Request of(OptionValues options) {
     ImmutableList<Path> plugins = RunConfig.plugins(options);
     Action action = action(options);
-    Optional<Path> stdoutTo = options.path("stdout-to");
-    Optional<Path> stderrTo = options.path("stderr-to");
-    stdoutTo.ifPresent(file -> checkLog("stdout-to", file));
-    stderrTo.ifPresent(file -> checkLog("stderr-to", file));
+    Optional<Path> stdoutTo = HostFlags.STDOUT_TO.get(options);
+    Optional<Path> stderrTo = HostFlags.STDERR_TO.get(options);
+    stdoutTo.ifPresent(file -> checkLog(HostFlags.STDOUT_TO.name(), file));
+    stderrTo.ifPresent(file -> checkLog(HostFlags.STDERR_TO.name(), file));
     return new Request(plugins, action, stdoutTo, stderrTo);
   }
 
@@ -107,7 +114,7 @@ public record Request(
         throw UserException.expected("help", "all or nothing", options.text("help").orElseThrow());
       }
       return new Help(options.text("help").isPresent());
-    } else if (options.has("version")) {
+    } else if (HostFlags.VERSION.isGiven(options)) {
       return new Version();
     }
     List<String> pages = PAGES.stream().filter(options::has).toList();
@@ -115,29 +122,27 @@ public record Request(
       throw new UserException(
           "--%s, --%s: give one of the two".formatted(pages.get(0), pages.get(1)));
     }
-    if (options.has("list")) {
-      return new ListPlugins(options.text("list"));
-    } else if (options.has("describe")) {
-      return new Describe(options.required("describe", "name a plugin; see --list"));
+    if (HostFlags.LIST.isGiven(options)) {
+      return new ListPlugins(options.text(HostFlags.LIST.name()));
+    } else if (HostFlags.DESCRIBE.isGiven(options)) {
+      return new Describe(HostFlags.DESCRIBE.required(options, "name a plugin; see --list"));
     }
-    if (options.has("describe-assignment")) {
-      if (!options.has("assignment") || !options.has("nb-workers")) {
-        throw UserException.option(
-            "describe-assignment", "goes with --assignment NAME and --nb-workers N");
+    if (HostFlags.DESCRIBE_ASSIGNMENT.isGiven(options)) {
+      if (!Flags.ASSIGNMENT.isGiven(options) || !Flags.NB_WORKERS.isGiven(options)) {
+        throw HostFlags.DESCRIBE_ASSIGNMENT.refusal(
+            "goes with --assignment NAME and --nb-workers N");
       }
       return new DescribeAssignment(
-          options.plugin("assignment").orElseThrow(), options.integer("nb-workers", 0, 1));
+          Flags.ASSIGNMENT.find(options).orElseThrow(), Flags.NB_WORKERS.get(options));
     }
-    if (options.has("check-data") && !options.has("client")) {
+    if (HostFlags.CHECK_DATA.isGiven(options) && !HostFlags.CLIENT.isGiven(options)) {
       return new CheckData(RunConfig.experiment(options), RunConfig.seed(options));
     }
-    if (options.has("client")) {
+    if (HostFlags.CLIENT.isGiven(options)) {
       return new Client(ClientRequest.read(options, System.getenv()));
     }
-    for (String option : List.of("attach", "stop-run")) {
-      if (options.has(option)) {
-        throw UserException.option(option, "say where, with --client HOST:PORT");
-      }
+    for (RunOption<?> option : List.of(HostFlags.ATTACH, HostFlags.STOP_RUN)) {
+      option.refuseIfGiven(options, "say where, with --client HOST:PORT");
     }
     return new Run(RunConfig.of(options));
   }

@@ -1,7 +1,7 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 
 /**
  * How often workers are checked by others.
@@ -11,21 +11,13 @@ import dev.garrison.core.UserException;
  *     for never
  */
 public record AuditOptions(double share, int excludeAfter) {
-  private static final String AUDIT = "audit";
-  private static final String EXCLUDE = "exclude-after";
 
   static AuditOptions read(OptionValues options) {
-    double share = options.real(AUDIT, 0);
-    if (!(share >= 0 && share <= 1)) {
-      throw UserException.expected(
-          AUDIT,
-          "the share of steps to audit, from 0 to 1, like 0.1",
-          options.text(AUDIT).orElse(""));
+    double share = Flags.AUDIT.get(options);
+    if (Flags.EXCLUDE_AFTER.isGiven(options) && share == 0) {
+      throw Flags.EXCLUDE_AFTER.refusal("goes with --audit SHARE");
     }
-    if (options.has(EXCLUDE) && share == 0) {
-      throw UserException.option(EXCLUDE, "goes with --audit SHARE");
-    }
-    return new AuditOptions(share, options.integer(EXCLUDE, 0, 0));
+    return new AuditOptions(share, Flags.EXCLUDE_AFTER.find(options).orElse(0));
   }
 
   /** Whether any step may be audited. */

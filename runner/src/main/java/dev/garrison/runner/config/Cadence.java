@@ -1,5 +1,8 @@
 package dev.garrison.runner.config;
 
+import dev.garrison.core.OptionValues;
+import dev.garrison.runner.options.internal.Flags;
+
 /**
  * How often a periodic action is done: after a number of steps or seconds, whichever comes first.
  * Or a number of times per run, until the run's length is known.
@@ -10,7 +13,7 @@ package dev.garrison.runner.config;
  */
 public record Cadence(long delta, double period, int perRun) {
   /** The assumed length of a run without an end; also the default length of a run. */
-  static final long USUAL_STEPS = 10_000;
+  static final long USUAL_STEPS = Flags.MAX_STEP.get(OptionValues.none());
 
   /** Counts steps and seconds. */
   public Cadence(long delta, double period) {

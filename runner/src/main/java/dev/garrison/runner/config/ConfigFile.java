@@ -1,6 +1,5 @@
 package dev.garrison.runner.config;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
@@ -11,12 +10,14 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A run's options in JSON, an object with a property for each: {@code {"aggregator": "median",
@@ -30,15 +31,9 @@ public final class ConfigFile {
   /** The property of {@code run.json}. */
   public static final String OPTIONS = "options";
 
-  /** Options that exclude each other: those of one set specify the same thing in different ways. */
-  private static final ImmutableList<ImmutableSet<String>> ALTERNATIVES =
-      ImmutableList.of(
-          ImmutableSet.of("max-step", "max-steps", "max-epoch", "until-step"),
-          ImmutableSet.of("evaluation-delta", "evaluation-epoch"),
-          ImmutableSet.of("credentials", "insecure"),
-          // A parameter server's node has a cluster and plugins of its own
-          ImmutableSet.of("client", "server", "plugins"),
-          ImmutableSet.of("server", "peers"));
+  /** Each replaces the others: a parameter server's node has a cluster and plugins of its own. */
+  static final ImmutableSet<String> HOSTING =
+      ImmutableSet.of(HostFlags.CLIENT.name(), HostFlags.SERVER.name(), Flags.PLUGINS.name());
 
   private ConfigFile() {}
 
@@ -59,17 +54,25 @@ public final class ConfigFile {
       // The file's arguments belong to the file's plugin, which this option replaces
       replaced.add(option + "-args");
 
-      ALTERNATIVES.stream().filter(others -> others.contains(option)).forEach(replaced::addAll);
+      if (HOSTING.contains(option)) {
+        replaced.addAll(HOSTING);
+      }
     }
+    Flags.all()
+        .filter(option -> option.isGiven(given))
+        .forEach(option -> replaced.addAll(Flags.names(option::excludes)));
     // The file's shorthands would override what is given
     String experiment =
-        String.join(",", Iterables.concat(given.all("experiment"), given.all("experiment-args")))
+        String.join(
+                ",",
+                Iterables.concat(
+                    given.all(Flags.EXPERIMENT.name()), given.all(Flags.EXPERIMENT.argsName())))
             .replace('_', '-');
-    Stream.of("model", "batch-size", "partition")
+    Flags.SHORTHANDS.stream()
         .filter(key -> experiment.matches("(.*,)?" + key + "[:=].*"))
         .forEach(replaced::add);
     OptionValues file = read(source, given);
-    return (file.has("checkpoint-dir") || given.has("checkpoint-dir")
+    return (HostFlags.CHECKPOINT_DIR.isGiven(file) || HostFlags.CHECKPOINT_DIR.isGiven(given)
             ? file
             : RunOptions.anew(file))
         .without(replaced)
@@ -118,7 +121,8 @@ public final class ConfigFile {
   }
 
   static boolean takesList(String option) {
-    return option.matches("pre-aggregators|plugins|.*-args");
+    return option.endsWith("-args")
+        || Flags.names(one -> one.arity() == RunOption.Arity.MANY).contains(option);
   }
 
   private static UserJson json(String source) {

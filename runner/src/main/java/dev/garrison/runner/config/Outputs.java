@@ -2,6 +2,8 @@ package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -30,31 +32,30 @@ public record Outputs(
   private static final String EVALUATIONS = "eval";
 
   static Outputs read(OptionValues options, String experiment, String aggregator) {
-    boolean isNew = !options.has("checkpoint-dir");
+    boolean isNew = !HostFlags.CHECKPOINT_DIR.isGiven(options);
     Optional<Path> runDir =
-        isNew ? Optional.of(made(experiment, aggregator)) : options.path("checkpoint-dir");
-    runDir.ifPresent(dir -> OutputPlace.checkFolder("checkpoint-dir", dir));
-    Optional<Path> summaryDir = options.has("summary-dir") ? options.path("summary-dir") : runDir;
-    summaryDir.ifPresent(dir -> OutputPlace.checkFolder("summary-dir", dir));
+        isNew ? Optional.of(made(experiment, aggregator)) : HostFlags.CHECKPOINT_DIR.get(options);
+    runDir.ifPresent(dir -> OutputPlace.checkFolder(HostFlags.CHECKPOINT_DIR.name(), dir));
+    Optional<Path> summaryDir = HostFlags.SUMMARY_DIR.find(options).orElse(runDir);
+    summaryDir.ifPresent(dir -> OutputPlace.checkFolder(HostFlags.SUMMARY_DIR.name(), dir));
     Optional<Path> evaluationFile =
-        options.has("evaluation-file")
-            ? options.path("evaluation-file")
-            : runDir.map(dir -> dir.resolve(EVALUATIONS));
-    evaluationFile.ifPresent(file -> OutputPlace.checkStream("evaluation-file", file));
+        HostFlags.EVALUATION_FILE.find(options).orElse(runDir.map(dir -> dir.resolve(EVALUATIONS)));
+    evaluationFile.ifPresent(
+        file -> OutputPlace.checkStream(HostFlags.EVALUATION_FILE.name(), file));
     evaluationFile
         .filter(file -> !file.endsWith(EVALUATIONS))
-        .ifPresent(file -> RunFileNames.refuse("evaluation-file", file));
-    Optional<Path> exportDir = options.path("export-dir");
+        .ifPresent(file -> RunFileNames.refuse(HostFlags.EVALUATION_FILE.name(), file));
+    Optional<Path> exportDir = HostFlags.EXPORT_DIR.get(options);
     // A command with --until-step may be repeated after the run has exported its model.
     exportDir.ifPresent(
-        options.has("until-step")
-            ? dir -> OutputPlace.checkFolder("export-dir", dir)
-            : dir -> OutputPlace.checkNewFolder("export-dir", dir));
-    Optional<Path> predictions = RunFileNames.output(options, "predictions");
+        Flags.UNTIL_STEP.isGiven(options)
+            ? dir -> OutputPlace.checkFolder(HostFlags.EXPORT_DIR.name(), dir)
+            : dir -> OutputPlace.checkNewFolder(HostFlags.EXPORT_DIR.name(), dir));
+    Optional<Path> predictions = RunFileNames.output(options, HostFlags.PREDICTIONS.name());
     return new Outputs(
         runDir,
         isNew,
-        options.integer("checkpoint-keep", 3, 1),
+        HostFlags.CHECKPOINT_KEEP.get(options),
         summaryDir,
         evaluationFile,
         exportDir,

@@ -7,9 +7,9 @@ import dev.garrison.core.ClusterSource;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,47 +28,30 @@ public record PeerConfig(
     int node,
     Optional<Path> credentials,
     Duration swapTimeout) {
-  static final String PEERS = "peers";
-  private static final String NODE = "node";
-  private static final String SWAP_TIMEOUT = "swap-timeout";
-  private static final int SWAP_SECONDS = 10;
 
   /**
    * @param environment the process's environment variables
    * @return empty if all nodes are in this process
    */
   static Optional<PeerConfig> read(OptionValues options, Map<String, String> environment) {
-    if (!options.has(PEERS)) {
-      for (String option : List.of(NODE, SWAP_TIMEOUT)) {
-        if (options.has(option)) {
-          throw UserException.option(
-              option, "is about nodes in processes of their own; say where they are, with --peers");
-        }
-      }
+    if (!HostFlags.PEERS.isGiven(options)) {
       return Optional.empty();
-    }
-    if (options.has("server")) {
-      throw new UserException(
-          "--peers, --server: give one of the two: nodes among themselves, or with a server");
     }
     ClusterSpec spec;
     try {
       spec =
-          ClusterSource.read(options.text(PEERS).orElseThrow(), environment)
+          ClusterSource.read(HostFlags.PEERS.get(options), environment)
               .withFixedPorts("nodes without a server");
     } catch (UserException e) {
-      throw e.inOption(PEERS);
+      throw e.inOption(HostFlags.PEERS.name());
     }
     ImmutableList<NodeAddress> nodes = nodes(spec);
-    options.required(
-        NODE, "say which of the %d --peers this process is, from 0".formatted(nodes.size()));
-    int node = options.integer(NODE, 0, 0);
+    int node =
+        HostFlags.NODE.required(
+            options, "say which of the %d --peers this process is, from 0".formatted(nodes.size()));
     if (node >= nodes.size()) {
-      throw UserException.expected(NODE, "0 to %d".formatted(nodes.size() - 1), node);
-    }
-    double seconds = options.real(SWAP_TIMEOUT, SWAP_SECONDS);
-    if (!(seconds > 0)) {
-      throw UserException.expected(SWAP_TIMEOUT, "seconds, more than 0", seconds);
+      throw UserException.expected(
+          HostFlags.NODE.name(), "0 to %d".formatted(nodes.size() - 1), node);
     }
     return Optional.of(
         new PeerConfig(
@@ -76,7 +59,7 @@ public record PeerConfig(
             nodes,
             node,
             Topology.credentials(options, environment),
-            Duration.ofMillis((long) (1000 * seconds))));
+            Duration.ofMillis((long) (1000 * HostFlags.SWAP_TIMEOUT.get(options)))));
   }
 
   /** The nodes of a cluster by id. */

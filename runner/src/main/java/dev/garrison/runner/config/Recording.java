@@ -1,6 +1,7 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.util.Optional;
 
 /**
@@ -12,11 +13,8 @@ import java.util.Optional;
 public record Recording(int every, long bytes) {
   /** Reads the options; empty if nothing is recorded. */
   static Optional<Recording> read(OptionValues options) {
-    return options.has("record-proposals")
-        ? Optional.of(
-            new Recording(
-                options.integer("record-proposals", 1, 1),
-                options.integer("record-limit", 1000, 1) * 1_000_000L))
-        : Optional.empty();
+    return HostFlags.RECORD_PROPOSALS
+        .find(options)
+        .map(every -> new Recording(every, HostFlags.RECORD_LIMIT.get(options) * 1_000_000L));
   }
 }

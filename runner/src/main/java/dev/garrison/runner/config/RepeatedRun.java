@@ -3,13 +3,11 @@ package dev.garrison.runner.config;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.SavedRun;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.garrison.runner.options.internal.Abilities;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,9 +17,6 @@ import org.apache.logging.log4j.Logger;
 /** The options that {@code --from} takes from a stored run. */
 final class RepeatedRun {
   private static final Logger LOG = LogManager.getLogger();
-
-  /** Found by name, since trainers and transports depend on this package. */
-  private static final String KINDS = "dev.garrison.runner.training.Kinds";
 
   private RepeatedRun() {}
 
@@ -36,11 +31,9 @@ final class RepeatedRun {
     }
     Corrections.since(run.format(), run.identity())
         .forEach(text -> LOG.warn("since that run: {}", text));
-    boolean replaced = Stream.of("plugins", "client", "server").anyMatch(given::has);
+    boolean replaced = ConfigFile.HOSTING.stream().anyMatch(given::has);
     // A missing jar is reported when the run starts, perhaps on another machine
-    List<Path> plugins =
-        RunConfig.plugins(replaced ? given : run.options()).stream().filter(Files::exists).toList();
-    try (PluginRegistry registry = PluginRegistry.load(kinds(), plugins)) {
+    try (PluginRegistry registry = Abilities.pluginsAtHand(replaced ? given : run.options())) {
       return withoutReplacedArguments(run.options(registry), run.options(), given);
     }
   }
@@ -66,14 +59,5 @@ final class RepeatedRun {
       }
     }
     return options;
-  }
-
-  private static List<PluginKind<?>> kinds() {
-    try {
-      List<?> all = (List<?>) Class.forName(KINDS).getField("ALL").get(null);
-      return all.stream().<PluginKind<?>>map(kind -> (PluginKind<?>) kind).toList();
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError(KINDS, e);
-    }
   }
 }

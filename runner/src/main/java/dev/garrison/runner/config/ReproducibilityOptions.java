@@ -3,6 +3,7 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.Optional;
 
 /**
@@ -28,23 +29,15 @@ public record ReproducibilityOptions(
     float workerClip) {
 
   static ReproducibilityOptions read(OptionValues options) {
-    double momentum = options.real("worker-momentum", 0);
-    if (!(momentum >= 0 && momentum < 1)) {
-      throw UserException.option(
-          "worker-momentum",
-          "expected a number in [0, 1), got \""
-              + options.text("worker-momentum").orElse("")
-              + "\"");
-    }
     return new ReproducibilityOptions(
         RunConfig.seed(options),
-        options.has("worker-momentum") ? Optional.of((float) momentum) : Optional.empty(),
-        Math.max(0, options.real("l1-regularize", 0)),
-        Math.max(0, options.real("l2-regularize", 0)),
-        options.integer("worker-threads", 1, 1),
-        options.integer("aggregation-threads", Runtime.getRuntime().availableProcessors(), 1),
-        options.integer("trusted-examples", 100, 1),
-        (float) Math.max(0, options.real("worker-clip", 0)));
+        Flags.WORKER_MOMENTUM.find(options).map(Double::floatValue),
+        Math.max(0, Flags.L1_REGULARIZE.get(options)),
+        Math.max(0, Flags.L2_REGULARIZE.get(options)),
+        Flags.WORKER_THREADS.get(options),
+        Flags.AGGREGATION_THREADS.find(options).orElse(Runtime.getRuntime().availableProcessors()),
+        Flags.TRUSTED_EXAMPLES.get(options),
+        (float) Math.max(0, Flags.WORKER_CLIP.get(options)));
   }
 
   /**
@@ -56,8 +49,7 @@ public record ReproducibilityOptions(
    */
   public float workerMomentum(String optimizer, float optimizers) {
     if (askedMomentum.isPresent() && optimizers > 0) {
-      throw UserException.option(
-          "worker-momentum",
+      throw Flags.WORKER_MOMENTUM.refusal(
           "--optimizer %s sets it already, to %s; leave --worker-momentum out"
               .formatted(optimizer, optimizers));
     }

@@ -1,7 +1,9 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.util.List;
 
 /**
@@ -13,35 +15,23 @@ import java.util.List;
  *     resumed; 0 if the run's length counts from where it resumes
  */
 public record Resuming(boolean withChanges, boolean overwrite, long untilStep) {
-  private static final String CHANGES = "resume-with-changes";
-  private static final String OVERWRITE = "overwrite";
-  private static final String UNTIL = "until-step";
 
   static Resuming read(OptionValues options) {
-    for (String option : List.of(CHANGES, OVERWRITE, UNTIL)) {
-      if (options.has(option) && options.path("checkpoint-dir").isEmpty()) {
-        throw UserException.option(
-            option, "is about what is in the run's folder; name it with --checkpoint-dir DIR");
+    if (HostFlags.CHECKPOINT_DIR.get(options).isEmpty()) {
+      for (RunOption<?> option :
+          List.of(HostFlags.RESUME_WITH_CHANGES, HostFlags.OVERWRITE, Flags.UNTIL_STEP)) {
+        option.refuseIfGiven(
+            options, "is about what is in the run's folder; name it with --checkpoint-dir DIR");
       }
     }
-    refuseBoth(options, CHANGES, OVERWRITE);
-    for (String other : List.of("max-step", "max-steps", "max-epoch")) {
-      refuseBoth(options, UNTIL, other);
-    }
     return new Resuming(
-        options.has(CHANGES),
-        options.has(OVERWRITE),
-        options.has(UNTIL) ? options.integer(UNTIL, 0, 1) : 0);
+        HostFlags.RESUME_WITH_CHANGES.isGiven(options),
+        HostFlags.OVERWRITE.isGiven(options),
+        Flags.UNTIL_STEP.find(options).orElse(0));
   }
 
   /** The same with another total number of steps. */
   Resuming until(long step) {
     return new Resuming(withChanges, overwrite, step);
-  }
-
-  private static void refuseBoth(OptionValues options, String option, String other) {
-    if (options.has(option) && options.has(other)) {
-      throw new UserException("--%s, --%s: give one of the two".formatted(option, other));
-    }
   }
 }

@@ -1,11 +1,11 @@
 package dev.garrison.runner.config;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -27,12 +27,6 @@ public record Rounds(
     int declared,
     boolean weighted,
     OptionalLong weightCap) {
-  private static final String STEPS = "local-steps";
-  private static final String RATE = "local-learning-rate";
-  private static final String PARTICIPATION = "participation";
-  private static final String ROUND_F = "round-f";
-  private static final String WEIGHTS = "weights";
-  private static final String CAP = "weight-cap";
 
   /**
    * Reads the settings.
@@ -42,41 +36,30 @@ public record Rounds(
    * @param length number of steps of the run; non-positive if it is not known
    */
   static Rounds read(OptionValues options, int workers, int byzantine, long length) {
-    int steps = options.has(STEPS) ? options.integer(STEPS, 0, 1) : 0;
-    boolean weighted = weighted(options);
-    if (steps > 0 && !options.has(RATE)) {
-      throw UserException.option(STEPS, "needs a rate for these steps as well")
+    Flags.LOCAL_LEARNING_RATE.checkCompany(options);
+int steps = Flags.LOCAL_STEPS.find(options).orElse(0);
+    boolean weighted = Flags.WEIGHTS.get(options).equals("examples");
+    if (steps > 0 && !Flags.LOCAL_LEARNING_RATE.isGiven(options)) {
+      throw Flags.LOCAL_STEPS
+          .refusal("needs a rate for these steps as well")
           .withRemedy("give --local-learning-rate fixed,initial-rate:0.1, for example");
     }
-    for (String option : ImmutableList.of(RATE, RATE + "-args")) {
-      if (steps == 0 && options.has(option)) {
-        throw UserException.option(option, "goes with --local-steps K");
-      }
-    }
-    if (!weighted && options.has(CAP)) {
-      throw UserException.option(CAP, "goes with --weights examples");
+    if (!weighted && Flags.WEIGHT_CAP.isGiven(options)) {
+      throw Flags.WEIGHT_CAP.refusal("goes with --weights examples");
     }
     int participants = participants(options, workers);
     return new Rounds(
         steps,
-        options.plugin(RATE).map(LearningRates::read),
+        Flags.LOCAL_LEARNING_RATE.find(options),
         participants,
         declared(options, new DrawnFaults(workers, byzantine, participants), length),
         weighted,
-        options.has(CAP) ? OptionalLong.of(options.integer(CAP, 0, 1)) : OptionalLong.empty());
-  }
-
-  private static boolean weighted(OptionValues options) {
-    String text = options.text(WEIGHTS).orElse("equal");
-    if (!text.equals("equal") && !text.equals("examples")) {
-      throw UserException.expected(WEIGHTS, "examples or equal", text);
-    }
-    return text.equals("examples");
+        Flags.WEIGHT_CAP.find(options).map(OptionalLong::of).orElse(OptionalLong.empty()));
   }
 
   /** Reads an integer as a number of workers, and a decimal number as a share of them. */
   private static int participants(OptionValues options, int workers) {
-    Optional<String> text = options.text(PARTICIPATION);
+    Optional<String> text = Flags.PARTICIPATION.find(options);
     if (text.isEmpty()) {
       return workers;
     }
@@ -88,7 +71,7 @@ public record Rounds(
       return (int) Math.ceil(share * workers);
     }
     throw UserException.expected(
-        PARTICIPATION,
+        Flags.PARTICIPATION.name(),
         "a number of workers from 1 to --nb-workers %d, or a share of them like 0.3"
             .formatted(workers),
         text.get());
@@ -100,23 +83,22 @@ public record Rounds(
    */
   private static int declared(OptionValues options, DrawnFaults faults, long length) {
     int all = Math.min(faults.byzantine(), faults.drawn());
-    if (!options.has(ROUND_F)) {
+    if (!Flags.ROUND_F.isGiven(options)) {
       return all;
     }
-    int declared = options.integer(ROUND_F, 0, 0);
+    int declared = Flags.ROUND_F.get(options);
     if (faults.drawn() == faults.workers()) {
-      throw UserException.option(
-          ROUND_F, "goes with --participation: otherwise all workers take part");
+      throw Flags.ROUND_F.refusal("goes with --participation: otherwise all workers take part");
     }
     if (length <= 0) {
-      throw UserException.option(
-              ROUND_F, "needs the number of steps, to know how probable such a draw is")
+      throw Flags.ROUND_F
+          .refusal("needs the number of steps, to know how probable such a draw is")
           .withRemedy("give --max-step or --until-step");
     }
     int least = faults.least(length);
     if (declared < least || declared > all) {
       throw UserException.expected(
-          ROUND_F,
+          Flags.ROUND_F.name(),
           ("%d to %d: with fewer, the chance that some of %d steps draws more Byzantine workers is"
                   + " over 1 %%")
               .formatted(least, all, length),

@@ -2,15 +2,16 @@ package dev.garrison.runner.config;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -83,17 +84,9 @@ public record RunConfig(
   /** The default of {@link #trainer}. */
   public static final String PARAMETER_SERVER = "parameter-server";
 
-  /** Trainers whose servers combine gradients. */
-  private static final ImmutableSet<String> SERVED =
-      ImmutableSet.of(PARAMETER_SERVER, Arrivals.TRAINER, "replicated-servers");
-
   /** Whether a parameter server combines gradients by {@link #aggregator}. */
   public boolean isServed() {
-    return isServed(trainer);
-  }
-
-  static boolean isServed(PluginSpec trainer) {
-    return SERVED.contains(trainer.name());
+    return Abilities.ofTrainer(options).declares(Feature.SERVER_RULE);
   }
 
   /** Starts a configuration. An aggregator and the number of workers are required. */
@@ -121,14 +114,12 @@ public record RunConfig(
    * @throws UserException if one is not a path
    */
   public static ImmutableList<Path> plugins(OptionValues options) {
-    return options.all("plugins").stream()
-        .map(place -> OptionValues.path("plugins", place))
-        .collect(ImmutableList.toImmutableList());
+    return Flags.plugins(options);
   }
 
   /** Refuses options without an aggregation rule, before the others are read. */
   public static void requireAggregator(OptionValues options) {
-    RunConfigReader.aggregator(options);
+    RunConfigReader.aggregator(options, Abilities.ofTrainer(options));
   }
 
   /** Reads only the number of additional steps. */
@@ -138,7 +129,7 @@ public record RunConfig(
 
   /** Reads only the seed. */
   public static Seed seed(OptionValues options) {
-    return new Seed(options.whole("seed", 0));
+    return new Seed(Flags.SEED.get(options));
   }
 
   /**
@@ -205,8 +196,8 @@ public record RunConfig(
    */
   public RunConfig sending(Copies copies) {
     if (rounds.participants() < population.workers()) {
-      throw UserException.option(
-          "participation", "a batch needs all of its workers; leave it out, or --assignment");
+      throw Flags.PARTICIPATION.refusal(
+          "a batch needs all of its workers; leave it out, or --assignment");
     }
     WorkerRoles senders = population.sending(copies);
     return with(
@@ -283,9 +274,6 @@ public record RunConfig(
 
   /** Reads only that. */
   public static boolean hasOneServer(OptionValues options) {
-    return options
-        .plugin("trainer")
-        .map(spec -> Set.of(PARAMETER_SERVER, Arrivals.TRAINER).contains(spec.name()))
-        .orElse(true);
+    return Abilities.ofTrainer(options).declares(Feature.ONE_SERVER);
   }
 }

@@ -5,6 +5,9 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -35,17 +38,17 @@ public final class RunConfigBuilder {
 
   /** The data and model to train, {@code --experiment}; {@code digits} by default. */
   public RunConfigBuilder experiment(String spec) {
-    return plugin("experiment", spec);
+    return plugin(Flags.EXPERIMENT, spec);
   }
 
   /** The gradient aggregation rule, {@code --aggregator}; required. */
   public RunConfigBuilder aggregator(String spec) {
-    return plugin("aggregator", spec);
+    return plugin(Flags.AGGREGATOR, spec);
   }
 
   /** Jars and class folders with more plugins, {@code --plugins}. */
   public RunConfigBuilder plugins(Path... places) {
-    return set("plugins", Arrays.stream(places).map(Path::toString).toList());
+    return set(Flags.PLUGINS, Arrays.stream(places).map(Path::toString).toList());
   }
 
   /**
@@ -54,32 +57,32 @@ public final class RunConfigBuilder {
    */
   public RunConfigBuilder preAggregators(String... specs) {
     Arrays.stream(specs).forEach(PluginSpec::parse);
-    return set("pre-aggregators", List.of(specs));
+    return set(Flags.PRE_AGGREGATORS, List.of(specs));
   }
 
   /** The optimizer that applies the aggregate, {@code --optimizer}; {@code sgd} by default. */
   public RunConfigBuilder optimizer(String spec) {
-    return plugin("optimizer", spec);
+    return plugin(Flags.OPTIMIZER, spec);
   }
 
   /** The learning-rate schedule, {@code --learning-rate}, like {@code fixed,initial-rate:0.1}. */
   public RunConfigBuilder learningRate(String spec) {
-    return plugin("learning-rate", spec);
+    return plugin(Flags.LEARNING_RATE, spec);
   }
 
   /** The encoding of proposals, {@code --codec}; {@code float32} by default. */
   public RunConfigBuilder codec(String spec) {
-    return plugin("codec", spec);
+    return plugin(Flags.CODEC, spec);
   }
 
   /** The number n of workers, {@code --nb-workers}; required. */
   public RunConfigBuilder workers(int n) {
-    return set("nb-workers", n);
+    return set(Flags.NB_WORKERS, n);
   }
 
   /** How many Byzantine workers the rule has to withstand, {@code --nb-decl-byz-workers}. */
   public RunConfigBuilder declaredByzantine(int f) {
-    return set("nb-decl-byz-workers", f);
+    return set(Flags.NB_DECL_BYZ_WORKERS, f);
   }
 
   /**
@@ -88,12 +91,12 @@ public final class RunConfigBuilder {
    * @param count how many there are; the seed chooses them
    */
   public RunConfigBuilder attack(String spec, int count) {
-    return plugin("attack", spec).set("nb-real-byz-workers", count);
+    return plugin(Flags.ATTACK, spec).set(Flags.NB_REAL_BYZ_WORKERS, count);
   }
 
   /** The workers that run the {@link #attack}, {@code --byzantine-ids}. */
   public RunConfigBuilder byzantineIds(Collection<Integer> ids) {
-    return set("byzantine-ids", Joiner.on(',').join(ids));
+    return set(Flags.BYZANTINE_IDS, Joiner.on(',').join(ids));
   }
 
   /**
@@ -103,22 +106,22 @@ public final class RunConfigBuilder {
    * @param count how many there are; the seed chooses them
    */
   public RunConfigBuilder localAttack(String spec, int count) {
-    return plugin("local-attack", spec).set("nb-local-byz-workers", count);
+    return plugin(Flags.LOCAL_ATTACK, spec).set(Flags.NB_LOCAL_BYZ_WORKERS, count);
   }
 
   /** Workers known to be honest, {@code --trusted-workers}. */
   public RunConfigBuilder trustedWorkers(Collection<Integer> ids) {
-    return set("trusted-workers", Joiner.on(',').join(ids));
+    return set(Flags.TRUSTED_WORKERS, Joiner.on(',').join(ids));
   }
 
   /** The seed of every random choice, {@code --seed}; 0 by default. */
   public RunConfigBuilder seed(long seed) {
-    return set("seed", seed);
+    return set(Flags.SEED, seed);
   }
 
   /** Momentum β in [0, 1) that each worker applies, {@code --worker-momentum}. */
   public RunConfigBuilder workerMomentum(double beta) {
-    return set("worker-momentum", beta);
+    return set(Flags.WORKER_MOMENTUM, beta);
   }
 
   /**
@@ -129,27 +132,27 @@ public final class RunConfigBuilder {
    * @param learningRate schedule, like {@code fixed,initial-rate:0.1}
    */
   public RunConfigBuilder localSteps(int count, String learningRate) {
-    return set("local-steps", count).plugin("local-learning-rate", learningRate);
+    return set(Flags.LOCAL_STEPS, count).plugin(Flags.LOCAL_LEARNING_RATE, learningRate);
   }
 
   /** Draws {@code count} workers for each step, {@code --participation}; all by default. */
   public RunConfigBuilder participants(int count) {
-    return set("participation", count);
+    return set(Flags.PARTICIPATION, count);
   }
 
   /** Weights each worker by its number of examples, {@code --weights examples}. */
   public RunConfigBuilder weightedByExamples() {
-    return set("weights", "examples");
+    return set(Flags.WEIGHTS, "examples");
   }
 
   /** The number of updates to make, {@code --max-step}; 0 for no limit, 10,000 by default. */
   public RunConfigBuilder steps(long steps) {
-    return set("max-step", steps);
+    return set(Flags.MAX_STEP, steps);
   }
 
   /** The number of epochs to train, {@code --max-epoch}, instead of {@link #steps}. */
   public RunConfigBuilder epochs(int epochs) {
-    return set("max-epoch", epochs);
+    return set(Flags.MAX_EPOCH, epochs);
   }
 
   /**
@@ -157,7 +160,7 @@ public final class RunConfigBuilder {
    * last evaluation.
    */
   public RunConfigBuilder evaluateEvery(long steps) {
-    return set("evaluation-delta", steps);
+    return set(Flags.EVALUATION_DELTA, steps);
   }
 
   /**
@@ -165,12 +168,12 @@ public final class RunConfigBuilder {
    * --evaluation-epoch} and {@code --evaluation-wait}.
    */
   public RunConfigBuilder evaluateEveryEpochs(int epochs) {
-    return set("evaluation-epoch", epochs).set("evaluation-wait", ImmutableList.of());
+    return set(Flags.EVALUATION_EPOCH, epochs).set(Flags.EVALUATION_WAIT, ImmutableList.of());
   }
 
   /** The seconds between checkpoints, {@code --checkpoint-period}. */
   public RunConfigBuilder checkpointEvery(double seconds) {
-    return set("checkpoint-period", seconds);
+    return set(Flags.CHECKPOINT_PERIOD, seconds);
   }
 
   /**
@@ -178,27 +181,27 @@ public final class RunConfigBuilder {
    * new folder in {@code runs}.
    */
   public RunConfigBuilder runDir(Path dir) {
-    return set("checkpoint-dir", dir);
+    return set(HostFlags.CHECKPOINT_DIR, dir);
   }
 
   /** Starts from the weights of a run's folder or an export, {@code --init-from}. */
   public RunConfigBuilder initFrom(Path runOrExport) {
-    return set("init-from", runOrExport);
+    return set(HostFlags.INIT_FROM, runOrExport);
   }
 
   /** Writes no files, {@code --checkpoint-dir -}. */
   public RunConfigBuilder withoutFiles() {
-    return set("checkpoint-dir", "-");
+    return set(HostFlags.CHECKPOINT_DIR, "-");
   }
 
   /** Replaces a run that {@link #runDir} has, {@code --overwrite}. */
   public RunConfigBuilder overwrite() {
-    return set("overwrite", ImmutableList.of());
+    return set(HostFlags.OVERWRITE, ImmutableList.of());
   }
 
   /** Shows no progress on standard error, {@code --no-progress}. */
   public RunConfigBuilder quiet() {
-    return set("no-progress", ImmutableList.of());
+    return set(HostFlags.NO_PROGRESS, ImmutableList.of());
   }
 
   /**
@@ -209,21 +212,22 @@ public final class RunConfigBuilder {
    */
   public RunConfigBuilder option(String name, String... values) {
     RunOptions.check(name);
-    return set(name, List.of(values));
-  }
-
-  private RunConfigBuilder plugin(String option, String spec) {
-    OptionValues.spec(option, spec, ImmutableList.of());
-    return set(option, spec);
-  }
-
-  private RunConfigBuilder set(String option, List<String> values) {
-    options = options.with(option, values);
+    options = options.with(name, List.of(values));
     return this;
   }
 
-  private RunConfigBuilder set(String option, Object value) {
-    options = options.with(option, value);
+  private RunConfigBuilder plugin(RunOption<?> option, String spec) {
+    OptionValues.spec(option.name(), spec, ImmutableList.of());
+    return set(option, spec);
+  }
+
+  private RunConfigBuilder set(RunOption<?> option, List<String> values) {
+    options = options.with(option.name(), values);
+    return this;
+  }
+
+  private RunConfigBuilder set(RunOption<?> option, Object value) {
+    options = options.with(option.name(), value);
     return this;
   }
 }

@@ -1,60 +1,64 @@
 package dev.garrison.runner.config;
 
 import com.google.common.base.Ascii;
-import com.google.common.base.Enums;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import java.util.List;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.util.Map;
 import java.util.Optional;
 
 /** Builds a run's configuration from its options, and refuses wrong ones. */
 final class RunConfigReader {
-  private static final String WORKERS = "nb-workers";
-  private static final String PLACEMENT = "byzantine-placement";
   private static final int EVALUATIONS = 20;
   private static final int SUMMARIES = 500;
 
   private RunConfigReader() {}
 
   static RunConfig read(OptionValues given, Map<String, String> environment) {
+    Abilities trainer = Abilities.ofTrainer(given);
+    trainer.check(given);
+    long steps = maxSteps(given);
+    Flags.all().forEach(option -> option.checkCompany(given));
     Optional<PeerConfig> peers = PeerConfig.read(given, environment);
-    if (peers.isPresent() && isServed(given)) {
-      throw UserException.option("peers", "goes with --trainer peer-to-peer");
-    }
     OptionValues options =
-        peers.isPresent() && !given.has(WORKERS)
-            ? given.with(WORKERS, "" + peers.get().nodes().size())
+        peers.isPresent() && !Flags.NB_WORKERS.isGiven(given)
+            ? given.with(Flags.NB_WORKERS.name(), "" + peers.get().nodes().size())
             : given;
-    if (options.has("check-data")) {
-      throw UserException.option("check-data", "trains nothing, so it is no run; leave it out");
-    }
+    HostFlags.CHECK_DATA.refuseIfGiven(options, "trains nothing, so it is no run; leave it out");
     Optional<ClusterConfig> cluster = Topology.read(options, environment);
-    PluginSpec aggregator = aggregator(options);
+    PluginSpec aggregator = aggregator(options, trainer);
     PluginSpec experiment = experiment(options);
     ReproducibilityOptions numerics = ReproducibilityOptions.read(options);
     WorkerRoles population = WorkerRoles.read(options, numerics.seed());
     if (peers.isPresent() && peers.get().nodes().size() != population.workers()) {
-      throw UserException.option(
-          WORKERS, "--peers has %d nodes; leave this out".formatted(peers.get().nodes().size()));
+      throw Flags.NB_WORKERS.refusal(
+          "--peers has %d nodes; leave this out".formatted(peers.get().nodes().size()));
     }
     Optional<Arrivals> arrivals =
-        Arrivals.read(options, trainer(options).name(), population, cluster.isPresent());
+        trainer.declares(Feature.BUFFERING)
+            ? Optional.of(Arrivals.read(options, population, cluster.isPresent()))
+            : Optional.empty();
     Rounds rounds =
         Rounds.read(options, population.workers(), population.declared(), length(options));
     RunConfig config =
         new RunConfig(
             experiment,
             aggregator,
-            options.all("pre-aggregators").stream()
-                .map(text -> OptionValues.spec("pre-aggregators", text, ImmutableList.of()))
+            options.all(Flags.PRE_AGGREGATORS.name()).stream()
+                .map(
+                    text ->
+                        OptionValues.spec(Flags.PRE_AGGREGATORS.name(), text, ImmutableList.of()))
                 .collect(ImmutableList.toImmutableList()),
-            plugin(options, "optimizer", "sgd"),
-            LearningRates.read(plugin(options, "learning-rate", "fixed")),
-            plugin(options, "codec", "float32"),
+            Flags.OPTIMIZER.get(options),
+            Flags.LEARNING_RATE.get(options),
+            Flags.CODEC.get(options),
             attack(options, population),
             localAttack(options, population),
             idleAttacks(options, population),
@@ -63,28 +67,23 @@ final class RunConfigReader {
                 .map(some -> rounds.ofWindow(some.buffer(), population.declared()))
                 .orElse(rounds),
             numerics,
-            maxSteps(options),
+            steps,
             EpochOptions.read(options),
-            cadence(options, "evaluation", 10, EVALUATIONS),
-            new Cadence(
-                options.whole("checkpoint-delta", -1), options.real("checkpoint-period", 120)),
-            cadence(options, "summary", 30, SUMMARIES),
+            cadence(options, Flags.EVALUATION_DELTA, Flags.EVALUATION_PERIOD, 10, EVALUATIONS),
+            new Cadence(Flags.CHECKPOINT_DELTA.get(options), Flags.CHECKPOINT_PERIOD.get(options)),
+            cadence(options, Flags.SUMMARY_DELTA, Flags.SUMMARY_PERIOD, 30, SUMMARIES),
             Resuming.read(options),
             Outputs.read(
                 options,
                 experiment.name(),
-                isServed(options) ? aggregator.name() : trainer(options).name()),
-            plugin(options, "assignment", "distinct"),
+                (trainer.declares(Feature.SERVER_RULE) ? aggregator : Flags.TRAINER.get(options))
+                    .name()),
+            Flags.ASSIGNMENT.get(options),
             placement(options),
             AuditOptions.read(options),
-            plugin(options, "state-aggregator", "median"),
-            trainer(options),
-            plugin(
-                options,
-                "transport",
-                options.has("MPI")
-                    ? "mpi"
-                    : cluster.isPresent() || peers.isPresent() ? "grpc" : "in-process"),
+            Flags.STATE_AGGREGATOR.get(options),
+            Flags.TRAINER.get(options),
+            transport(options, cluster.isPresent() || peers.isPresent()),
             cluster,
             peers,
             arrivals,
@@ -95,24 +94,21 @@ final class RunConfigReader {
   }
 
   private static Placement placement(OptionValues options) {
-    String text = options.text(PLACEMENT).orElse("random");
     Placement placement =
-        Enums.getIfPresent(Placement.class, Ascii.toUpperCase(text))
-            .toJavaUtil()
-            .orElseThrow(() -> UserException.expected(PLACEMENT, "random, worst or anew", text));
-    if (placement != Placement.RANDOM && options.has("byzantine-ids")) {
-      throw UserException.option(
-          PLACEMENT, "--byzantine-ids says where they are; leave one of the two out");
+        Placement.valueOf(Ascii.toUpperCase(Flags.BYZANTINE_PLACEMENT.get(options)));
+    if (placement != Placement.RANDOM && Flags.BYZANTINE_IDS.isGiven(options)) {
+      throw Flags.BYZANTINE_PLACEMENT.refusal(
+          "--byzantine-ids says where they are; leave one of the two out");
     }
-    if (placement == Placement.WORST && !options.has("assignment")) {
-      throw UserException.option(PLACEMENT, "worst goes with --assignment NAME");
+    if (placement == Placement.WORST && !Flags.ASSIGNMENT.isGiven(options)) {
+      throw Flags.BYZANTINE_PLACEMENT.refusal("worst goes with --assignment NAME");
     }
     return placement;
   }
 
   /** The total number of steps, or 0 if the options do not tell. */
   private static long length(OptionValues options) {
-    if (options.has("max-epoch")) {
+    if (Flags.MAX_EPOCH.isGiven(options)) {
       return 0;
     }
     long total = Resuming.read(options).untilStep();
@@ -120,9 +116,9 @@ final class RunConfigReader {
   }
 
   static PluginSpec experiment(OptionValues options) {
-    PluginSpec spec = plugin(options, "experiment", "digits");
+    PluginSpec spec = Flags.EXPERIMENT.get(options);
     // They override the experiment's own arguments, which may come from a file
-    for (String option : List.of("model", "batch-size", "partition")) {
+    for (String option : Flags.SHORTHANDS) {
       if (options.has(option)) {
         spec = spec.set(option, options.text(option).orElse(""));
       }
@@ -130,66 +126,56 @@ final class RunConfigReader {
     return spec;
   }
 
-  private static PluginSpec trainer(OptionValues options) {
-    return plugin(options, "trainer", RunConfig.PARAMETER_SERVER);
+  private static PluginSpec transport(OptionValues options, boolean network) {
+    PluginSpec spec = HostFlags.TRANSPORT.get(options);
+    String usual = HostFlags.MPI.isGiven(options) ? "mpi" : network ? "grpc" : spec.name();
+    return HostFlags.TRANSPORT.isGiven(options) ? spec : new PluginSpec(usual, spec.args());
   }
 
-  private static boolean isServed(OptionValues options) {
-    return RunConfig.isServed(trainer(options));
-  }
-
-  static PluginSpec aggregator(OptionValues options) {
-    if (!isServed(options) && !options.has("aggregator")) {
-      return PluginSpec.of("average");
-    }
-    options.required(
-        "aggregator", "name a rule, like --aggregator multi-krum; see --list aggregators");
-    return options.plugin("aggregator").orElseThrow();
-  }
-
-  private static PluginSpec plugin(OptionValues options, String option, String fallback) {
-    return options
-        .plugin(option)
-        .orElseGet(() -> OptionValues.spec(option, fallback, options.all(option + "-args")));
+  static PluginSpec aggregator(OptionValues options, Abilities trainer) {
+    return trainer.declares(Feature.SERVER_RULE)
+        ? Flags.AGGREGATOR.required(
+            options, "name a rule, like --aggregator multi-krum; see --list aggregators")
+        : Flags.AGGREGATOR.find(options).orElse(PluginSpec.of("average"));
   }
 
   private static Optional<PluginSpec> attack(OptionValues options, WorkerRoles population) {
     if (!population.byzantine().isEmpty()) {
-      options.required("attack", "say what the --nb-real-byz-workers do; see --list attacks");
-    } else if (options.has("attack")) {
-      options.required(
-          "nb-real-byz-workers", "say how many workers run --attack; 0 for a run without");
+      Flags.ATTACK.required(options, "say what the --nb-real-byz-workers do; see --list attacks");
+    } else if (Flags.ATTACK.isGiven(options)) {
+      Flags.NB_REAL_BYZ_WORKERS.required(
+          options, "say how many workers run --attack; 0 for a run without");
     }
-    return population.byzantine().isEmpty() ? Optional.empty() : options.plugin("attack");
+    return population.byzantine().isEmpty() ? Optional.empty() : Flags.ATTACK.find(options);
   }
 
   private static Optional<PluginSpec> localAttack(OptionValues options, WorkerRoles population) {
     if (!population.local().isEmpty()) {
-      options.required(
-          "local-attack", "say what the --nb-local-byz-workers do; see --list attacks");
-    } else if (options.has("local-attack")) {
-      options.required("nb-local-byz-workers", "say in how many workers --local-attack runs");
+      Flags.LOCAL_ATTACK.required(
+          options, "say what the --nb-local-byz-workers do; see --list attacks");
+    } else if (Flags.LOCAL_ATTACK.isGiven(options)) {
+      Flags.NB_LOCAL_BYZ_WORKERS.required(options, "say in how many workers --local-attack runs");
     }
-    return population.local().isEmpty() ? Optional.empty() : options.plugin("local-attack");
+    return population.local().isEmpty() ? Optional.empty() : Flags.LOCAL_ATTACK.find(options);
   }
 
   private static ImmutableMap<String, PluginSpec> idleAttacks(
       OptionValues options, WorkerRoles population) {
     ImmutableMap.Builder<String, PluginSpec> idle = ImmutableMap.builder();
     if (population.byzantine().isEmpty()) {
-      options.plugin("attack").ifPresent(spec -> idle.put("attack", spec));
+      Flags.ATTACK.find(options).ifPresent(spec -> idle.put(Flags.ATTACK.name(), spec));
     }
     if (population.local().isEmpty()) {
-      options.plugin("local-attack").ifPresent(spec -> idle.put("local-attack", spec));
+      Flags.LOCAL_ATTACK.find(options).ifPresent(spec -> idle.put(Flags.LOCAL_ATTACK.name(), spec));
     }
     return idle.buildOrThrow();
   }
 
   static long maxSteps(OptionValues options) {
-    if (options.has("max-step") && options.has("max-steps")) {
+    if (Flags.MAX_STEP.isGiven(options) && Flags.MAX_STEPS.isGiven(options)) {
       throw new UserException("--max-step, --max-steps: the same option twice; give one");
     }
-    return options.whole(options.has("max-step") ? "max-step" : "max-steps", Cadence.USUAL_STEPS);
+    return (Flags.MAX_STEPS.isGiven(options) ? Flags.MAX_STEPS : Flags.MAX_STEP).get(options);
   }
 
   /**
@@ -197,11 +183,16 @@ final class RunConfigReader {
    *     given
    * @param perRun times per run if neither option is given
    */
-  private static Cadence cadence(OptionValues options, String what, double period, int perRun) {
-    if (!options.has(what + "-delta") && !options.has(what + "-period")) {
+  private static Cadence cadence(
+      OptionValues options,
+      RunOption<Long> steps,
+      RunOption<Double> seconds,
+      double period,
+      int perRun) {
+    if (!steps.isGiven(options) && !seconds.isGiven(options)) {
       return Cadence.perRun(perRun);
     }
-    long delta = options.whole(what + "-delta", -1);
-    return new Cadence(delta, options.real(what + "-period", delta >= 0 ? -1 : period));
+    long delta = steps.get(options);
+    return new Cadence(delta, seconds.find(options).orElse(delta >= 0 ? -1 : period));
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public final class RunFileNames {
           refuse(option, file);
           if (include(file)
               && options
-                  .path("checkpoint-dir")
+                  .path(HostFlags.CHECKPOINT_DIR.name())
                   .map(dir -> dir.toAbsolutePath().normalize())
                   .equals(Optional.of(file.toAbsolutePath().normalize().getParent()))) {
             throw UserException.option(

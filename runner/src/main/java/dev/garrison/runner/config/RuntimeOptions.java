@@ -1,6 +1,8 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,17 +37,19 @@ public record RuntimeOptions(
 
   static RuntimeOptions read(OptionValues options, boolean cluster) {
     Optional<Path> timeline =
-        options.all("trace").isEmpty() ? Optional.empty() : RunFileNames.output(options, "trace");
+        options.all(HostFlags.TRACE.name()).isEmpty()
+            ? Optional.empty()
+            : RunFileNames.output(options, HostFlags.TRACE.name());
     return new RuntimeOptions(
-        options.has("use-gpu") || options.has("reuse-gpu"),
-        options.has("evaluation-wait"),
+        HostFlags.USE_GPU.isGiven(options) || HostFlags.REUSE_GPU.isGiven(options),
+        Flags.EVALUATION_WAIT.isGiven(options),
         StepWait.read(options, cluster),
-        LongestWait.read(options),
-        options.has("trace") && timeline.isEmpty(),
+        Flags.MAX_WAIT.find(options),
+        HostFlags.TRACE.isGiven(options) && timeline.isEmpty(),
         timeline,
-        !options.has("no-progress"),
-        options.has("server") && !options.has("no-wait"),
-        options.has("end-with-stdin"),
+        !HostFlags.NO_PROGRESS.isGiven(options),
+        HostFlags.SERVER.isGiven(options) && !HostFlags.NO_WAIT.isGiven(options),
+        HostFlags.END_WITH_STDIN.isGiven(options),
         Recording.read(options));
   }
 }

@@ -5,7 +5,7 @@ import dev.garrison.cluster.AdaptiveTimeout;
 import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.StepTimeout;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 import java.time.Duration;
 
 /**
@@ -22,13 +22,13 @@ public record StepWait(String text) {
   public StepWait {
     boolean named = text.equals(ADAPTIVE) || text.equals(NONE);
     if (!named && !(seconds(text) > 0 && seconds(text) < MOST_SECONDS)) {
-      throw UserException.option(
-          "step-timeout", "expected seconds above 0, adaptive or none, got \"" + text + "\"");
+      throw Flags.STEP_TIMEOUT.refusal(
+          "expected seconds above 0, adaptive or none, got \"" + text + "\"");
     }
   }
 
   static StepWait read(OptionValues options, boolean cluster) {
-    return new StepWait(options.text("step-timeout").orElse(cluster ? ADAPTIVE : NONE));
+    return new StepWait(Flags.STEP_TIMEOUT.find(options).orElse(cluster ? ADAPTIVE : NONE));
   }
 
   /** Whether a step waits for all workers without a time limit. */

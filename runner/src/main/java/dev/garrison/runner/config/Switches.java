@@ -4,6 +4,10 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.internal.Scope;
 import java.util.List;
 import java.util.Set;
 
@@ -13,21 +17,8 @@ import java.util.Set;
  */
 final class Switches {
   private static final ImmutableSet<String> NAMES =
-      ImmutableSet.of(
-          "check-data",
-          "end-with-stdin",
-          "evaluation-wait",
-          "insecure",
-          "MPI",
-          "no-progress",
-          "no-wait",
-          "overwrite",
-          "resume-with-changes",
-          "reuse-gpu",
-          "use-gpu");
-
-  /** A switch that also takes the name of a file. */
-  private static final String TRACE = "trace";
+      Flags.names(
+          option -> option.arity() == RunOption.Arity.NONE && option.scope() != Scope.COMMAND);
 
   private static final ImmutableSet<String> ON = ImmutableSet.of("true", "yes", "on", "1");
   private static final ImmutableSet<String> OFF = ImmutableSet.of("false", "no", "off", "0");
@@ -36,7 +27,7 @@ final class Switches {
 
   /** Whether an option may stand without a value. */
   static boolean includes(String option) {
-    return NAMES.contains(option) || option.equals(TRACE);
+    return NAMES.contains(option) || option.equals(HostFlags.TRACE.name());
   }
 
   /**
@@ -49,7 +40,9 @@ final class Switches {
     for (String name : given.given()) {
       String value = String.join(" ", given.all(name));
       String word = Ascii.toLowerCase(value.strip());
-      boolean isSwitch = NAMES.contains(name) || (name.equals(TRACE) && word.matches("true|false"));
+      boolean isSwitch =
+          NAMES.contains(name)
+              || (name.equals(HostFlags.TRACE.name()) && word.matches("true|false"));
       if (!isSwitch || given.all(name).isEmpty()) {
         continue;
       }

@@ -1,21 +1,21 @@
 package dev.garrison.runner.config;
 
+import com.google.common.base.Ascii;
 import dev.garrison.cluster.tls.CredentialStore;
+import dev.garrison.cluster.udp.MissingValues;
+import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Reads where the jobs run: in this process, or on the nodes of a cluster. */
 final class Topology {
-  private static final String SERVER = "server";
-  private static final String EVALUATION_JOB = "ev-job-name";
-  private static final String RESYNC = "resync";
-  private static final int RESYNC_DEFAULT = 1000;
 
   private final OptionValues options;
   private final String serverJob;
@@ -24,9 +24,9 @@ final class Topology {
 
   private Topology(OptionValues options) {
     this.options = options;
-    this.serverJob = options.text("ps-job-name").orElse("ps");
-    this.workerJob = options.text("wk-job-name").orElse("workers");
-    this.evaluationJob = options.text(EVALUATION_JOB).orElse("eval");
+    this.serverJob = HostFlags.PS_JOB_NAME.get(options);
+    this.workerJob = HostFlags.WK_JOB_NAME.get(options);
+    this.evaluationJob = HostFlags.EV_JOB_NAME.get(options);
   }
 
   /**
@@ -37,27 +37,21 @@ final class Topology {
   static Optional<ClusterConfig> read(OptionValues options, Map<String, String> environment) {
     refuseWhatIsNotThere(options);
     Topology topology = new Topology(options);
-    if (!options.has(SERVER)) {
-      if (!options.has(PeerConfig.PEERS)) {
-        topology.refuseInOneProcess();
-      }
-      Datagrams.refuseInOneProcess(options);
+    if (!HostFlags.SERVER.isGiven(options)) {
       return Optional.empty();
     }
     ClusterSpec spec;
     try {
-      spec = ClusterSource.read(options.text(SERVER).orElseThrow(), environment);
+      spec = ClusterSource.read(HostFlags.SERVER.get(options), environment);
       spec.job(topology.serverJob);
       spec.job(topology.workerJob);
-      if (options.has(EVALUATION_JOB)) {
+      if (HostFlags.EV_JOB_NAME.isGiven(options)) {
         spec.job(topology.evaluationJob);
       }
     } catch (UserException e) {
-      throw e.inOption("server");
+      throw e.inOption(HostFlags.SERVER.name());
     }
     if (spec.nodes().size() == 1 && !spec.hasFreePorts()) {
-      topology.refuseInOneProcess();
-      Datagrams.refuseInOneProcess(options);
       return Optional.empty();
     }
     return Optional.of(topology.cluster(spec, environment));
@@ -66,16 +60,14 @@ final class Topology {
   private ClusterConfig cluster(ClusterSpec spec, Map<String, String> environment) {
     int servers = spec.job(serverJob).size();
     if (workerJob.equals(serverJob)) {
-      throw UserException.option(
-          "wk-job-name",
+      throw HostFlags.WK_JOB_NAME.refusal(
           "\"%s\" is the parameter server's job: this process, which dials nodes and is"
                   .formatted(workerJob)
               + " not dialled, so no workers live in it; name another job, whose nodes may be on"
               + " the same machine at other ports");
     }
     if (servers != 1) {
-      throw UserException.option(
-          "ps-job-name",
+      throw HostFlags.PS_JOB_NAME.refusal(
           "job \"%s\" has %d nodes; there is one parameter server, this process"
               .formatted(serverJob, servers));
     }
@@ -86,38 +78,42 @@ final class Topology {
         workerJob,
         elsewhere ? Optional.of(evaluationJob) : Optional.empty(),
         credentials(options, environment),
-        options.path("address-book"),
-        Datagrams.read(options),
-        options.integer(RESYNC, RESYNC_DEFAULT, 0));
+        HostFlags.ADDRESS_BOOK.get(options),
+        HostFlags.UDP.find(options).map(this::datagrams),
+        HostFlags.RESYNC.get(options));
+  }
+
+  private UdpOptions datagrams(int workers) {
+    int all = Flags.NB_WORKERS.get(options);
+    if (workers > all) {
+      throw HostFlags.UDP.refusal(
+          "expected at most --nb-workers %d, got %d".formatted(all, workers));
+    }
+    long rate = HostFlags.UDP_RATE.get(options);
+    if (rate < 0) {
+      throw UserException.expected(
+          HostFlags.UDP_RATE.name(), "bytes per second, 0 for no limit", rate);
+    }
+    return new UdpOptions(
+        workers, rate, MissingValues.valueOf(Ascii.toUpperCase(HostFlags.UDP_FILL.get(options))));
   }
 
   /** Where this process's credentials are; empty for plain text. */
   static Optional<Path> credentials(OptionValues options, Map<String, String> environment) {
-    if (options.has("insecure") && options.has("credentials")) {
-      throw new UserException("--insecure, --credentials: give one of the two, not both");
-    }
-    if (options.has("insecure")) {
+
+    if (HostFlags.INSECURE.isGiven(options)) {
       return Optional.empty();
     }
     return Optional.of(
         options
-            .text("credentials")
-            .map(folder -> OptionValues.path("credentials", folder))
+            .text(HostFlags.CREDENTIALS.name())
+            .map(folder -> OptionValues.path(HostFlags.CREDENTIALS.name(), folder))
             .orElseGet(() -> CredentialStore.clusters(environment)));
   }
 
-  private void refuseInOneProcess() {
-    for (String option : List.of("insecure", "credentials", RESYNC)) {
-      if (options.has(option)) {
-        throw UserException.option(
-            option, "needs a cluster; give --server with more than one node");
-      }
-    }
-  }
-
   private static void refuseWhatIsNotThere(OptionValues options) {
-    if (options.has("MPI") && options.has("transport")) {
-      throw UserException.option("MPI", "is short for --transport mpi; give one of the two");
+    if (HostFlags.MPI.isGiven(options) && HostFlags.TRANSPORT.isGiven(options)) {
+      throw HostFlags.MPI.refusal("is short for --transport mpi; give one of the two");
     }
     if (options.has("use-tpu") || options.has("reuse-tpu")) {
       throw new UserException(

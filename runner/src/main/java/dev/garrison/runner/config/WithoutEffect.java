@@ -1,7 +1,10 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import java.util.List;
 
 /**
  * Refuses options that have no effect in combination with the others: users who set an option that
@@ -16,65 +19,68 @@ public final class WithoutEffect {
   }
 
   static void refuse(OptionValues options, RunConfig config) {
+    if (config.cluster().isEmpty()) {
+      String remedy = "needs a cluster; give --server with more than one node";
+      HostFlags.UDP.refuseIfGiven(options, remedy);
+      if (config.peers().isEmpty()) {
+        List.of(HostFlags.INSECURE, HostFlags.CREDENTIALS, HostFlags.RESYNC)
+            .forEach(option -> option.refuseIfGiven(options, remedy));
+      }
+    }
     WithoutEffect all = new WithoutEffect(options);
     all.unless(
         config.cluster().isPresent(),
         "tells where the nodes of --server are; give that, or leave it out",
-        "address-book");
+        HostFlags.ADDRESS_BOOK);
     all.unless(
-        config.behaviour().recording().isPresent(),
-        "goes with --record-proposals EVERY",
-        "record-limit");
+        config.outputs().runDir().isPresent(),
+        "needs a run folder; leave it out",
+        HostFlags.RECORD_PROPOSALS);
     all.unless(
-        config.outputs().runDir().isPresent()
-            && config.hasOneServer()
-            && !options.has("assignment"),
-        "needs a run folder and one server, without --assignment; leave it out",
-        "record-proposals");
+        !Flags.ASSIGNMENT.isGiven(options),
+        "does not go with --assignment; leave it out",
+        HostFlags.RECORD_PROPOSALS,
+        Flags.WORKER_CLIP);
     all.unless(
-        config.hasOneServer() && !options.has("assignment"),
-        "goes with one server, without --assignment; leave it out",
-        "worker-clip");
-    all.unless(options.has("attack"), "goes with --attack NAME", "attack-args");
-    all.unless(options.has("local-attack"), "goes with --local-attack NAME", "local-attack-args");
+        config.attack().isPresent(),
+        "goes with --nb-real-byz-workers B",
+        Flags.BYZANTINE_PLACEMENT);
     all.unless(
-        config.attack().isPresent(), "goes with --nb-real-byz-workers B", "byzantine-placement");
-    all.unless(
-        options.has("server"),
+        HostFlags.SERVER.isGiven(options),
         "names a job of a cluster; give --server, or leave it out",
-        "ps-job-name",
-        "wk-job-name",
-        "ev-job-name");
+        HostFlags.PS_JOB_NAME,
+        HostFlags.WK_JOB_NAME,
+        HostFlags.EV_JOB_NAME);
     all.unless(
         config.evaluates(),
         "evaluations are off; leave it out, or give --evaluation-delta STEPS",
-        "evaluation-file",
-        "evaluation-wait");
+        HostFlags.EVALUATION_FILE,
+        Flags.EVALUATION_WAIT);
     all.unless(
         config.summary().isEnabled(),
         "summaries are off; leave it out, or give --summary-delta STEPS",
-        "summary-dir");
+        HostFlags.SUMMARY_DIR);
     all.unless(
         config.outputs().summaryDir().isPresent(),
         "no summaries are written; say where, with --summary-dir DIR",
-        "summary-delta",
-        "summary-period");
+        Flags.SUMMARY_DELTA,
+        Flags.SUMMARY_PERIOD);
     all.unless(
         config.outputs().runDir().isPresent(),
         "no checkpoints are saved with --checkpoint-dir -; leave one of the two out",
-        "checkpoint-delta",
-        "checkpoint-period",
-        "checkpoint-keep");
+        Flags.CHECKPOINT_DELTA,
+        Flags.CHECKPOINT_PERIOD,
+        HostFlags.CHECKPOINT_KEEP);
     all.unless(
         config.checkpoint().isEnabled(),
         "checkpoints are off; leave it out, or give --checkpoint-delta STEPS",
-        "checkpoint-keep");
+        HostFlags.CHECKPOINT_KEEP);
   }
 
-  private void unless(boolean effective, String remedy, String... names) {
-    for (String option : names) {
-      if (!effective && options.has(option) && !asksForNothing(options, option)) {
-        throw UserException.option(option, remedy);
+  private void unless(boolean effective, String remedy, RunOption<?>... idle) {
+    for (RunOption<?> option : idle) {
+      if (!effective && !asksForNothing(options, option.name())) {
+        option.refuseIfGiven(options, remedy);
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.RandomIds;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.Set;
 
 /**
@@ -24,11 +25,11 @@ public record WorkerRoles(
     ImmutableSortedSet<Integer> byzantine,
     ImmutableSortedSet<Integer> local,
     ImmutableSortedSet<Integer> trusted) {
-  private static final String REAL = "nb-real-byz-workers";
-  private static final String LOCAL = "nb-local-byz-workers";
-  private static final String BYZANTINE_IDS = "byzantine-ids";
-  private static final String LOCAL_IDS = "local-attack-ids";
-  private static final String TRUSTED_IDS = "trusted-workers";
+  private static final String REAL = Flags.NB_REAL_BYZ_WORKERS.name();
+  private static final String LOCAL = Flags.NB_LOCAL_BYZ_WORKERS.name();
+  private static final String BYZANTINE_IDS = Flags.BYZANTINE_IDS.name();
+  private static final String LOCAL_IDS = Flags.LOCAL_ATTACK_IDS.name();
+  private static final String TRUSTED_IDS = Flags.TRUSTED_WORKERS.name();
 
   /** The same workers, as senders of all their rows. */
   WorkerRoles sending(Copies copies) {
@@ -45,8 +46,7 @@ public record WorkerRoles(
     ImmutableSortedSet<Integer> colluding =
         ImmutableSortedSet.copyOf(copies.worst().placement(byzantine.size()).asList());
     if (!Sets.intersection(colluding, union(local, trusted)).isEmpty()) {
-      throw UserException.option(
-          "byzantine-placement",
+      throw Flags.BYZANTINE_PLACEMENT.refusal(
           "worst: the worst place of %d Byzantine workers is %s, and some of these are trusted or have"
                   .formatted(colluding.size(), colluding)
               + " a local attack; name the workers with --byzantine-ids");
@@ -72,14 +72,15 @@ public record WorkerRoles(
   }
 
   static WorkerRoles read(OptionValues options, Seed seed) {
-    options.required("nb-workers", "give the total number of workers, like --nb-workers 11");
-    int workers = options.integer("nb-workers", 0, 1);
-    int declared = options.integer("nb-decl-byz-workers", 0, 0);
-    int real = options.integer(REAL, 0, 0);
-    int local = options.integer(LOCAL, 0, 0);
+    int workers =
+        Flags.NB_WORKERS.required(
+            options, "give the total number of workers, like --nb-workers 11");
+    int declared = Flags.NB_DECL_BYZ_WORKERS.get(options);
+    int real = Flags.NB_REAL_BYZ_WORKERS.get(options);
+    int local = Flags.NB_LOCAL_BYZ_WORKERS.get(options);
     if (declared > workers) {
-      throw UserException.option(
-          "nb-decl-byz-workers", "expected at most --nb-workers " + workers + ", got " + declared);
+      throw Flags.NB_DECL_BYZ_WORKERS.refusal(
+          "expected at most --nb-workers " + workers + ", got " + declared);
     }
     checkHonest(workers, real, local);
     ImmutableSortedSet<Integer> trusted = ids(options, TRUSTED_IDS, workers);

@@ -32,6 +32,10 @@ public final class Changes {
    */
   private static final Set<String> PLACES = Set.of("data-dir", "file", "test-file", "schema");
 
+  /** Format 2 has these only for the bundled servers, and only if they went by their names. */
+  private static final Set<String> OF_SERVERS =
+      Set.of("aggregator", "pre-aggregators", "optimizer", "trusted-examples");
+
   private static final String NONE = "none";
 
   private final ResolvedArguments arguments;
@@ -69,7 +73,13 @@ public final class Changes {
     JsonObject one = arguments.of(first);
     JsonObject other = arguments.of(second);
     ImmutableList.Builder<String> lines = ImmutableList.builder();
+    boolean unrecorded = !first.has("aggregator") && second.has("aggregator");
     for (String key : Sets.union(first.keySet(), second.keySet())) {
+      if (unrecorded
+          && !first.has(key)
+          && (OF_SERVERS.contains(key) || text(second.get(key)).equals("float32"))) {
+        continue;
+      }
       if (key.equals(DATA)) {
         data(first, second).ifPresent(lines::add);
       } else if (isPlugin(first.get(key)) && isPlugin(second.get(key))) {

@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.BatchAssignment;
@@ -27,6 +28,9 @@ import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.trainers.Trainer;
 import java.nio.file.Path;
@@ -185,19 +189,32 @@ public final class Provenance {
     JsonObject identity = new JsonObject();
     identity.add(
         "experiment", plugin(dev.garrison.experiments.Experiment.KIND, config.experiment()));
-    if (config.isServed()) {
-      server(config, identity);
-    } else if (config.options().has("codec")) {
+    boolean mayServe =
+        Abilities.of(Flags.TRAINER, registry.describe(Trainer.KIND, config.trainer().name()))
+            .allows(Feature.SERVER_RULE);
+    if (mayServe) {
+      identity.add(
+          "aggregator", plugin(dev.garrison.aggregators.Aggregator.KIND, config.aggregator()));
+    }
+    if (mayServe || !config.preAggregators().isEmpty()) {
+      JsonArray before = new JsonArray();
+      config.preAggregators().forEach(spec -> before.add(plugin(PreAggregator.KIND, spec)));
+      identity.add("pre-aggregators", before);
+    }
+    if (mayServe) {
+      identity.add("optimizer", plugin(Optimizer.KIND, config.optimizer()));
+    }
+    if (config.isServed() || Flags.CODEC.isGiven(config.options())) {
       identity.add("codec", plugin(dev.garrison.cluster.codec.Codec.KIND, config.codec()));
     }
     identity.add("learning-rate", plugin(LearningRate.KIND, config.learningRate()));
     config
         .attack()
         .ifPresent(spec -> identity.add("attack", plugin(dev.garrison.attacks.Attack.KIND, spec)));
-    if (config.options().has("assignment")) {
+    if (Flags.ASSIGNMENT.isGiven(config.options())) {
       identity.add("assignment", plugin(BatchAssignment.KIND, config.assignment()));
     }
-    if (config.options().has("state-aggregator")) {
+    if (Flags.STATE_AGGREGATOR.isGiven(config.options())) {
       identity.add(
           "state-aggregator",
           plugin(dev.garrison.aggregators.Aggregator.KIND, config.stateAggregator()));
@@ -248,20 +265,9 @@ public final class Provenance {
     identity.addProperty("l2-regularize", config.numerics().l2());
     identity.addProperty("gpu", config.behaviour().gpu());
     initialWeights.ifPresent(hash -> identity.addProperty("init-from", hash));
+    Flags.all().forEach(option -> option.addTo(identity, config.options()));
     identity.add(Changes.DATA, data.toJson());
     return new AddedArguments(registry).writtenOut(identity);
-  }
-
-  private void server(RunConfig config, JsonObject identity) {
-    identity.add(
-        "aggregator", plugin(dev.garrison.aggregators.Aggregator.KIND, config.aggregator()));
-    JsonArray before = new JsonArray();
-    config
-        .preAggregators()
-        .forEach(spec -> before.add(plugin(dev.garrison.aggregators.PreAggregator.KIND, spec)));
-    identity.add("pre-aggregators", before);
-    identity.add("optimizer", plugin(Optimizer.KIND, config.optimizer()));
-    identity.add("codec", plugin(dev.garrison.cluster.codec.Codec.KIND, config.codec()));
   }
 
   /**

@@ -23,11 +23,15 @@ import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.transport.Transport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The parts of a run that its trainer is built from. The data are read and the model is built when
@@ -217,17 +221,13 @@ public final class TrainerParts implements AutoCloseable {
         || !SparseCodec.class.isAssignableFrom(registry.describe(Codec.KIND, name).type())) {
       return;
     }
-    for (String option : List.of("trainer", "assignment", "audit", "udp")) {
-      if (config
-          .options()
-          .text(option)
-          .filter(
-              value ->
-                  !Set.of(RunConfig.PARAMETER_SERVER, "peer-to-peer", "distinct", "0")
-                      .contains(value.split(",", 2)[0]))
-          .isPresent()) {
+    Abilities.ofTrainer(config.options()).require(Feature.SPARSE_CODECS, Flags.CODEC.name(), name);
+    for (RunOption<?> option : List.of(Flags.ASSIGNMENT, Flags.AUDIT, HostFlags.UDP)) {
+      if (option.unusual(config.options()).isPresent()) {
         throw UserException.option(
-            "codec", name, "does not go with --%s; leave one of the two out".formatted(option));
+            Flags.CODEC.name(),
+            name,
+            "does not go with %s; leave one of the two out".formatted(option));
       }
     }
   }

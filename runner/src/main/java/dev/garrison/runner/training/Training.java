@@ -18,6 +18,10 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
@@ -219,6 +223,13 @@ public final class Training implements AutoCloseable {
 
   private static Transport transport(PluginRegistry registry, RunConfig config) {
     try {
+      Abilities able =
+          Abilities.of(
+              HostFlags.TRANSPORT, registry.describe(Transport.KIND, config.transport().name()));
+      able.check(config.options());
+      if (config.arrivals().isPresent()) {
+        able.require(Feature.BUFFERING, Flags.TRAINER.name(), config.trainer().name());
+      }
       return registry.create(
           Transport.KIND, config.transport(), Bindings.none().with(RunConfig.class, config));
     } catch (UserException e) {
@@ -244,6 +255,11 @@ public final class Training implements AutoCloseable {
 
   private static Trainer trainer(TrainerParts parts) {
     try {
+      // A program's own registry may hold a trainer that the configuration could not see
+      Abilities.of(
+              Flags.TRAINER,
+              parts.registry().describe(Trainer.KIND, parts.config().trainer().name()))
+          .check(parts.config().options());
       return parts
           .registry()
           .create(

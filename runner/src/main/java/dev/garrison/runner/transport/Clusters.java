@@ -18,17 +18,10 @@ final class Clusters {
   /**
    * The run's cluster.
    *
-   * @param others options that have no meaning with the transport
-   * @throws UserException if there is no cluster, or one of these options
+   * @throws UserException if there is no cluster
    */
-  static ClusterConfig of(RunConfig config, String... others) {
+  static ClusterConfig of(RunConfig config) {
     String name = config.transport().name();
-    for (String option : others) {
-      if (config.options().has(option)) {
-        throw UserException.option(
-            option, "has no meaning with --transport " + name + "; leave it out");
-      }
-    }
     return config
         .cluster()
         .orElseThrow(() -> new UserException(name + ": needs a cluster; name one with --server"));

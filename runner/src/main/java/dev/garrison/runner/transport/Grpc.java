@@ -23,6 +23,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.PeerConfig;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,6 +35,14 @@ import java.util.Optional;
  * Sends vectors over TLS, and proposals over UDP if configured to.
  */
 @Plugin(name = "grpc", summary = "workers on the nodes of a cluster, over TLS and maybe UDP")
+@Supports({
+  Feature.BUFFERING,
+  Feature.PEERS,
+  Feature.DATAGRAMS,
+  Feature.RESYNC,
+  Feature.CREDENTIALS,
+  Feature.ADDRESS_BOOK
+})
 public final class Grpc implements Transport {
   private final RunConfig config;
   private final Optional<Credentials> credentials;

@@ -5,9 +5,12 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
 
 /** Runs all workers in this process, where they share its cores. */
 @Plugin(name = "in-process", summary = "all workers in this process, without a network")
+@Supports({Feature.BUFFERING})
 public final class InProcess implements Transport {
   private final RunConfig config;
 

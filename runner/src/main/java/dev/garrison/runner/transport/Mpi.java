@@ -6,6 +6,8 @@ import dev.garrison.cluster.mpi.MpiWorld;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
@@ -13,6 +15,7 @@ import org.apache.logging.log4j.Logger;
 
 /** Runs the workers on the other ranks of an MPI job, of which this process is rank 0. */
 @Plugin(name = "mpi", summary = "workers on the other ranks of an MPI job, point to point")
+@Supports({Feature.BUFFERING, Feature.DATAGRAMS, Feature.RESYNC})
 public final class Mpi implements Transport {
   private static final Logger LOG = LogManager.getLogger();
 
@@ -41,7 +44,7 @@ public final class Mpi implements Transport {
       throw UserException.option(
           "MPI", "have mpirun start bin/garrison-task in place of bin/runner");
     }
-    int nodes = Clusters.of(config, "credentials", "address-book").workers().size();
+    int nodes = Clusters.of(config).workers().size();
     Clusters.evaluateHere(config);
     if (world.rank().size() != nodes + 1) {
       throw UserException.option(

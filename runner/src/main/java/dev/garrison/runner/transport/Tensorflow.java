@@ -9,6 +9,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.JvmModel;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Supports;
 import java.time.Duration;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -20,6 +21,7 @@ import org.apache.logging.log4j.Logger;
 @Plugin(
     name = "tensorflow",
     summary = "gradients on stock TensorFlow servers, without any protection")
+@Supports({})
 public final class Tensorflow implements Transport {
   private static final Logger LOG = LogManager.getLogger();
 
@@ -41,11 +43,8 @@ public final class Tensorflow implements Transport {
           int seconds) {
     this.config = config;
     this.timeout = Duration.ofSeconds(seconds);
-    this.cluster = Clusters.of(config, "udp", "resync", "address-book");
+    this.cluster = Clusters.of(config);
     Clusters.evaluateHere(config);
-    if (config.arrivals().isPresent()) {
-      throw new UserException("tensorflow: does not go with --trainer asynchronous; take grpc");
-    }
     OpenServers.check(cluster.spec(), cluster.credentials().isEmpty());
     LOG.warn(OpenServers.WARNING);
   }

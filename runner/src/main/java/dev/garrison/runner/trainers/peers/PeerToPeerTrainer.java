@@ -15,6 +15,8 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Weight;
 import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PeerModels;
@@ -44,6 +46,7 @@ import java.util.Set;
 @Plugin(
     name = "peer-to-peer",
     summary = "no server: every node has a model and communicates only with its neighbours")
+@Supports({Feature.PEERS, Feature.LOCAL_STEPS, Feature.CODECS, Feature.SPARSE_CODECS})
 public final class PeerToPeerTrainer implements Trainer {
   private final TrainerParts run;
   private final PeerOptions options;

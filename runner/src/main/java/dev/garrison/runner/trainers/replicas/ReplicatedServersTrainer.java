@@ -16,6 +16,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PhaseTimes;
@@ -45,6 +47,7 @@ import java.util.stream.IntStream;
     summary = "several parameter servers, some of which may be Byzantine",
     paper =
         "El-Mhamdi et al. 2020, Genuinely Distributed Byzantine Machine Learning, PODC; Guerraoui et al. 2021, Garfield, DSN")
+@Supports({Feature.SERVER_RULE})
 public final class ReplicatedServersTrainer implements Trainer {
   private final TrainerParts run;
   private final ReplicaOptions options;

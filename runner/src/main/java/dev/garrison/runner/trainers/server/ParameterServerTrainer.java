@@ -2,6 +2,8 @@ package dev.garrison.runner.trainers.server;
 
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.trainers.TrainerParts;
 
 /**
@@ -11,6 +13,24 @@ import dev.garrison.runner.trainers.TrainerParts;
 @Plugin(
     name = "parameter-server",
     summary = "one trusted server aggregates a proposal of every worker per step")
+@Supports({
+  Feature.SERVER_RULE,
+  Feature.ONE_SERVER,
+  Feature.PRE_AGGREGATORS,
+  Feature.MODEL_STATE,
+  Feature.TRUST,
+  Feature.WEIGHTS,
+  Feature.LOCAL_STEPS,
+  Feature.WORKER_CLIP,
+  Feature.CODECS,
+  Feature.REMOTE_WORKERS,
+  Feature.SPARSE_CODECS,
+  Feature.SAMPLING,
+  Feature.REDUNDANCY,
+  Feature.STEP_TIMEOUT,
+  Feature.DATAGRAMS,
+  Feature.RESYNC
+})
 public final class ParameterServerTrainer extends ServerTrainer {
   /**
    * Builds the rule, the workers and the server.

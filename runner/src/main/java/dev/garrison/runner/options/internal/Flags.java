@@ -1,0 +1,394 @@
+package dev.garrison.runner.options.internal;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.options.Feature;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The options of {@code garrison train}, each declared once: here what a run computes, and the rest
+ * in {@link HostFlags}. The parser, the help, the refusals of trainers and transports, and what
+ * other programs copy or compare all derive from these tables. An option has its group's scope
+ * unless it states another.
+ */
+public final class Flags {
+  private static final OptionGroup METHOD =
+      new OptionGroup("Model, defence and attack", Scope.RESULT);
+  private static final OptionGroup COURSE = new OptionGroup("Length and evaluations", Scope.RESULT);
+  private static final OptionGroup WORKERS = new OptionGroup("Workers", Scope.RESULT);
+
+  public static final RunOption<PluginSpec> EXPERIMENT =
+      METHOD
+          .plugin("experiment", "model and data set to train")
+          .orElse("digits")
+          .alsoCalled("dataset");
+  public static final RunOption<String> MODEL =
+      METHOD.text("model", "NAME", "the experiment's model, like mlp or cnn").in(Scope.RESOLVED);
+  public static final RunOption<String> BATCH_SIZE =
+      METHOD.text("batch-size", "B", "examples per worker and step; default 32").in(Scope.RESOLVED);
+  public static final RunOption<String> PARTITION =
+      METHOD
+          .text(
+              "partition",
+              "NAME",
+              "how workers share the examples, like dirichlet,alpha:0.5; default iid")
+          .in(Scope.RESOLVED);
+  public static final RunOption<PluginSpec> AGGREGATOR =
+      METHOD.plugin("aggregator", "gradient aggregation rule (GAR)").needs(Feature.SERVER_RULE);
+  public static final RunOption<PluginSpec> ASSIGNMENT =
+      METHOD
+          .plugin("assignment", "which worker computes which batches")
+          .orElse("distinct")
+          .needs(Feature.REDUNDANCY);
+  public static final RunOption<PluginSpec> STATE_AGGREGATOR =
+      METHOD
+          .plugin("state-aggregator", "rule for the running averages of batch normalization")
+          .orElse("median")
+          .needs(Feature.MODEL_STATE);
+  public static final RunOption<PluginSpec> TRAINER =
+      METHOD.plugin("trainer", "training mode").orElse("parameter-server");
+  public static final RunOption<PluginSpec> OPTIMIZER =
+      METHOD
+          .plugin("optimizer", "update rule applied to the aggregate")
+          .orElse("sgd")
+          .needs(Feature.SERVER_RULE);
+  public static final RunOption<PluginSpec> LEARNING_RATE =
+      METHOD
+          .schedule("learning-rate", "a number, or a schedule; default 0.001")
+          .orElse("fixed")
+          .alsoCalled("lr");
+  public static final RunOption<PluginSpec> CODEC =
+      METHOD
+          .plugin("codec", "encoding or compression of proposals")
+          .orElse("float32")
+          .needs(Feature.CODECS);
+  public static final RunOption<PluginSpec> ATTACK =
+      METHOD.plugin("attack", "attack of the simulated Byzantine workers").in(Scope.RESOLVED);
+  public static final RunOption<PluginSpec> LOCAL_ATTACK =
+      METHOD
+          .plugin("local-attack", "a second attack, by other workers that do not collude")
+          .in(Scope.RESOLVED);
+  public static final RunOption<List<String>> PRE_AGGREGATORS =
+      METHOD
+          .many(
+              "pre-aggregators",
+              "SPEC",
+              "transformations of the proposals before the rule, in order")
+          .needs(Feature.PRE_AGGREGATORS);
+  public static final RunOption<List<String>> PLUGINS =
+      METHOD
+          .many("plugins", "PATH", "jars or class folders with plugins of your own")
+          .in(Scope.PROCESS);
+
+  public static final RunOption<Long> SEED =
+      COURSE.whole("seed", "S", "seed of every random choice").orElse(0);
+  public static final RunOption<Long> MAX_STEP =
+      COURSE
+          .whole("max-step", "STEPS", "additional steps to perform, non-positive for no limit")
+          .orElse(10000)
+          .in(Scope.LENGTH);
+  public static final RunOption<Long> MAX_STEPS =
+      COURSE.whole("max-steps", "STEPS", "same as --max-step").in(Scope.LENGTH).insteadOf(MAX_STEP);
+  public static final RunOption<Integer> MAX_EPOCH =
+      COURSE
+          .integer("max-epoch", "EPOCHS", 1, "additional epochs to perform, instead of --max-step")
+          .alsoCalled("epochs")
+          .in(Scope.LENGTH)
+          .insteadOf(MAX_STEP, MAX_STEPS);
+  public static final RunOption<Integer> UNTIL_STEP =
+      COURSE
+          .integer(
+              "until-step",
+              "STEPS",
+              1,
+              "total number of steps, including earlier ones, instead of --max-step: the same command ends at once when they are done")
+          .in(Scope.LENGTH)
+          .insteadOf(MAX_STEP, MAX_STEPS, MAX_EPOCH);
+  public static final RunOption<Double> L1_REGULARIZE =
+      COURSE
+          .real("l1-regularize", "S", "adds S times the l1 norm to the loss, non-positive for none")
+          .orElse(0);
+  public static final RunOption<Double> L2_REGULARIZE =
+      COURSE
+          .real("l2-regularize", "S", "adds S times the l2 norm to the loss, non-positive for none")
+          .orElse(0);
+  public static final RunOption<Long> EVALUATION_DELTA =
+      COURSE
+          .whole(
+              "evaluation-delta",
+              "STEPS",
+              "evaluate every so many steps, negative to disable; default: about twenty times a run, at even steps")
+          .orElse(-1)
+          .in(Scope.EVALUATION);
+  public static final RunOption<Integer> EVALUATION_EPOCH =
+      COURSE
+          .integer("evaluation-epoch", "EPOCHS", 1, "evaluate every so many epochs")
+          .in(Scope.EVALUATION)
+          .insteadOf(EVALUATION_DELTA);
+  public static final RunOption<Double> EVALUATION_PERIOD =
+      COURSE
+          .real(
+              "evaluation-period", "SECONDS", "evaluate every so many seconds, negative to disable")
+          .orElse(-1)
+          .in(Scope.EVALUATION);
+  public static final RunOption<Boolean> EVALUATION_WAIT =
+      COURSE
+          .flag("evaluation-wait", "wait for slow evaluations instead of postponing them")
+          .in(Scope.EVALUATION);
+  public static final RunOption<Long> CHECKPOINT_DELTA =
+      COURSE
+          .whole(
+              "checkpoint-delta",
+              "STEPS",
+              "save a checkpoint every so many steps, negative to disable")
+          .orElse(-1)
+          .in(Scope.SAVING);
+  public static final RunOption<Double> CHECKPOINT_PERIOD =
+      COURSE
+          .real(
+              "checkpoint-period",
+              "SECONDS",
+              "save a checkpoint every so many seconds, negative to disable")
+          .orElse(120)
+          .in(Scope.SAVING);
+  public static final RunOption<Long> SUMMARY_DELTA =
+      COURSE
+          .whole(
+              "summary-delta",
+              "STEPS",
+              "save summaries of the training every so many steps, negative to disable; default: about 500 times a run")
+          .orElse(-1)
+          .in(Scope.SAVING);
+  public static final RunOption<Double> SUMMARY_PERIOD =
+      COURSE
+          .real(
+              "summary-period",
+              "SECONDS",
+              "save summaries of the training every so many seconds, negative to disable")
+          .orElse(-1)
+          .in(Scope.SAVING);
+
+  public static final RunOption<Integer> NB_WORKERS =
+      WORKERS.integer("nb-workers", "N", 1, "total number of workers (n)");
+  public static final RunOption<Integer> NB_DECL_BYZ_WORKERS =
+      WORKERS
+          .integer("nb-decl-byz-workers", "F", 0, "declared number of Byzantine workers (f)")
+          .orElse(0)
+          .alsoCalled("f");
+  public static final RunOption<Integer> NB_REAL_BYZ_WORKERS =
+      WORKERS
+          .integer("nb-real-byz-workers", "B", 0, "real number of Byzantine workers")
+          .orElse(0)
+          .in(Scope.RESOLVED);
+  public static final RunOption<String> BYZANTINE_IDS =
+      WORKERS.text(
+          "byzantine-ids", "IDS", "which workers they are, like 0,3; default: chosen by the seed");
+  public static final RunOption<String> BYZANTINE_PLACEMENT =
+      WORKERS
+          .choice(
+              "byzantine-placement",
+              "random|anew|worst",
+              "drawn by the seed once, or anew at each step; worst, with --assignment: where they own the most batches")
+          .orElse("random")
+          .in(Scope.RESOLVED)
+          .needs(Feature.SAMPLING);
+  public static final RunOption<Double> AUDIT =
+      WORKERS
+          .one(
+              "audit",
+              "SHARE",
+              Parsers.real(
+                  a -> a >= 0 && a <= 1, "the share of steps to audit, from 0 to 1, like 0.1"),
+              "share of the steps at which every worker also computes the batch of another one, to find broken machines")
+          .orElse(0)
+          .needs(Feature.REDUNDANCY);
+  public static final RunOption<Integer> EXCLUDE_AFTER =
+      WORKERS
+          .integer(
+              "exclude-after",
+              "K",
+              0,
+              "with --audit: leave a worker out of the run once it was proven wrong at K steps")
+          .goesWith(AUDIT);
+  public static final RunOption<Integer> NB_LOCAL_BYZ_WORKERS =
+      WORKERS
+          .integer("nb-local-byz-workers", "K", 0, "number of workers that run --local-attack")
+          .orElse(0)
+          .in(Scope.RESOLVED);
+  public static final RunOption<String> LOCAL_ATTACK_IDS =
+      WORKERS.text(
+          "local-attack-ids", "IDS", "which workers they are; default: chosen by the seed");
+  public static final RunOption<String> TRUSTED_WORKERS =
+      WORKERS
+          .text(
+              "trusted-workers",
+              "IDS",
+              "workers known to be honest, like 0,3, never drawn as Byzantine")
+          .needs(Feature.TRUST);
+  public static final RunOption<Integer> TRUSTED_EXAMPLES =
+      WORKERS
+          .integer(
+              "trusted-examples", "M", 1, "size of the server's own data for rules that use it")
+          .orElse(100)
+          .needs(Feature.TRUST);
+  public static final RunOption<Integer> LOCAL_STEPS =
+      WORKERS
+          .integer(
+              "local-steps",
+              "K",
+              1,
+              "each worker makes K local SGD steps and sends the model delta instead of a gradient")
+          .needs(Feature.LOCAL_STEPS);
+  public static final RunOption<PluginSpec> LOCAL_LEARNING_RATE =
+      WORKERS
+          .schedule("local-learning-rate", "learning rate of --local-steps")
+          .goesWith(LOCAL_STEPS);
+  public static final RunOption<String> PARTICIPATION =
+      WORKERS
+          .text(
+              "participation",
+              "M|SHARE",
+              "client sampling: number of workers per step, or their share like 0.3; default: all")
+          .in(Scope.RESOLVED)
+          .needs(Feature.SAMPLING);
+  public static final RunOption<Integer> BUFFER =
+      WORKERS
+          .integer(
+              "buffer",
+              "B",
+              1,
+              "with --trainer asynchronous: proposals of different workers that make a step; default: half of the workers, at least 2f + 1")
+          .needs(Feature.BUFFERING);
+  public static final RunOption<Integer> MAX_STALENESS =
+      WORKERS
+          .integer(
+              "max-staleness",
+              "STEPS",
+              0,
+              "with --trainer asynchronous: drop proposals that are more steps old than this")
+          .needs(Feature.BUFFERING);
+  public static final RunOption<Double> STALENESS_POWER =
+      WORKERS
+          .one(
+              "staleness-power",
+              "A",
+              Parsers.real(a -> a >= 0, "a number from 0 on"),
+              "with --trainer asynchronous: a proposal that is s steps old counts (1 + s)^-A")
+          .orElse(0)
+          .needs(Feature.BUFFERING);
+  public static final RunOption<String> PACE =
+      WORKERS
+          .text(
+              "pace",
+              "LIST",
+              "with --trainer asynchronous, in one process: slow workers, like 3=10,5=2: worker 3 takes ten times as long")
+          .needs(Feature.BUFFERING);
+  public static final RunOption<Integer> ROUND_F =
+      WORKERS
+          .integer(
+              "round-f",
+              "T",
+              0,
+              "with --participation: Byzantine workers in a sample that the rule must tolerate; default: the worst case")
+          .in(Scope.RESOLVED)
+          .needs(Feature.SAMPLING);
+  public static final RunOption<String> WEIGHTS =
+      WORKERS
+          .choice(
+              "weights", "examples|equal", "weight workers by their number of examples, or equally")
+          .orElse("equal")
+          .needs(Feature.WEIGHTS);
+  public static final RunOption<Integer> WEIGHT_CAP =
+      WORKERS
+          .integer("weight-cap", "C", 1, "maximum weight of a worker with --weights examples")
+          .needs(Feature.WEIGHTS);
+  public static final RunOption<Double> WORKER_MOMENTUM =
+      WORKERS
+          .one(
+              "worker-momentum",
+              "BETA",
+              Parsers.real(beta -> beta >= 0 && beta < 1, "a number in [0, 1)"),
+              "momentum kept by each worker, in [0, 1)")
+          .orElse(0);
+  public static final RunOption<Double> WORKER_CLIP =
+      WORKERS
+          .real(
+              "worker-clip",
+              "NORM",
+              "workers clip gradients to this norm, before their momentum; non-positive for none")
+          .orElse(0)
+          .in(Scope.RESOLVED)
+          .needs(Feature.WORKER_CLIP);
+  public static final RunOption<Integer> WORKER_THREADS =
+      WORKERS.integer("worker-threads", "T", 1, "TensorFlow threads per logical worker").orElse(1);
+  public static final RunOption<Integer> AGGREGATION_THREADS =
+      WORKERS
+          .integer("aggregation-threads", "T", 1, "threads of the rule; default: one per core")
+          .in(Scope.PROCESS);
+  public static final RunOption<String> STEP_TIMEOUT =
+      WORKERS
+          .text(
+              "step-timeout",
+              "SECONDS|adaptive|none",
+              "longest wait for proposals; adaptive follows the steps' usual time; default: none in one process, adaptive on a cluster")
+          .in(Scope.DEADLINE)
+          .needs(Feature.STEP_TIMEOUT);
+  public static final RunOption<Duration> MAX_WAIT =
+      WORKERS
+          .one(
+              "max-wait",
+              "TIME",
+              Parsers::duration,
+              "end the run when enough nodes, or the rule and the attack at one step, take longer than this (seconds, or like 15m or 2h); default: any time")
+          .in(Scope.PROCESS)
+          .needs(Feature.REMOTE_WORKERS);
+
+  /** Options that stand for the experiment's arguments of the same names. */
+  public static final ImmutableSet<String> SHORTHANDS =
+      ImmutableSet.of(MODEL.name(), BATCH_SIZE.name(), PARTITION.name());
+
+  private Flags() {}
+
+  /** In the order of the help. */
+  public static List<OptionGroup> groups() {
+    return List.of(
+        HostFlags.PAGES,
+        METHOD,
+        COURSE,
+        WORKERS,
+        HostFlags.FILES,
+        HostFlags.CLUSTER,
+        HostFlags.DEVICES);
+  }
+
+  /** In the order of the help. */
+  public static Stream<RunOption<?>> all() {
+    return groups().stream().flatMap(OptionGroup::options);
+  }
+
+  /** The names of the options in some scopes, those of plugins' arguments included. */
+  public static ImmutableSet<String> in(Scope... scopes) {
+    return names(option -> List.of(scopes).contains(option.scope()));
+  }
+
+  /** The names of some options, those of plugins' arguments included. */
+  public static ImmutableSet<String> names(Predicate<RunOption<?>> wanted) {
+    return all()
+        .filter(wanted)
+        .flatMap(option -> option.names().stream())
+        .collect(ImmutableSet.toImmutableSet());
+  }
+
+  /** The value of {@link #PLUGINS} as paths. */
+  public static ImmutableList<Path> plugins(OptionValues options) {
+    return options.all(PLUGINS.name()).stream()
+        .map(place -> OptionValues.path(PLUGINS.name(), place))
+        .collect(ImmutableList.toImmutableList());
+  }
+}
