@@ -37,7 +37,7 @@ public record Rounds(
    */
   static Rounds read(OptionValues options, int workers, int byzantine, long length) {
     Flags.LOCAL_LEARNING_RATE.checkCompany(options);
-int steps = Flags.LOCAL_STEPS.find(options).orElse(0);
+    int steps = Flags.LOCAL_STEPS.find(options).orElse(0);
     boolean weighted = Flags.WEIGHTS.get(options).equals("examples");
     if (steps > 0 && !Flags.LOCAL_LEARNING_RATE.isGiven(options)) {
       throw Flags.LOCAL_STEPS
