@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.Hashing;
+import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
@@ -28,6 +29,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
  * The files that a host needs to run a node: {@code bin} with the scripts, {@code lib} with all
@@ -144,15 +147,31 @@ public final class Distribution implements AutoCloseable {
 
   private void writeArchive(FileChannel channel) throws IOException {
     StoredGzip out = new StoredGzip(Channels.newOutputStream(channel));
-    TarWriter tar = new TarWriter(out);
+    TarArchiveOutputStream tar = new TarArchiveOutputStream(out, UTF_8.name());
+    tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+    tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
     for (Map.Entry<String, Path> file : files.entrySet()) {
-      tar.file(file.getKey(), file.getValue(), file.getKey().startsWith("bin/"));
+      pack(tar, file.getKey(), MoreFiles.asByteSource(file.getValue()));
     }
-    tar.file(SUMS, sums.getBytes(UTF_8));
+    pack(tar, SUMS, ByteSource.wrap(sums.getBytes(UTF_8)));
     tar.finish();
     // Not closed, since that would close the channel
     out.finish();
     out.flush();
+  }
+
+  /**
+   * Adds a file without an owner and with a fixed time, so that equal files give equal archives.
+   */
+  private static void pack(TarArchiveOutputStream tar, String name, ByteSource content)
+      throws IOException {
+    TarArchiveEntry entry = new TarArchiveEntry(name);
+    entry.setSize(content.size());
+    entry.setMode(name.startsWith("bin/") ? 0755 : 0644);
+    entry.setModTime(1_000_000_000_000L);
+    tar.putArchiveEntry(entry);
+    content.copyTo(tar);
+    tar.closeArchiveEntry();
   }
 
   /** Writes the archive, a tar file with gzip. */

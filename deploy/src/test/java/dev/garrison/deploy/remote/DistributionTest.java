@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.hash.Hashing;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.DurableFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -114,15 +115,14 @@ class DistributionTest {
   }
 
   @Test
-  void aNameThatIsTooLongForTheFormatIsRefused() throws IOException {
-    TarWriter tar = new TarWriter(OutputStream.nullOutputStream());
-    tar.file("a/" + "b".repeat(100), new byte[1]);
-    tar.file("a".repeat(155) + "/" + "b".repeat(100), new byte[1]);
-    for (String name : List.of("b".repeat(101), "a".repeat(156) + "/" + "b".repeat(100))) {
-      IOException refused =
-          assertThrows(IOException.class, () -> tar.file(name, new byte[1]), name);
-      assertEquals(name + ": too long a name for an archive", refused.getMessage());
+  void longNamesArriveWhole() throws Exception {
+    String name = "a".repeat(156) + "/" + "b".repeat(101);
+    DurableFiles.write(classes.resolve(name), "long");
+    Path unpacked = Files.createDirectory(folder.resolve("unpacked"));
+    try (Distribution distribution = of(List.of(classes))) {
+      unpack(distribution, unpacked);
     }
+    assertEquals("long", Files.readString(unpacked.resolve("plugins/0/" + name)));
   }
 
   private Distribution of(List<Path> plugins) throws IOException {

@@ -127,7 +127,7 @@ public final class FlowerFiles {
     try {
       Path part = Files.createTempDirectory(folder, "." + PHOTOS);
       try {
-        TarGz.unpack(archive, part);
+        TarArchive.unpack(archive, part);
         Files.move(part.resolve(PHOTOS), photos, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         MoreFiles.deleteRecursively(part, RecursiveDeleteOption.ALLOW_INSECURE);

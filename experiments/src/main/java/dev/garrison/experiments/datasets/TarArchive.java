@@ -1,8 +1,8 @@
 package dev.garrison.experiments.datasets;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.io.ByteStreams;
+import com.google.common.io.MoreFiles;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,18 +10,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/**
- * Goes through a {@code .tar.gz} archive. Every file in it is a header of 512 bytes, with name and
- * length as text, and its data, filled up to a multiple of 512; an empty header ends the archive.
- */
+/** Reads the regular files of a {@code .tar.gz} archive. Links and devices are skipped. */
 final class TarArchive {
-  private static final int BLOCK = 512;
-  private static final int NAME = 100;
-  private static final int LENGTH_AT = 124;
-  private static final int LENGTH = 12;
   private static final int BUFFER = 1 << 16;
 
   private TarArchive() {}
@@ -48,32 +44,51 @@ final class TarArchive {
   static void visit(Path archive, Visitor visitor) throws IOException {
     try (InputStream raw = Files.newInputStream(archive);
         InputStream in = new BufferedInputStream(new GZIPInputStream(raw, BUFFER), BUFFER)) {
-      byte[] header = new byte[BLOCK];
-      ByteStreams.readFully(in, header);
-      while (!Arrays.equals(header, new byte[BLOCK])) {
-        long length = length(header);
-        InputStream data = ByteStreams.limit(in, length);
-        visitor.file(text(header, 0, NAME), length, data);
-        ByteStreams.exhaust(data);
-        ByteStreams.skipFully(in, Math.floorMod(-length, BLOCK));
-        ByteStreams.readFully(in, header);
+      TarArchiveInputStream tar =
+          new TarArchiveInputStream(in, UTF_8.name()) {
+            @Override
+            protected byte[] readRecord() throws IOException {
+              // The library would take a missing header for the archive's end
+              return Optional.ofNullable(super.readRecord()).orElseThrow(EOFException::new);
+            }
+          };
+      for (TarArchiveEntry entry = next(tar); entry != null; entry = next(tar)) {
+        if (!entry.isDirectory()
+            && (entry.getLinkFlag() == TarConstants.LF_NORMAL
+                || entry.getLinkFlag() == TarConstants.LF_OLDNORM)) {
+          visitor.file(entry.getName(), entry.getRealSize(), tar);
+        }
       }
       in.transferTo(OutputStream.nullOutputStream());
     }
   }
 
-  private static long length(byte[] header) throws IOException {
-    String octal = text(header, LENGTH_AT, LENGTH).trim();
+  private static TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
     try {
-      return Long.parseUnsignedLong(octal, 8);
-    } catch (NumberFormatException e) {
-      throw new IOException("not a tar archive", e);
+      return tar.getNextEntry();
+    } catch (IOException e) {
+      throw e.getCause() instanceof IllegalArgumentException
+          ? new IOException("not a tar archive", e)
+          : e;
     }
   }
 
-  private static String text(byte[] header, int from, int length) {
-    String field = new String(header, from, length, ISO_8859_1);
-    int end = field.indexOf('\0');
-    return end < 0 ? field : field.substring(0, end);
+  /**
+   * Writes all files into a folder, under the paths that they have in the archive.
+   *
+   * @throws IOException as {@link #visit}, or if a file would lie outside the folder
+   */
+  static void unpack(Path archive, Path folder) throws IOException {
+    Path root = folder.toRealPath();
+    visit(
+        archive,
+        (name, length, data) -> {
+          Path file = root.resolve(name).normalize();
+          if (!file.startsWith(root)) {
+            throw new IOException("has a file outside of its folder, " + name);
+          }
+          Files.createDirectories(file.getParent());
+          MoreFiles.asByteSink(file).writeFrom(data);
+        });
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.runner.internal;
 
+import com.google.common.primitives.Longs;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -26,10 +27,31 @@ public final class Machine {
     if (available.isEmpty() || total.isEmpty()) {
       return system.getFreeMemorySize();
     }
-    boolean limited = system.getTotalMemorySize() < total.getAsLong();
-    return limited
-        ? Math.min(available.getAsLong(), system.getFreeMemorySize())
-        : available.getAsLong();
+    long limit = system.getTotalMemorySize();
+    if (limit >= total.getAsLong()) {
+      return available.getAsLong();
+    }
+    long cache = pageCache(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup"));
+    return Longs.min(available.getAsLong(), limit, system.getFreeMemorySize() + cache);
+  }
+
+  /** Bytes of cached files, which a control group counts as used but gives up on demand. */
+  static long pageCache(Path membership, Path mount) {
+    boolean v1 = Files.exists(mount.resolve("memory/memory.stat"));
+    Path root = v1 ? mount.resolve("memory") : mount;
+    // A container may see its own group as the root
+    Path group =
+        lines(membership).stream()
+            .map(line -> line.split(":", 3))
+            .filter(fields -> fields.length == 3 && fields[1].equals(v1 ? "memory" : ""))
+            .map(fields -> Path.of(root + fields[2]))
+            .filter(Files::isDirectory)
+            .findFirst()
+            .orElse(root);
+    return lines(group.resolve("memory.stat")).stream()
+        .filter(line -> line.matches((v1 ? "total_" : "") + "(in)?active_file \\d+"))
+        .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+        .sum();
   }
 
   /** The peak memory of this process in bytes, including native memory; empty if unknown. */
@@ -44,18 +66,21 @@ public final class Machine {
 
   /** Reads an amount in bytes from a line like {@code MemAvailable: 24279444 kB}. */
   static OptionalLong amount(Path file, String name) {
-    try {
-      List<String> lines = Files.readAllLines(file);
-      for (String line : lines) {
-        Matcher amount = AMOUNT.matcher(line);
-        if (line.startsWith(name + ":") && amount.find(name.length() + 1)) {
-          return OptionalLong.of(KIB * Long.parseLong(amount.group(1)));
-        }
+    for (String line : lines(file)) {
+      Matcher amount = AMOUNT.matcher(line);
+      if (line.startsWith(name + ":") && amount.find(name.length() + 1)) {
+        return OptionalLong.of(KIB * Long.parseLong(amount.group(1)));
       }
-      return OptionalLong.empty();
+    }
+    return OptionalLong.empty();
+  }
+
+  private static List<String> lines(Path file) {
+    try {
+      return Files.readAllLines(file);
     } catch (IOException e) {
       // Not Linux: the file does not exist
-      return OptionalLong.empty();
+      return List.of();
     }
   }
 }

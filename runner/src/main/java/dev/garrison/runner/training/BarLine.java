@@ -23,8 +23,14 @@ public record BarLine(long first, long last) {
    * @param width columns of the terminal
    */
   String text(long step, double rate, double loss, String evaluation, int width) {
-    String line = words(step, rate, loss, evaluation, width);
-    int room = Math.min(MOST_BAR, width - line.length() - 3);
+    return beside(words(step, rate, loss, evaluation, width), step, MOST_BAR, width);
+  }
+
+  /**
+   * A line behind a bar of at most {@code longest} characters, if the width leaves room for one.
+   */
+  public String beside(String line, long step, int longest, int width) {
+    int room = Math.min(longest, width - line.length() - 3);
     return last > 0 && room >= LEAST_BAR ? bar(step, room) + " " + line : line;
   }
 

@@ -1,35 +1,42 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.runner.internal.console.ProgressDisplay;
 import java.io.PrintStream;
 import java.time.Duration;
 
-/** Prints a plain progress line every few seconds, for logs and pipes. */
+/** Shows a run's progress in steps: a bar on a terminal, otherwise a line every few seconds. */
 public final class ProgressLines implements ProgressView {
-  private static final Duration EVERY = Duration.ofSeconds(5);
-
-  private final PrintStream out;
   private final BarLine line;
+  private final ProgressDisplay display;
   private final Pace pace = new Pace();
-  private long printed = System.nanoTime();
+  private volatile long step;
+  private volatile double loss = Double.NaN;
   private volatile String evaluation = "";
 
   /**
    * @param first steps made before this run
    * @param last the run's last step, or a non-positive number if it has no end
+   * @param width columns of the terminal; 0 if {@code out} is not a terminal
    */
-  ProgressLines(PrintStream out, long first, long last) {
-    this.out = out;
+  ProgressLines(PrintStream out, long first, long last, int width) {
     this.line = new BarLine(first, last);
+    this.step = first;
+    this.display = new ProgressDisplay(out, width, this::text);
+    display.start();
+  }
+
+  private String text() {
+    return display.isTerminal()
+        ? line.text(step, pace.rate(), loss, evaluation, display.room())
+        : line.words(step, pace.rate(), loss, evaluation, display.room());
   }
 
   @Override
   public void step(long step, double loss) {
-    long now = System.nanoTime();
-    pace.step(step, now);
-    if (now - printed >= EVERY.toNanos()) {
-      printed = now;
-      out.println(line.words(step, pace.rate(), loss, evaluation, Integer.MAX_VALUE));
-    }
+    this.step = step;
+    this.loss = loss;
+    pace.step(step, System.nanoTime());
+    display.update();
   }
 
   @Override
@@ -38,7 +45,9 @@ public final class ProgressLines implements ProgressView {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    display.close();
+  }
 
   /** Seconds as {@code 1:05} or {@code 2:00:07}. */
   public static String clock(double seconds) {

@@ -492,9 +492,7 @@ public final class Training implements AutoCloseable {
     if (!config.behaviour().progress()) {
       return ProgressView.none();
     }
-    return terminalWidth > 0
-        ? new ProgressOnTerminal(System.err, firstStep, last, terminalWidth)
-        : new ProgressLines(System.err, firstStep, last);
+    return new ProgressLines(System.err, firstStep, last, terminalWidth);
   }
 
   @Override

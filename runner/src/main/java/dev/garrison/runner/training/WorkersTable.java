@@ -1,13 +1,24 @@
 package dev.garrison.runner.training;
 
+import com.google.common.collect.ImmutableList;
+import dev.garrison.runner.internal.console.Table;
 import dev.garrison.runner.records.WorkerTotals;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A table for a terminal, of the workers with late, missing or malformed proposals. */
 final class WorkersTable {
   private static final int MOST_ROWS = 20;
-  private static final String ROW = "%8s %10s %8s %8s %10s %9s%s%n";
+  private static final ImmutableList<String> TITLES =
+      ImmutableList.of(
+          "  worker",
+          "  on time",
+          "   late",
+          "missing",
+          "malformed",
+          "excluded",
+          "lost on the way");
 
   private WorkersTable() {}
 
@@ -29,29 +40,10 @@ final class WorkersTable {
             good,
             good + faulty.size()));
     text.append(
-        String.format(
-            Locale.ROOT,
-            ROW,
-            "worker",
-            "on time",
-            "late",
-            "missing",
-            "malformed",
-            "excluded",
-            datagrams ? "  lost on the way" : ""));
-    for (WorkerTotals worker : faulty.subList(0, Math.min(MOST_ROWS, faulty.size()))) {
-      text.append(
-          String.format(
-              Locale.ROOT,
-              ROW,
-              worker.worker(),
-              worker.onTime(),
-              worker.late(),
-              worker.missing(),
-              worker.malformed(),
-              worker.excluded(),
-              datagrams ? lost(worker) : ""));
-    }
+        Table.text(
+            TITLES.subList(0, TITLES.size() - (datagrams ? 0 : 1)),
+            faulty.stream().limit(MOST_ROWS).map(WorkersTable::cells).toList(),
+            column -> true));
     if (faulty.size() > MOST_ROWS) {
       text.append(
           String.format(
@@ -60,14 +52,23 @@ final class WorkersTable {
     return text.toString();
   }
 
-  /**
-   * The share of the worker's datagrams that were lost, aligned with its heading; empty if it has
-   * none.
-   */
+  private static List<String> cells(WorkerTotals worker) {
+    return Stream.of(
+            worker.worker(),
+            worker.onTime(),
+            worker.late(),
+            worker.missing(),
+            worker.malformed(),
+            worker.excluded(),
+            lost(worker))
+        .map(Object::toString)
+        .toList();
+  }
+
+  /** The share of the worker's datagrams that were lost; empty if it has none. */
   private static String lost(WorkerTotals worker) {
     return worker.datagrams() == 0
         ? ""
-        : String.format(
-            Locale.ROOT, "%16.2f%%", 100.0 * worker.datagramsLost() / worker.datagrams());
+        : String.format(Locale.ROOT, "%.2f%%", 100.0 * worker.datagramsLost() / worker.datagrams());
   }
 }

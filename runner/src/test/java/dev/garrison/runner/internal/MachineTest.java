@@ -35,4 +35,18 @@ class MachineTest {
     assertTrue(
         Machine.peakMemory().orElseThrow() > heap / 2, "most of the heap in use is resident");
   }
+
+  @Test
+  void cachedFilesOfBothKindsOfControlGroupCountAsAvailable() throws IOException {
+    Path member = Files.writeString(folder.resolve("cgroup"), "4:memory:/docker/a\n0::/job\n");
+    assertEquals(0, Machine.pageCache(member, folder));
+    DurableFiles.write(
+        folder.resolve("job/memory.stat"),
+        "anon 900\nfile 80\nshmem 50\ninactive_file 20\nactive_file 10\n");
+    assertEquals(30, Machine.pageCache(member, folder));
+    DurableFiles.write(
+        folder.resolve("memory/memory.stat"),
+        "inactive_file 1\ntotal_inactive_file 4\ntotal_active_file 3\n");
+    assertEquals(7, Machine.pageCache(member, folder));
+  }
 }

@@ -2,11 +2,10 @@ package dev.garrison.tools.common;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Enums;
-import com.google.common.base.Strings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import java.util.Arrays;
+import dev.garrison.runner.internal.console.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -71,7 +70,7 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
   /** The whole table. */
   public String in(Format format) {
     return switch (format) {
-      case TEXT -> text();
+      case TEXT -> Table.text(columns, rows, column -> false);
       case CSV -> lines(TextTable::csv, "");
       case MARKDOWN ->
           lines(
@@ -92,18 +91,6 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
                   "\\hline\n")
               + "\\end{tabular}\n";
     };
-  }
-
-  private String text() {
-    int[] widths = columns.stream().mapToInt(String::length).toArray();
-    rows.forEach(row -> Arrays.setAll(widths, c -> Math.max(widths[c], row.get(c).length())));
-    return lines(
-        row ->
-            IntStream.range(0, widths.length)
-                .mapToObj(c -> Strings.padEnd(row.get(c), widths[c] + 2, ' '))
-                .collect(Collectors.joining())
-                .stripTrailing(),
-        "");
   }
 
   private String lines(Function<List<String>, String> line, String rule) {

@@ -49,13 +49,13 @@ final class Page {
     return Stream.of(
             row.attack(),
             decimals(row.mean()),
-            Table.difference(row, clean, "–"),
+            AttackTable.difference(row, clean, "–"),
             row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "–",
             decimals(row.worst().last()) + " (" + row.worst().key().seed() + ")",
             decimals(row.greatest()),
             decimals(row.best()),
             String.format(Locale.ROOT, "%.1f", row.seconds()),
-            Table.remarks(row, seeds))
+            AttackTable.remarks(row, seeds))
         .map(Html::text)
         .toList();
   }

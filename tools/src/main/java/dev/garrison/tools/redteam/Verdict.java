@@ -36,7 +36,7 @@ record Verdict(Plan plan, String command) {
       return INTERRUPTED;
     }
     Findings findings = new Findings(rows, plan.seeds(), plan.keys().size(), request.require());
-    System.out.print(Table.text(rows, request.seeds(), Terminal.width(Integer.MAX_VALUE)));
+    System.out.print(AttackTable.text(rows, request.seeds(), Terminal.width(Integer.MAX_VALUE)));
     Path dir = request.reportDir();
     try {
       new Report(findings, command, defence()).write(dir, err::println);

@@ -1,27 +1,20 @@
 package dev.garrison.tools.signsgd;
 
-import com.google.common.base.Strings;
+import dev.garrison.runner.internal.console.ProgressDisplay;
 import dev.garrison.runner.training.BarLine;
 import dev.garrison.runner.training.Pace;
 import dev.garrison.runner.training.ProgressView;
 import java.io.PrintStream;
-import java.time.Duration;
 
 /** Shows a run's progress in epochs: a bar on a terminal, otherwise a line every few seconds. */
 final class EpochBar implements ProgressView {
-  private static final Duration REDRAWN = Duration.ofMillis(200);
-  private static final Duration LINES = Duration.ofSeconds(5);
-  private static final int LEAST_BAR = 8;
   private static final int MOST_BAR = 30;
 
-  private final PrintStream out;
-  private final int width;
+  private final ProgressDisplay display;
   private final long stepsPerEpoch;
   private final long last;
   private final Pace pace = new Pace();
-  private long shown = System.nanoTime();
-  private long current;
-  private boolean drawn;
+  private volatile long current;
   private volatile Scores scores;
 
   /**
@@ -30,8 +23,7 @@ final class EpochBar implements ProgressView {
    * @param last the run's last step
    */
   EpochBar(PrintStream out, int width, long stepsPerEpoch, long last) {
-    this.out = out;
-    this.width = width;
+    this.display = new ProgressDisplay(out, width, () -> text(current, pace.rate()));
     this.stepsPerEpoch = stepsPerEpoch;
     this.last = last;
   }
@@ -44,23 +36,8 @@ final class EpochBar implements ProgressView {
   @Override
   public void step(long step, double loss) {
     current = step;
-    long now = System.nanoTime();
-    pace.step(step, now);
-    if (now - shown >= (width > 0 ? REDRAWN : LINES).toNanos()) {
-      shown = now;
-      print(step);
-    }
-  }
-
-  private void print(long step) {
-    String text = text(step, pace.rate());
-    if (width == 0) {
-      out.println(text);
-    } else {
-      // Padded, to overwrite the end of a longer previous line.
-      out.print("\r" + Strings.padEnd(text, width - 1, ' '));
-      drawn = true;
-    }
+    pace.step(step, System.nanoTime());
+    display.update();
   }
 
   /**
@@ -69,7 +46,7 @@ final class EpochBar implements ProgressView {
    * @param rate steps per second, NaN if not known yet
    */
   String text(long step, double rate) {
-    int room = width > 0 ? width - 1 : Integer.MAX_VALUE;
+    int room = display.room();
     StringBuilder line =
         new StringBuilder("epoch " + step / stepsPerEpoch + "/" + last / stepsPerEpoch);
     Scores latest = scores;
@@ -78,9 +55,8 @@ final class EpochBar implements ProgressView {
       BarLine.add(line, latest.training(), room);
     }
     BarLine.add(line, Pace.left(step, last, rate), room);
-    int bar = Math.min(MOST_BAR, room - line.length() - 3);
-    return width > 0 && bar >= LEAST_BAR
-        ? new BarLine(0, last).bar(step, bar) + " " + line
+    return display.isTerminal()
+        ? new BarLine(0, last).beside(line.toString(), step, MOST_BAR, room)
         : line.toString();
   }
 
@@ -89,10 +65,6 @@ final class EpochBar implements ProgressView {
 
   @Override
   public void close() {
-    if (drawn) {
-      print(current);
-      out.println();
-      drawn = false;
-    }
+    display.close();
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TableTest {
+class AttackTableTest {
   private static final List<Row> ROWS =
       Row.of(
           List.of("none", "input-corruption", "nan"),
@@ -26,7 +26,7 @@ class TableTest {
         input-corruption  0.7000   -0.2000       -  0.7000    0.7000  0.7000    1.0  1 of 2 seeds
         nan               0.3000   -0.5500  0.4243  0.0000    0.6000  0.3000    0.8  diverged 1/2
         """,
-        Table.text(ROWS, 2, 90));
+        AttackTable.text(ROWS, 2, 90));
   }
 
   @Test
@@ -36,7 +36,7 @@ class TableTest {
         attack   final    best  s/run
         none    0.9000  0.9000    1.0
         """,
-        Table.text(Row.of(List.of("none"), List.of(Trials.of("none", 1, 0.9))), 1, 80));
+        AttackTable.text(Row.of(List.of("none"), List.of(Trials.of("none", 1, 0.9))), 1, 80));
   }
 
   @Test
@@ -48,10 +48,10 @@ class TableTest {
         input-corruption  0.7000   -0.2000  0.7000
         nan               0.3000   -0.5500  0.0000
         """,
-        Table.text(ROWS, 2, 44));
+        AttackTable.text(ROWS, 2, 44));
     for (int width = 20; width < 100; width++) {
       int room = width;
-      String text = Table.text(ROWS, 2, width);
+      String text = AttackTable.text(ROWS, 2, width);
       assertTrue(text.lines().allMatch(line -> line.length() <= room), text);
       assertTrue(text.contains("mean"), text);
     }
@@ -61,6 +61,6 @@ class TableTest {
   void countsStepsWithoutAnUpdate() {
     Trial skipping = new Trial(new TrialKey("silent", 1), 0.1, 0.1, false, 300, 1);
     assertEquals(
-        "skipped 300", Table.remarks(Row.of(List.of("silent"), List.of(skipping)).get(0), 1));
+        "skipped 300", AttackTable.remarks(Row.of(List.of("silent"), List.of(skipping)).get(0), 1));
   }
 }

@@ -1,7 +1,8 @@
 package dev.garrison.tools.redteam;
 
-import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dev.garrison.runner.internal.console.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,12 +10,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The red team's rows as a table for a terminal. In a narrow terminal, omits the least important
  * columns.
  */
-final class Table {
+final class AttackTable {
   private static final int MOST_NAME = 30;
   private static final int LEAST_NAME = 12;
 
@@ -31,7 +33,7 @@ final class Table {
     }
   }
 
-  private Table() {}
+  private AttackTable() {}
 
   /**
    * @param seeds number of requested seeds; rows with fewer say so
@@ -109,19 +111,14 @@ final class Table {
   }
 
   private static String lines(List<Row> rows, List<Column> columns, int name) {
-    StringBuilder text = new StringBuilder();
-    for (int r = -1; r < rows.size(); r++) {
-      StringBuilder line = new StringBuilder();
-      line.append(Strings.padEnd(cut(r < 0 ? "attack" : rows.get(r).attack(), name), name, ' '));
-      for (Column column : columns) {
-        String cell = r < 0 ? column.title() : column.cells().get(r);
-        // Remarks are text, so they are left-aligned.
-        line.append("  ")
-            .append(column.title().isEmpty() ? cell : Strings.padStart(cell, column.width(), ' '));
-      }
-      text.append(line.toString().stripTrailing()).append('\n');
-    }
-    return text.toString();
+    List<Column> all = new ArrayList<>(columns);
+    all.add(0, column(rows, cut("attack", name), 0, row -> cut(row.attack(), name)));
+    return Table.text(
+        Lists.transform(all, Column::title),
+        IntStream.range(0, rows.size())
+            .mapToObj(r -> Lists.transform(all, column -> column.cells().get(r)))
+            .toList(),
+        c -> c > 0 && !all.get(c).title().isEmpty());
   }
 
   private static String cut(String text, int width) {

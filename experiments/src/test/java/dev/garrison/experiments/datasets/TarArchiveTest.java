@@ -6,20 +6,26 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.io.MoreFiles;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TarGzTest {
+class TarArchiveTest {
   @TempDir Path folder;
 
   private Path unpack(byte[] archive) throws IOException {
     Path inner = Files.createDirectories(folder.resolve("inner"));
-    TarGz.unpack(Files.write(folder.resolve("a.tgz"), archive), inner);
+    TarArchive.unpack(Files.write(folder.resolve("a.tgz"), archive), inner);
     return inner;
   }
 
@@ -53,7 +59,25 @@ class TarGzTest {
     byte[] text = new byte[1024];
     Arrays.fill(text, (byte) 'x');
     assertEquals(
-        "is no tar archive",
+        "not a tar archive",
         assertThrows(IOException.class, () -> unpack(IdxSamples.gzip(text))).getMessage());
+  }
+
+  @Test
+  void longNamesStayWholeAndLinksAreSkipped() throws IOException {
+    String name = "a".repeat(120) + "/" + "b".repeat(120);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
+      tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
+      for (TarArchiveEntry entry :
+          List.of(
+              new TarArchiveEntry(name), new TarArchiveEntry("link", TarConstants.LF_SYMLINK))) {
+        tar.putArchiveEntry(entry);
+        tar.closeArchiveEntry();
+      }
+    }
+    Path inner = unpack(IdxSamples.gzip(bytes.toByteArray()));
+    assertEquals(0, Files.size(inner.resolve(name)));
+    assertEquals(1, MoreFiles.listFiles(inner).size());
   }
 }
