@@ -57,6 +57,14 @@ public interface Neighbours extends AutoCloseable {
    */
   int say(long step, boolean asks, float[] values, int... neighbours);
 
+  /** Tells all neighbours that this node is held up in a round. Unless overridden, does nothing. */
+  default void sayWaiting(long round) {}
+
+  /** The round in which a neighbour last said that it was held up; negative if it never has. */
+  default long waitedIn(int neighbour) {
+    return -1;
+  }
+
   /** Sends bytes that are no proper message, for a node that breaks the protocol on purpose. */
   void sayGarbage(byte[] bytes, int... neighbours);
 

@@ -12,17 +12,12 @@ import dev.garrison.deploy.remote.Node;
 import dev.garrison.deploy.remote.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.DoubleSummaryStatistics;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Starts nodes that train without a server, and waits until they are done. One thread. */
 final class PeersCommand {
   private static final int FAILED = 1;
-  private static final Pattern ACCURACY = Pattern.compile("top1-X-acc=([0-9.]+)");
 
   private final PeersRequest request;
   private final Signals signals;
@@ -73,25 +68,8 @@ final class PeersCommand {
   }
 
   private int report(ImmutableSortedMap<Integer, String> results) {
-    results.forEach((node, result) -> System.out.printf("node %d: %s%n", node, result));
-    DoubleSummaryStatistics accuracies =
-        results.values().stream()
-            .map(ACCURACY::matcher)
-            .filter(Matcher::find)
-            .mapToDouble(found -> Double.parseDouble(found.group(1)))
-            .summaryStatistics();
     boolean stopped = signals.asked().isDone();
-    if (accuracies.getCount() > 0) {
-      System.out.printf(
-          Locale.ROOT,
-          "nodes: accuracy %.4f on average, from %.4f to %.4f; %d of %d %s%n",
-          accuracies.getAverage(),
-          accuracies.getMin(),
-          accuracies.getMax(),
-          results.size(),
-          request.addresses().size(),
-          stopped ? "have saved and stopped" : "are done");
-    }
+    System.out.print(PeersSummary.of(results, request.addresses().size(), stopped));
     if (stopped && !request.folder().equals("-")) {
       System.out.printf(
           "the same command with --checkpoint-dir %s in --runner goes on from there%n",

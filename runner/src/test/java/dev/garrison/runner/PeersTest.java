@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
@@ -152,6 +154,18 @@ class PeersTest {
     train(trainer, 5, peers, node -> true);
     List<RunResult> results = train(trainer, 8, peers, node -> node == 2, "swap-timeout", "1");
     assertEquals(8, results.get(0).step());
+    assertTrue(results.get(0).report().contains("exchanges: ended alone, after 3 rounds"));
+  }
+
+  @Test
+  void aNodeThatHasLostItsFolderJoinsTheOthersRound() throws IOException {
+    String peers = addresses();
+    train("graph:ring", 40, peers, node -> true);
+    MoreFiles.deleteRecursively(folder.resolve("node2"), RecursiveDeleteOption.ALLOW_INSECURE);
+    List<RunResult> results = train("graph:ring", 45, peers, node -> true, "swap-timeout", "60");
+    assertEquals(45, results.get(2).step());
+    assertTrue(results.get(2).report().contains(" rounds to rejoin\n"), results.get(2).report());
+    assertFalse(results.get(1).report().contains("exchanges:"), results.get(1).report());
   }
 
   /** One is never started, one sends garbage; the others get on with it. */

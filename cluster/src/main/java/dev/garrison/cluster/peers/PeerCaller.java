@@ -27,6 +27,9 @@ final class PeerCaller implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger();
   private static final int END_SECONDS = 5;
 
+  /** Longest pause before a neighbour that is down is dialled: it cannot dial when it is back. */
+  private static final long REDIAL_MILLIS = 1000;
+
   private final NodeAddress address;
   private final Dialler dialler;
   private final Hello hello;
@@ -88,8 +91,10 @@ final class PeerCaller implements AutoCloseable {
         LOG.warn("{} does not take part with this node: {}", address, reason);
         told = reason;
       }
+      long pause = backoff.next().toMillis();
       try {
-        clock.schedule(this::dial, backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+        clock.schedule(
+            this::dial, answered ? pause : Math.min(pause, REDIAL_MILLIS), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
         LOG.debug("the node ends while it would dial again", e);
       }

@@ -106,6 +106,8 @@ final class PeerLine implements Outbox.Line<ToPeer> {
       from.done(this);
     } else if (frame instanceof Frame.Control<ToPeer> control && control.message().hasRadius()) {
       from.sees(this, control.message().getRadius());
+    } else if (frame instanceof Frame.Control<ToPeer> control && control.message().hasWaiting()) {
+      from.waits(this, control.message().getWaiting());
     } else if (frame instanceof Frame.Garbled<ToPeer> garbled) {
       throw new BreachException(garbled.problem());
     } else {
@@ -143,6 +145,13 @@ final class PeerLine implements Outbox.Line<ToPeer> {
   /** Says that all nodes within so many edges are up. */
   void announce(int radius) {
     outbox.send(ToPeer.newBuilder().setRadius(radius).build());
+  }
+
+  /** Says that the node is held up, unless the other end has stopped reading. */
+  void sayWaiting(long round) {
+    if (waiting.get() < WAITING) {
+      outbox.send(ToPeer.newBuilder().setWaiting(round).build());
+    }
   }
 
   /** Says farewell after everything before, and then ends in order. */

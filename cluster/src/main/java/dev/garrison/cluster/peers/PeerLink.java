@@ -34,6 +34,7 @@ final class PeerLink {
   private long malformed;
   private long connections;
   private long losses;
+  private long waitedIn = -1;
   private long closedUntil = System.nanoTime();
 
   /**
@@ -61,6 +62,7 @@ final class PeerLink {
       paused = false;
       done = false;
       radius = 0;
+      waitedIn = -1;
       own = announced;
       if (missed) {
         LOG.info("{} is back", name);
@@ -134,6 +136,17 @@ final class PeerLink {
     now.ifPresent(open -> open.announce(edges));
   }
 
+  /** The neighbour says that it is held up in a round. */
+  synchronized void waits(PeerLine from, long round) {
+    if (isCurrent(from)) {
+      waitedIn = round;
+    }
+  }
+
+  synchronized long waitedIn() {
+    return waitedIn;
+  }
+
   /** The neighbour has made all its rounds. */
   synchronized void done(PeerLine from) {
     done |= isCurrent(from);
@@ -167,7 +180,7 @@ final class PeerLink {
         missed = Long.bitCount(losses) == 1;
         if (missed) {
           LOG.warn(
-              "{} is gone{}: {}; going on without it",
+              "{} is gone{}: {}",
               name,
               losses == 1 ? "" : " (" + losses + " times so far)",
               reason);

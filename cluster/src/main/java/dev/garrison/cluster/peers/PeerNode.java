@@ -293,6 +293,16 @@ public final class PeerNode implements Neighbours {
   }
 
   @Override
+  public void sayWaiting(long round) {
+    links.values().forEach(link -> link.line().ifPresent(line -> line.sayWaiting(round)));
+  }
+
+  @Override
+  public long waitedIn(int neighbour) {
+    return links.get(neighbour).waitedIn();
+  }
+
+  @Override
   public void sayGarbage(byte[] bytes, int... neighbours) {
     for (int neighbour : neighbours) {
       links.get(neighbour).line().ifPresent(line -> line.sendRaw(bytes));

@@ -43,6 +43,20 @@ class PeerNodeTest {
   }
 
   @Test
+  void aNeighbourLearnsThatANodeIsHeldUp() throws IOException {
+    TestPeers two = new TestPeers(2, 1);
+    try (PeerNode one = two.open(0);
+        PeerNode other = two.open(1)) {
+      TestPeers.until(one, () -> one.isThere(1));
+      assertEquals(-1, other.waitedIn(0));
+      one.sayWaiting(7);
+      one.say(8, false, new float[1], 1);
+      TestPeers.hear(other, 0).close();
+      assertEquals(7, other.waitedIn(0));
+    }
+  }
+
+  @Test
   void vectorsGoBothWaysInOrder() throws IOException {
     CertificateAuthority authority = CertificateAuthority.create("aa");
     TestPeers peers = new TestPeers(3, D, new Float32(), Optional.of(authority));

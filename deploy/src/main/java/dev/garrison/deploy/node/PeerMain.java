@@ -2,8 +2,6 @@ package dev.garrison.deploy.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import dev.garrison.core.Failure;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
@@ -22,6 +20,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.SequenceInputStream;
 import java.time.Duration;
+import java.util.stream.Collectors;
 
 /**
  * The program of a deployed node that trains without a server. It trains as soon as it is up, and
@@ -68,7 +67,7 @@ public final class PeerMain {
         up = true;
         endWithDeployer(stop);
         String report = training.run().report();
-        deployer.println("@garrison done " + last(report));
+        deployer.println("@garrison done " + summary(report));
       }
       return 0;
     } catch (UserException | DivergedException e) {
@@ -82,8 +81,11 @@ public final class PeerMain {
     }
   }
 
-  private static String last(String report) {
-    return Iterables.getLast(Splitter.on('\n').omitEmptyStrings().split(report), "");
+  private static String summary(String report) {
+    return report
+        .lines()
+        .filter(line -> line.startsWith("exchanges: ") || line.startsWith("result: "))
+        .collect(Collectors.joining(" "));
   }
 
   private static void endWithDeployer(StopSignal stop) {

@@ -67,6 +67,13 @@ public interface Trainer extends AutoCloseable {
   default void awaitReady(Duration patience) {}
 
   /**
+   * Tells a trainer that may skip steps where the run ends, before the first {@link #advance}.
+   *
+   * @param step the last one; non-positive for a run without an end
+   */
+  default void endsAt(long step) {}
+
+  /**
    * Makes one step, unless the run was asked to stop and the step is abandoned.
    *
    * @param listener receives the step

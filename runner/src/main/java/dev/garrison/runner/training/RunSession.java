@@ -180,6 +180,7 @@ final class RunSession {
       evaluations.start(trainer.parameters());
     }
     latest.step();
+    trainer.endsAt(last);
     boolean more = !stop.isAsked() && (last <= 0 || trainer.step() < last);
     while (more) {
       long start = System.nanoTime();

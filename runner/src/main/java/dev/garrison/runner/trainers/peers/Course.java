@@ -26,6 +26,22 @@ interface Course extends AutoCloseable {
       long exchanging) {}
 
   /**
+   * Lets a node that has fallen behind skip to its neighbours' round.
+   *
+   * @param round the one that is due
+   * @param models by node, changed
+   * @return the round to make next
+   */
+  default long rejoin(long round, Rejoining rule, float[][] models) {
+    return round;
+  }
+
+  /** Whether the one node in this process had lost all its neighbours in the last round. */
+  default boolean isAlone() {
+    return false;
+  }
+
+  /**
    * Makes a round.
    *
    * @param round its number, from 0

@@ -242,6 +242,17 @@ final class DualExchange implements Exchange {
     pull(node);
   }
 
+  /** Such an edge gets the dual variable that pulls nowhere: ±z is the own model. */
+  @Override
+  public void forgetAbsent(int node, float[] model) {
+    int[] neighbours = network.graph().neighbours().get(node).toArray();
+    for (int k = 0; k < neighbours.length; k++) {
+      if (absences.isGone(node, neighbours[k])) {
+        Vectors.scale(node > neighbours[k] ? 1 : -1, model, duals[node][k], 0, model.length);
+      }
+    }
+  }
+
   private static float[] flags(boolean... set) {
     float[] flags = new float[set.length];
     for (int k = 0; k < set.length; k++) {

@@ -7,12 +7,15 @@ import org.apache.logging.log4j.Logger;
 
 /**
  * What a node has from one neighbour where all exchange at the end of each round. It waits for a
- * neighbour that is in step. One that was late is waited for again after it has been in step for a
- * while, and for longer each time, so that nobody holds up the others again and again. One thread.
+ * neighbour that has not reached its round. One that was late is waited for again after it has made
+ * some rounds, and more each time, so that nobody holds up the others again and again. One thread.
  */
 final class Ear implements AutoCloseable {
   private static final Logger LOG = LogManager.getLogger();
   private static final int LONGEST = 10;
+
+  /** Messages that are read at a time, so that a flood cannot hold the node. */
+  private static final int BURST = 1024;
 
   private final Neighbours neighbours;
   private final int neighbour;
@@ -22,48 +25,72 @@ final class Ear implements AutoCloseable {
   private long probation;
   private long malformed;
 
+  /** Rounds that the neighbour has made during the node's current one. */
+  private long made;
+
+  /** How often the neighbour had connected when the node's previous round ended. */
+  private long connections;
+
   Ear(Neighbours neighbours, int neighbour) {
     this.neighbours = neighbours;
     this.neighbour = neighbour;
   }
 
-  /** Whether there is something as new as a round, or newer. */
-  private boolean isInStep(long round) {
-    return latest.isPresent() && latest.get().step() >= round;
+  /** The round that the neighbour claims; −1 before its first message. */
+  long reached() {
+    return latest.map(Neighbours.Message::step).orElse(-1L);
   }
 
-  /**
-   * Reads what has come. Of a neighbour that is ahead, the newest is best. One that talks nonsense
-   * is as one that is late.
-   */
+  /** Reads up to a round's message. A neighbour that talks nonsense is as one that is late. */
   void listen(long round) {
     if (neighbours.malformed(neighbour) > malformed) {
       malformed = neighbours.malformed(neighbour);
       postpone();
     }
-    while (latest.isEmpty() || latest.get().step() != round) {
-      Optional<Neighbours.Message> next = neighbours.hear(neighbour);
-      if (next.isEmpty()) {
-        return;
-      }
-      close();
-      latest = next;
-      used = false;
-    }
+    for (int k = 0; k < BURST && reached() != round && read(); k++) {}
   }
 
-  /** Whether the node should wait for the neighbour. */
+  /** Reads all that has come. */
+  void drain() {
+    for (int k = 0; k < BURST && read(); k++) {}
+  }
+
+  private boolean read() {
+    Optional<Neighbours.Message> next = neighbours.hear(neighbour);
+    if (next.isEmpty()) {
+      return false;
+    }
+    if (next.get().step() > reached()) {
+      made++;
+      probation = Math.max(0, probation - 1);
+    }
+    close();
+    latest = next;
+    used = false;
+    return true;
+  }
+
+  /** Whether the node should wait; also for a neighbour that is gone, since it may restart. */
   boolean isAwaited(long round) {
     return probation == 0
-        && !isInStep(round)
-        && neighbours.isThere(neighbour)
+        && reached() < round
+        && neighbours.connections(neighbour) > 0
         && !neighbours.isDone(neighbour);
   }
 
-  /** The neighbour was waited for in vain. */
+  /** Whether the neighbour has a reason to be late: it waits itself, or has just connected. */
+  boolean isExcused(long round) {
+    return neighbours.isThere(neighbour)
+        && (neighbours.connections(neighbour) > connections
+            || neighbours.waitedIn(neighbour) >= Math.max(0, round - 1));
+  }
+
+  /** The neighbour was waited for in vain. One that is catching up is waited for again. */
   void tooLate() {
-    LOG.warn("node {} is late; it is not waited for until it keeps up", neighbour);
-    postpone();
+    if (made < 2) {
+      LOG.warn("node {} is late; it is not waited for until it makes rounds again", neighbour);
+      postpone();
+    }
   }
 
   private void postpone() {
@@ -71,17 +98,28 @@ final class Ear implements AutoCloseable {
     probation = 1L << late;
   }
 
+  /** The latest message; null if it is so old that it would set the node back. */
+  float[] recent(long round) {
+    return latest.isPresent() && reached() >= round - Rejoining.NEAR ? latest.get().values() : null;
+  }
+
+  /** Whether there is a message of the round, or a recent one that has not counted yet. */
+  boolean hasNews(long round) {
+    return reached() == round || (!used && recent(round) != null);
+  }
+
   /**
-   * What the neighbour says in a round; null if it is not heard. Something older than the round
-   * counts once. What is newer counts until the round is there: so does the last word of a
-   * neighbour that has made all its rounds.
+   * What the neighbour says in a round; null if it is not heard.
+   *
+   * @param alone whether nobody has news. Only then does a message of a later round count again,
+   *     since it holds the model in place.
    */
-  float[] take(long round) {
-    boolean inStep = isInStep(round);
-    probation -= inStep && probation > 0 ? 1 : 0;
-    boolean counts = inStep || latest.isPresent() && !used;
+  float[] take(long round, boolean alone) {
+    boolean counts = hasNews(round) || (alone && reached() > round);
     used = true;
-    return counts ? latest.get().values() : null;
+    made = 0;
+    connections = neighbours.connections(neighbour);
+    return counts ? recent(round) : null;
   }
 
   @Override

@@ -53,6 +53,9 @@ interface Exchange extends Stateful {
   /** A node has asked a neighbour in another process in vain. */
   default void miss(int node, int neighbour) {}
 
+  /** Drops what a node keeps of neighbours that are gone, so that it is not old at their return. */
+  default void forgetAbsent(int node, float[] model) {}
+
   /**
    * Exchanges.
    *

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * The rounds of one node that exchanges with one neighbour at a time, in other processes. It asks
@@ -56,6 +57,12 @@ final class NodeMeetings implements Course {
   /** Whether the node takes part: between two rounds its model stays as it is. */
   private boolean open;
 
+  /** When any neighbour was heard last. */
+  private long heardAt = System.nanoTime();
+
+  /** Until when the node may skip rounds. Only an outage allows it: a slow node makes them all. */
+  private long rejoinsUntil = heardAt;
+
   private volatile boolean closed;
 
   /**
@@ -90,7 +97,27 @@ final class NodeMeetings implements Course {
     // For the whole graph: a node that began early would make its rounds without anybody
     talk.neighbours()
         .awaitAll(paces.units().size(), patience.multipliedBy(NodeRounds.STARTING), alone, stop);
+    // A restart counts as a long silence
+    heardAt = System.nanoTime() - (alone ? patience.toNanos() : 0);
     host.start();
+  }
+
+  @Override
+  public synchronized long rejoin(long round, Rejoining rule, float[][] all) {
+    if (System.nanoTime() - rejoinsUntil >= 0) {
+      return round;
+    }
+    long next =
+        rule.round(
+            round, IntStream.of(talk.ids()).mapToLong(id -> reached.getOrDefault(id, 0L) / length));
+    return next - round > Rejoining.NEAR ? next : round;
+  }
+
+  @Override
+  public synchronized boolean isAlone() {
+    int[] ids = talk.ids();
+    return ids.length > 0
+        && IntStream.of(ids).allMatch(id -> overdue.contains(id) || !talk.neighbours().isThere(id));
   }
 
   @Override
@@ -210,6 +237,11 @@ final class NodeMeetings implements Course {
       return;
     }
     met.put(id, time);
+    long now = System.nanoTime();
+    if (now - heardAt >= patience.toNanos()) {
+      rejoinsUntil = now + patience.toNanos();
+    }
+    heardAt = now;
     try (Neighbours.Message message = next.get()) {
       overdue.remove(id);
       reached.put(id, message.step());

@@ -48,22 +48,25 @@ final class PeerTalk {
    * @param step number of the message
    * @param asks whether they shall answer
    * @param done what the node did before
+   * @return false if a line could not take the message
    */
-  void say(long step, boolean asks, LocalTraining.Done done, float[] model, int... to) {
+  boolean say(long step, boolean asks, LocalTraining.Done done, float[] model, int... to) {
     if (done.malformed()) {
       byte[] bytes = new byte[GARBAGE];
       seed.derive("garbage", step).random().nextBytes(bytes);
       neighbours.sayGarbage(bytes, to);
+      return true;
     } else if (!done.sends()) {
-      return;
+      return true;
     } else if (exchange.saysTheSameToAll()) {
-      neighbours.say(step, asks, model, to);
-    } else {
-      message = message.length == model.length ? message : new float[model.length];
-      for (int id : to) {
-        neighbours.say(step, asks, exchange.say(step, node, id, model, message), id);
-      }
+      return neighbours.say(step, asks, model, to) == to.length;
     }
+    message = message.length == model.length ? message : new float[model.length];
+    int sent = 0;
+    for (int id : to) {
+      sent += neighbours.say(step, asks, exchange.say(step, node, id, model, message), id);
+    }
+    return sent == to.length;
   }
 
   /** Neighbours that have broken the protocol since the last call. */

@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.peers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.util.concurrent.RateLimiter;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.TrafficCounts;
@@ -36,6 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * Trains without a server: every node has a model and data of its own, makes local steps, and then
@@ -48,12 +51,17 @@ import java.util.Set;
     summary = "no server: every node has a model and communicates only with its neighbours")
 @Supports({Feature.PEERS, Feature.LOCAL_STEPS, Feature.CODECS, Feature.SPARSE_CODECS})
 public final class PeerToPeerTrainer implements Trainer {
+  private static final Logger LOG = LogManager.getLogger();
+
   private final TrainerParts run;
   private final PeerOptions options;
   private final PeerComponents parts;
   private final Network network;
   private final float[][] models;
   private final MeanModel mean;
+  private final ExchangeTally tally = new ExchangeTally();
+  private final RateLimiter notices = RateLimiter.create(0.1);
+  private long lastRound = Long.MAX_VALUE;
   private TrafficCounts traffic = TrafficCounts.NONE;
   private long round;
   private boolean restored;
@@ -118,12 +126,18 @@ public final class PeerToPeerTrainer implements Trainer {
   }
 
   @Override
+  public void endsAt(long step) {
+    lastRound = step > 0 ? step - 1 : Long.MAX_VALUE;
+  }
+
+  @Override
   public boolean advance(StepListener listener) {
     long start = System.nanoTime();
     if (previousEnd == 0) {
       previousEnd = start;
     }
     phase = StepPhase.APPLYING;
+    long skipped = rejoin();
     float now = parts.rate.at(round);
     float kept = (float) (1 - now * options.weightDecay());
     Course.Round made =
@@ -137,6 +151,7 @@ public final class PeerToPeerTrainer implements Trainer {
               parts.exchange.descend(node, model, gradient, now);
             });
     long over = System.nanoTime();
+    tally.note(skipped, made.missing(), parts.course.isAlone());
     parts.exchange.mean().ifPresentOrElse(mean::copy, this::renewMean);
     round++;
     phase = StepPhase.BETWEEN_STEPS;
@@ -162,6 +177,25 @@ public final class PeerToPeerTrainer implements Trainer {
             network.only().isPresent()
                 ? parts.course.summary(models)
                 : Consensus.summary(network, models, mean.values()));
+  }
+
+  /** Skips the rounds that the neighbours have made without this node; returns their number. */
+  private long rejoin() {
+    int liars =
+        options.knownBound() && network.only().isPresent()
+            ? network.bounds()[network.only().getAsInt()]
+            : options.bound().orElse(run.config().population().declared());
+    long due = round;
+    round = parts.course.rejoin(due, new Rejoining(liars, lastRound), models);
+    if (round - due > Rejoining.NEAR && notices.tryAcquire()) {
+      LOG.info("skipping from round {} to {}, which the neighbours have reached", due, round);
+    }
+    return round - due;
+  }
+
+  @Override
+  public String note() {
+    return network.only().isPresent() ? tally.line() : "";
   }
 
   /** Traffic since the last round. */

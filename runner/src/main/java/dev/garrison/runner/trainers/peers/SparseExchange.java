@@ -128,6 +128,11 @@ final class SparseExchange implements Exchange {
     whole.miss(node, neighbour);
   }
 
+  @Override
+  public void forgetAbsent(int node, float[] model) {
+    whole.forgetAbsent(node, model);
+  }
+
   private void overlay(float[] message, float[] vector) {
     System.arraycopy(message, 0, selected, 0, selected.length);
     codec.overlay(SparseCodec.ofStep(seed, (long) message[selected.length]), selected, vector);

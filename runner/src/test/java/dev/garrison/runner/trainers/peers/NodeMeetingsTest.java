@@ -1,6 +1,8 @@
 package dev.garrison.runner.trainers.peers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
@@ -30,6 +32,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Node 0 of a ring asks node 1 after every step. The test plays the network. */
 @Timeout(120)
@@ -127,6 +131,20 @@ class NodeMeetingsTest {
     assertEquals(1, missesOfTheEdge());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 500, 500", "true, 0, 1", "false, 500, 1"})
+  void onlyAReturningNodeSkipsAndOnlyToARoundOfTwoNeighbours(
+      boolean resumed, long second, long expected) {
+    network.next = Optional.of(new Said(900, false, new float[replica.dimension()]));
+    network.other = Optional.of(new Said(second, false, new float[replica.dimension()]));
+    node.awaitReady(resumed, () -> false);
+    missingIn(0);
+    assertEquals(expected, node.rejoin(1, new Rejoining(0, 1000), models));
+    assertFalse(node.isAlone());
+    network.there = false;
+    assertTrue(node.isAlone());
+  }
+
   @SuppressWarnings("ArrayRecordComponent")
   private record Said(long step, boolean asks, float[] values) implements Neighbours.Message {
     @Override
@@ -138,6 +156,7 @@ class NodeMeetingsTest {
     int radius;
     int questions;
     Optional<Message> next = Optional.empty();
+    Optional<Message> other = Optional.empty();
 
     @Override
     public void awaitAll(int radius, Duration patience, boolean alone, BooleanSupplier stop) {
@@ -158,7 +177,7 @@ class NodeMeetingsTest {
     @Override
     public Optional<Message> hear(int neighbour) {
       if (neighbour != 1) {
-        return Optional.empty();
+        return other;
       }
       Optional<Message> heard = next;
       next = Optional.empty();
