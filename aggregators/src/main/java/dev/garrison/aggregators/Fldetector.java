@@ -81,7 +81,9 @@ public final class Fldetector implements Aggregator, Stateful {
       @Arg(name = "warmup", value = "50", min = 0, help = "steps before the first window")
           int warmup) {
     this.rows = new FiniteRows(Fldetector.class, cohort);
-    this.rules = InnerRule.byRowsLeftOut(registry, rule, cohort, seed.derive("rule"));
+    this.rules =
+        InnerRule.byRowsLeftOut(
+            "fldetector", rule, RuleContext.of(registry, cohort, seed.derive("rule")));
     this.parameters = parameters;
     this.seed = seed;
     this.window = window;

@@ -8,6 +8,7 @@ import dev.garrison.aggregators.kernels.PieceDistances;
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.Spares;
 import dev.garrison.core.Arg;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -61,7 +62,13 @@ public final class Gas implements Aggregator {
       @Arg(name = "rule", value = "median", help = "rule for each piece") PluginSpec rule,
       @Arg(name = "p", value = "1000", min = 1, help = "number of pieces") int pieces) {
     this.rows = new FiniteRows(Gas.class, cohort);
-    this.rules = InnerRule.byRowsLeftOut(registry, rule, cohort, seed.derive("rule"));
+    // Shuffled pieces have no layers
+    this.rules =
+        InnerRule.byRowsLeftOut(
+            "gas",
+            rule,
+            RuleContext.of(registry, cohort, seed.derive("rule"))
+                .withRanges(ParameterRanges.whole()));
     this.pieces = pieces;
     this.seed = seed;
   }

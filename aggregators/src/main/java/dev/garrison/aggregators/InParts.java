@@ -56,9 +56,14 @@ public final class InParts implements Aggregator, Stateful {
       throw new IllegalArgumentException(
           "in-parts: needs n >= parts, got n=%d, parts=%d".formatted(cohort.n(), parts));
     }
+    String origin =
+        ("with rule:%s and parts:%d, a part has %d of the %d proposals and may have all f;"
+                + " take more workers, fewer parts or another rule")
+            .formatted(rule.name(), parts, smallest, cohort.n());
     for (int part = 0; part < parts; part++) {
-      rules.add(
-          InnerRule.create(registry, rule, cohort.reducedTo(smallest), seed.derive("part", part)));
+      RuleContext context =
+          RuleContext.of(registry, cohort.reducedTo(smallest), seed.derive("part", part));
+      rules.add(InnerRule.create("in-parts", rule, context, origin));
     }
   }
 

@@ -1,10 +1,8 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.core.Bindings;
-import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.UserException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,28 +11,42 @@ import java.util.stream.IntStream;
 final class InnerRule {
   private InnerRule() {}
 
-  static Aggregator create(PluginRegistry registry, PluginSpec rule, Cohort cohort, Seed seed) {
-    return registry.create(
-        Aggregator.KIND,
-        rule,
-        Bindings.none()
-            .with(Cohort.class, cohort)
-            .with(Seed.class, seed)
-            .with(Weights.class, Weights.equal())
-            .with(PluginRegistry.class, registry));
+  /**
+   * Builds it.
+   *
+   * @param owner name of the outer rule
+   * @param origin says where n and f come from, which the user did not give
+   */
+  static Aggregator create(String owner, PluginSpec rule, RuleContext context, String origin) {
+    try {
+      return context.rule(rule);
+    } catch (UserException e) {
+      // Any other mistake is not about numbers
+      boolean refused = e.getCause() instanceof IllegalArgumentException;
+      throw new UserException(
+          "%s: %s%s".formatted(owner, e.getMessage(), refused ? "; " + origin : ""), e);
+    }
   }
 
   /**
    * The rule for each number of rows that were left out and have spent one of the f. Refuses a rule
    * with a memory.
    */
-  static List<Aggregator> byRowsLeftOut(
-      PluginRegistry registry, PluginSpec rule, Cohort cohort, Seed seed) {
+  static List<Aggregator> byRowsLeftOut(String owner, PluginSpec rule, RuleContext context) {
+    Cohort cohort = context.cohort();
+    String origin =
+        "its argument rule must work with %d to %d proposals"
+            .formatted(cohort.n() - cohort.f(), cohort.n());
     List<Aggregator> rules =
         IntStream.rangeClosed(0, cohort.f())
             .mapToObj(
                 gone ->
-                    create(registry, rule, new Cohort(cohort.n() - gone, cohort.f() - gone), seed))
+                    create(
+                        owner,
+                        rule,
+                        context.with(
+                            Cohort.class, new Cohort(cohort.n() - gone, cohort.f() - gone)),
+                        origin))
             .toList();
     if (rules.get(0) instanceof Stateful) {
       throw new IllegalArgumentException("needs a rule without a memory, got " + rule.name());

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import dev.garrison.core.Stateful;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Pre-aggregators in order, then a rule; itself a rule. A worker counts as excluded when its row
@@ -41,6 +42,27 @@ public final class Pipeline implements Aggregator {
   @Deprecated
   public static int rowsFor(int n, Iterable<? extends PreAggregator> before) {
     return n == 0 ? 0 : after(new Cohort(n, 0), before).n();
+  }
+
+  /** The least number of a cohort's rows that meets the {@link Requirement} of every part. */
+  public int minimumRows(Cohort cohort) {
+    return IntStream.rangeClosed(1, cohort.n())
+        .filter(count -> suffices(count, cohort))
+        .findFirst()
+        .orElse(cohort.n());
+  }
+
+  private boolean suffices(int count, Cohort all) {
+    int n = count;
+    Cohort seen = all;
+    for (PreAggregator step : before) {
+      if (!Requirement.of(step.getClass()).holds(n, seen.f())) {
+        return false;
+      }
+      n = step.after(new Cohort(n, 0)).n();
+      seen = step.after(seen);
+    }
+    return Requirement.of(rule.getClass()).holds(n, seen.f());
   }
 
   /** The rule behind the pre-aggregators. */

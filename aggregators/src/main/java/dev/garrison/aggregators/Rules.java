@@ -1,27 +1,22 @@
 package dev.garrison.aggregators;
 
-import com.google.common.base.Suppliers;
-import dev.garrison.core.Bindings;
-import dev.garrison.core.ParameterRanges;
+import com.google.common.primitives.Ints;
+import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Builds rules by the names of the command line: {@code Rules.of("multi-krum,m:5", 11,
  * 2).aggregate(rows)}. Arguments that are left out have their defaults, and all workers weigh the
- * same. Rules that need a model or trusted workers are built by their constructors. Any thread; a
- * rule itself takes one call at a time.
+ * same. A {@link RuleContext} gives a rule what else it needs. Any thread; a rule itself takes one
+ * call at a time.
  */
 public final class Rules {
-  /** Has no files of its own to close. */
-  private static final Supplier<PluginRegistry> BUNDLED =
-      Suppliers.memoize(
-          () -> PluginRegistry.load(List.of(Aggregator.KIND, PreAggregator.KIND), List.of()));
 
   private Rules() {}
 
@@ -42,45 +37,63 @@ public final class Rules {
    */
   public static <T extends Aggregator> T of(Class<T> rule, int n, int f, String... arguments) {
     return rule.cast(
-        BUNDLED
-            .get()
-            .create(
-                Aggregator.KIND,
-                PluginSpec.of(rule.getName()).with(List.of(arguments)),
-                bindings(new Cohort(n, f), new Seed(0).derive("aggregator"))));
+        build(
+            List.of(),
+            PluginSpec.of(rule.getName()).with(List.of(arguments)),
+            RuleContext.of(n, f)));
   }
 
   /** As {@link #of(String, int, int)}, with the seed of its random choices. */
   public static Aggregator of(String spec, int n, int f, long seed) {
-    String[] parts = spec.strip().split("\\s+", -1);
-    List<PreAggregator> before = new ArrayList<>();
-    Cohort cohort = new Cohort(n, f);
-    for (int k = 0; k < parts.length - 1; k++) {
-      before.add(
-          BUNDLED
-              .get()
-              .create(
-                  PreAggregator.KIND,
-                  PluginSpec.parse(parts[k]),
-                  bindings(cohort, new Seed(seed).derive("pre-aggregator" + k))));
-      cohort = before.get(k).after(cohort);
-    }
-    Aggregator rule =
-        BUNDLED
-            .get()
-            .create(
-                Aggregator.KIND,
-                PluginSpec.parse(parts[parts.length - 1]),
-                bindings(cohort, new Seed(seed).derive("aggregator")));
-    return before.isEmpty() ? rule : new Pipeline(before, rule);
+    return of(spec, RuleContext.of(n, f).withSeed(seed));
   }
 
-  private static Bindings bindings(Cohort cohort, Seed seed) {
-    return Bindings.none()
-        .with(Cohort.class, cohort)
-        .with(Seed.class, seed)
-        .with(Weights.class, Weights.equal())
-        .with(ParameterRanges.class, ParameterRanges.whole())
-        .with(PluginRegistry.class, BUNDLED.get());
+  /**
+   * As {@link #of(String, int, int)}, with weights, a trusted gradient or whatever else the context
+   * has.
+   *
+   * @throws UserException also if a part lacks a value, or would ignore unequal weights
+   */
+  public static Aggregator of(String spec, RuleContext context) {
+    List<PluginSpec> parts =
+        Arrays.stream(spec.strip().split("\\s+", -1)).map(PluginSpec::parse).toList();
+    return build(parts.subList(0, parts.size() - 1), parts.get(parts.size() - 1), context);
+  }
+
+  private static Aggregator build(List<PluginSpec> specs, PluginSpec rule, RuleContext given) {
+    PluginDescription plugin =
+        given.get(PluginRegistry.class).describe(Aggregator.KIND, rule.name());
+    RuleContext context = plugin.type() == Monna.class ? trusting(rule, given) : given;
+    AtomicInteger minimum = new AtomicInteger();
+    List<PreAggregator> before = context.with(RowsNeeded.class, minimum::get).preAggregators(specs);
+    if (!context.get(Weights.class).isEqual()) {
+      if (!plugin.provided().contains(Weights.class)) {
+        throw new UserException(
+            plugin.name()
+                + ": counts all workers alike; leave the weights out, or take a rule like median");
+      }
+      if (!before.stream().allMatch(Clipping.class::isInstance)) {
+        throw new UserException(
+            "weights: no pre-aggregator but clipping respects them; leave one of the two out");
+      }
+    }
+    Seed seed = context.get(Seed.class).derive("aggregator");
+    Pipeline all = new Pipeline(before, context.behind(before).with(Seed.class, seed).rule(rule));
+    minimum.set(all.minimumRows(context.cohort()));
+    return before.isEmpty() ? all.rule() : all;
+  }
+
+  /** Unless the context says who is trusted, naming the centre of MoNNA does. */
+  private static RuleContext trusting(PluginSpec monna, RuleContext context) {
+    if (context.has(TrustedWorkers.class)) {
+      return context;
+    }
+    Integer id = Ints.tryParse(monna.args().getOrDefault("trusted", ""));
+    if (id == null || id < 0 || id >= context.cohort().n()) {
+      throw new UserException(
+          "monna: needs a trusted worker from 0 to %d; name one, like monna,trusted:0"
+              .formatted(context.cohort().n() - 1));
+    }
+    return context.withTrustedWorkers(id);
   }
 }

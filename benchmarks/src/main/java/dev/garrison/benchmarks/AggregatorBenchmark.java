@@ -1,14 +1,9 @@
 package dev.garrison.benchmarks;
 
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.Bindings;
-import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -65,11 +60,7 @@ public class AggregatorBenchmark {
     float[][] rows = Rows.random(n, d);
     proposals = Proposals.of(rows);
     out = new float[d];
-    try (PluginRegistry registry = PluginRegistry.load(List.of(Aggregator.KIND), List.of())) {
-      Bindings bindings =
-          Bindings.none().with(Cohort.class, new Cohort(n, f)).with(Weights.class, Weights.equal());
-      aggregator = registry.create(Aggregator.KIND, PluginSpec.parse(rule), bindings);
-    }
+    aggregator = Rules.of(rule, n, f);
     aggregator.aggregate(proposals, out);
     for (int c = 0; c < d; c++) {
       float least = Float.POSITIVE_INFINITY;

@@ -8,19 +8,14 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RowsNeeded;
+import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.Rules;
-import dev.garrison.aggregators.ServerParameters;
-import dev.garrison.aggregators.TrustedGradient;
-import dev.garrison.aggregators.TrustedWorkers;
-import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.asynchronous.Kardam;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.aggregators.redundancy.Groups;
-import dev.garrison.core.Bindings;
-import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -105,25 +100,17 @@ final class RuleTimer {
     float[] out = new float[rows[0].length];
     float[] mean = new float[out.length];
     RowMeans.mean(rows, mean);
-    Bindings bindings =
-        Bindings.none()
-            .with(ParameterRanges.class, ParameterRanges.whole())
+    RuleContext context =
+        RuleContext.of(registry, cohort, new Seed(1))
             .with(RowsNeeded.class, () -> 1)
-            .with(Cohort.class, cohort)
-            .with(ServerParameters.class, own -> System.arraycopy(mean, 0, own, 0, own.length))
-            .with(Seed.class, new Seed(1))
-            .with(PluginRegistry.class, registry)
-            .with(Weights.class, Weights.equal())
-            .with(TrustedWorkers.class, TrustedWorkers.of(rows.length, 0))
+            .withParameters(own -> System.arraycopy(mean, 0, own, 0, own.length))
+            .withTrustedWorkers(0)
             // Every row points somewhat the way of the mean, so none is left out
-            .with(
-                TrustedGradient.class,
-                (step, own) -> System.arraycopy(mean, 0, own, 0, own.length));
+            .withTrustedGradient((step, own) -> System.arraycopy(mean, 0, own, 0, own.length));
     for (PluginDescription rule : registry.list(Aggregator.KIND)) {
       if (isWanted(rule)) {
         try {
-          Aggregator aggregator =
-              registry.create(Aggregator.KIND, PluginSpec.of(rule.name()), bindings);
+          Aggregator aggregator = context.rule(PluginSpec.of(rule.name()));
           each.accept(rule.name(), () -> aggregator.aggregate(Proposals.of(rows), out));
         } catch (UserException e) {
           // The message may be that of a rule inside this one
@@ -137,13 +124,9 @@ final class RuleTimer {
       // Kardam follows a training; the same rows again and again tell nothing
       if (isWanted(rule) && rule.type() != Kardam.class && (!votes || rows.length % GROUP == 0)) {
         float[][] given = votes ? inGroups(rows) : rows;
-        PreAggregator step =
-            registry.create(
-                PreAggregator.KIND,
-                PluginSpec.of(rule.name()),
-                votes
-                    ? bindings.with(Copies.class, new Groups(GROUP).copies(rows.length))
-                    : bindings);
+        RuleContext own =
+            votes ? context.with(Copies.class, new Groups(GROUP).copies(rows.length)) : context;
+        PreAggregator step = own.preAggregators(List.of(PluginSpec.of(rule.name()))).get(0);
         each.accept(rule.name() + " (pre)", () -> step.apply(Proposals.of(given)));
       }
     }

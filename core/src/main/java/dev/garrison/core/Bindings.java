@@ -1,6 +1,8 @@
 package dev.garrison.core;
 
 import com.google.common.collect.ImmutableClassToInstanceMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -19,6 +21,13 @@ public record Bindings(ImmutableClassToInstanceMap<Object> values) {
   public <T> Bindings with(Class<T> type, T value) {
     return new Bindings(
         ImmutableClassToInstanceMap.builder().putAll(values).put(type, value).build());
+  }
+
+  /** These, and the others' values of all further types. */
+  public Bindings over(Bindings others) {
+    Map<Class<?>, Object> all = new HashMap<>(others.values);
+    all.putAll(values);
+    return new Bindings(ImmutableClassToInstanceMap.builder().putAll(all).build());
   }
 
   Optional<Object> get(Class<?> type) {

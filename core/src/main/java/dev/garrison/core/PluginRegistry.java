@@ -30,6 +30,7 @@ public final class PluginRegistry implements AutoCloseable {
   private final URLClassLoader loader;
   private final boolean loadsClasses;
   private final Consumer<Class<?>> watcher;
+  private final Bindings provided;
   private final Map<PluginKind<?>, Map<String, Class<?>>> byName;
   private final Map<PluginKind<?>, Map<String, Class<?>>> byAnyName;
   private final List<UnlinkedPlugin> unlinked;
@@ -39,6 +40,7 @@ public final class PluginRegistry implements AutoCloseable {
     this.loader = loader;
     this.loadsClasses = true;
     this.watcher = type -> {};
+    this.provided = Bindings.none();
     this.unlinked = new ArrayList<>();
     this.byName = new HashMap<>();
     this.byAnyName = new HashMap<>();
@@ -48,7 +50,9 @@ public final class PluginRegistry implements AutoCloseable {
     }
   }
 
-  private PluginRegistry(PluginRegistry other, boolean loadsClasses, Consumer<Class<?>> watcher) {
+  private PluginRegistry(
+      PluginRegistry other, boolean loadsClasses, Consumer<Class<?>> watcher, Bindings provided) {
+    this.provided = provided;
     this.watcher = watcher;
     this.kinds = other.kinds;
     this.loader = other.loader;
@@ -63,7 +67,7 @@ public final class PluginRegistry implements AutoCloseable {
    * loaded. For names that come from another machine. Closed with this registry.
    */
   public PluginRegistry foundOnly() {
-    return new PluginRegistry(this, false, watcher);
+    return new PluginRegistry(this, false, watcher, provided);
   }
 
   /**
@@ -71,7 +75,20 @@ public final class PluginRegistry implements AutoCloseable {
    * this registry.
    */
   public PluginRegistry watchedBy(Consumer<Class<?>> other) {
-    return new PluginRegistry(this, loadsClasses, other);
+    return new PluginRegistry(this, loadsClasses, other, provided);
+  }
+
+  /**
+   * The same plugins, whose constructors get these values where a caller of {@link #create} binds
+   * none. So a host reaches plugins that other plugins build. Closed with this registry.
+   */
+  public PluginRegistry providing(Bindings values) {
+    return new PluginRegistry(this, loadsClasses, watcher, values.over(provided));
+  }
+
+  /** The values of {@link #providing}. */
+  public Bindings provided() {
+    return provided;
   }
 
   /**
@@ -162,7 +179,8 @@ public final class PluginRegistry implements AutoCloseable {
     args.putAll(spelled(kind, spec).args());
     watcher.accept(named.type());
     try {
-      return kind.type().cast(PluginConstructor.of(named.type()).create(name, args, bindings));
+      return kind.type()
+          .cast(PluginConstructor.of(named.type()).create(name, args, bindings.over(provided)));
     } catch (LinkageError e) {
       throw new UserException(LinkFailure.behind(e).orElseThrow(() -> e), e);
     }

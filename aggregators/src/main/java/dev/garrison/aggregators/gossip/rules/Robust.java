@@ -8,12 +8,10 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Requirement;
-import dev.garrison.aggregators.TrustedWorkers;
-import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.core.Arg;
-import dev.garrison.core.Bindings;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -110,15 +108,9 @@ public final class Robust implements MixingRule, Stateful {
   }
 
   private Aggregator create(Cohort cohort, int node) {
-    return registry.create(
-        Aggregator.KIND,
-        rule,
-        Bindings.none()
-            .with(Cohort.class, cohort)
-            .with(Seed.class, seed.derive("node", node))
-            .with(Weights.class, Weights.equal())
-            .with(TrustedWorkers.class, TrustedWorkers.of(cohort.n(), 0))
-            .with(PluginRegistry.class, registry));
+    return RuleContext.of(registry, cohort, seed.derive("node", node))
+        .withTrustedWorkers(0)
+        .rule(rule);
   }
 
   @Override

@@ -1,0 +1,81 @@
+package dev.garrison.runner;
+
+import dev.garrison.core.Bindings;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.Seed;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.internal.StoredModel;
+import dev.garrison.runner.trainers.StepReport;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.transport.InProcess;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A command line's trainer without the run around it: no files, no evaluations. */
+final class Stepper implements AutoCloseable {
+  static final PluginRegistry REGISTRY = PluginRegistry.load(Kinds.ALL, List.of());
+
+  final TrainerParts parts;
+  final Trainer trainer;
+  final List<StepReport> reports = new ArrayList<>();
+
+  Stepper(String command) {
+    RunConfig config =
+        ((Request.Run) Request.parse((command + " --checkpoint-dir -").split(" +")).action())
+            .config();
+    parts = new TrainerParts(REGISTRY, config, new InProcess(config), new StopSignal());
+    try {
+      trainer =
+          REGISTRY.create(
+              Trainer.KIND, config.trainer(), Bindings.none().with(TrainerParts.class, parts));
+    } catch (RuntimeException e) {
+      parts.close();
+      throw e;
+    }
+  }
+
+  /** The parameters, and then the running averages, after some steps. */
+  static float[] train(String command, int steps) {
+    try (Stepper run = new Stepper(command)) {
+      return run.start().advance(steps).model();
+    }
+  }
+
+  Stepper start() {
+    trainer.initialize(parts.replica().initialParameters(new Seed(1)));
+    return this;
+  }
+
+  Stepper advance(int steps) {
+    for (int k = 0; k < steps; k++) {
+      trainer.advance((report, summary) -> reports.add(report));
+    }
+    return this;
+  }
+
+  float[] model() {
+    return StoredModel.flatten(trainer.parameters());
+  }
+
+  Checkpoint checkpoint() {
+    try (Snapshot now = trainer.snapshot()) {
+      Checkpoint.Builder all =
+          Checkpoint.builder(trainer.step(), "").put(Checkpoint.PARAMETERS, now.parameters());
+      now.slots().forEach(all::put);
+      trainer.state().forEach(all::put);
+      return all.build();
+    }
+  }
+
+  @Override
+  public void close() {
+    trainer.close();
+    parts.close();
+  }
+}
