@@ -163,7 +163,7 @@ class GeneratedPagesIT {
         assertTrue(printed(desk, BIN + file.getFileName() + " --version").startsWith("garrison "));
       }
     }
-    for (String helper : List.of(BIN + "build", BIN + "launch")) {
+    for (String helper : List.of(BIN + "build", BIN + "launch", BIN + "share-classes")) {
       assertTrue(printed(desk, helper + " --help").startsWith("usage: "));
     }
     for (Map.Entry<String, String> help : Commands.help(desk).entrySet()) {

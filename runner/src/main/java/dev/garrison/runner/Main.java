@@ -1,5 +1,8 @@
 package dev.garrison.runner;
 
+import com.google.common.base.Throwables;
+import java.util.concurrent.CompletionException;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.core.Failure;
@@ -79,16 +82,32 @@ public final class Main {
     }
   }
 
-  /** A run needs Log4j next. That starts as slowly as the plugins are found, so both overlap. */
+  /** A run needs Log4j and TensorFlow next. Each starts as slowly as the plugins are found. */
   private static PluginRegistry plugins(Request request) {
-    CompletableFuture<?> logging =
-        request.action() instanceof Request.Run
-            ? CompletableFuture.runAsync(() -> LogManager.getLogger(Main.class))
-            : CompletableFuture.completedFuture(null);
+    if (!(request.action() instanceof Request.Run)) {
+      boolean needless =
+          request.plugins().isEmpty()
+              && (request.action() instanceof Request.Help || request.action() instanceof Request.Version);
+      return PluginRegistry.load(needless ? List.of() : Kinds.ALL, request.plugins());
+    }
+    CompletableFuture<?> libraries =
+        CompletableFuture.allOf(
+            CompletableFuture.runAsync(Devices::tensorFlowVersion),
+            CompletableFuture.runAsync(() -> LogManager.getLogger(Main.class)));
     try {
       return PluginRegistry.load(Kinds.ALL, request.plugins());
     } finally {
-      logging.join();
+      // A process must not end while it loads a native library
+      await(libraries);
+    }
+  }
+
+  private static void await(CompletableFuture<?> work) {
+    try {
+      work.join();
+    } catch (CompletionException e) {
+      Throwables.throwIfUnchecked(e.getCause());
+      throw e;
     }
   }
 

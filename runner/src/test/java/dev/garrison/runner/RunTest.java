@@ -72,7 +72,7 @@ class RunTest {
         outcome
             .lastLine()
             .matches(
-                "result: step=30 top1-X-acc=0\\.\\d{4} loss=\\d+\\.\\d{4} steps-per-s=\\d+\\.\\d"
+                "result: step=30 top1-X-acc=0\\.\\d{4} loss=\\d+\\.\\d{4} steps-per-s=\\d+\\.\\d+"
                     + " dir=.*/run"),
         outcome.lastLine());
     assertEquals(

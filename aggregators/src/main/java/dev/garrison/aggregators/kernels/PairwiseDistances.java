@@ -267,8 +267,8 @@ public final class PairwiseDistances {
    * two rows.
    */
   private double tile(float[][] rows, int first, int from, int length, int at, float[] scratch) {
-    Kernels kernels = Vectors.kernels();
     int end = Math.min(n, first + TILE);
+    Kernels kernels = Vectors.kernelsFor((long) length * (end - first) * end / 2);
     double sum = 0;
     for (int i = 0; i + 1 < end; i += 2) {
       float[] a = rows[i];

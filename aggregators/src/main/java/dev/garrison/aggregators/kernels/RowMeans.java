@@ -47,7 +47,7 @@ public final class RowMeans {
   /** Mean of the finite values over {@code length} columns, to {@code out} from {@code at} on. */
   static void meanOfFinite(float[][] rows, int from, int length, float none, float[] out, int at) {
     mean(rows, from, length, out, at);
-    if (Vectors.kernels().allFinite(out, at, at + length)) {
+    if (Vectors.allFinite(out, at, at + length)) {
       return;
     }
     // Rows with nothing finite here cost more to skip at every coordinate than once
@@ -72,7 +72,7 @@ public final class RowMeans {
     Objects.checkFromIndexSize(at, length, out.length);
     sum(rows, from, length, out, at);
     divide(out, at, at + length, rows.length);
-    if (!Vectors.kernels().allFinite(out, at, at + length)) {
+    if (!Vectors.allFinite(out, at, at + length)) {
       for (int k = 0; k < length; k++) {
         if (!Float.isFinite(out[at + k])) {
           out[at + k] = meanInDouble(rows, from + k);
@@ -90,7 +90,7 @@ public final class RowMeans {
 
   /** Four rows at a time, which reads and writes out a quarter as often; the order stays. */
   private static void sum(float[][] rows, int from, int length, float[] out, int at) {
-    Kernels kernels = Vectors.kernels();
+    Kernels kernels = Vectors.kernelsFor((long) length * rows.length);
     System.arraycopy(rows[0], from, out, at, length);
     int r = 1;
     for (; r + 4 <= rows.length; r += 4) {

@@ -14,6 +14,12 @@ public final class Vectors {
 
   private static final class Holder {
     static final Kernels KERNELS = KernelChoice.choose();
+static final TieredKernels TIERED = new TieredKernels(KERNELS, Long.getLong("garrison.scalar-terms", 0));
+  }
+
+  /** For loops that every run has; the launcher says how many terms stay scalar. */
+  static Kernels kernelsFor(long terms) {
+    return Holder.TIERED.next(terms);
   }
 
   static Kernels kernels() {
@@ -29,13 +35,13 @@ public final class Vectors {
 
   /** Whether no element of a is NaN or infinite. */
   public static boolean allFinite(float[] a) {
-    return Holder.KERNELS.allFinite(a, 0, a.length);
+    return kernelsFor(a.length).allFinite(a, 0, a.length);
   }
 
   /** Whether no element of columns [from, to) is NaN or infinite. */
   public static boolean allFinite(float[] a, int from, int to) {
     Objects.checkFromToIndex(from, to, a.length);
-    return Holder.KERNELS.allFinite(a, from, to);
+    return kernelsFor(to - from).allFinite(a, from, to);
   }
 
   /**
@@ -112,7 +118,7 @@ public final class Vectors {
   /** Writes (b − less) / divisor for {@code length} unsigned bytes b. */
   public static void fromBytes(
       byte[] bytes, int from, float less, float divisor, float[] out, int at, int length) {
-    kernels().matrices().fromBytes(bytes, from, less, divisor, out, at, length);
+    kernelsFor(length).matrices().fromBytes(bytes, from, less, divisor, out, at, length);
   }
 
   /** Adds {@code length} elements of one array to those of another. */

@@ -36,7 +36,7 @@ class GarrisonCommandTest {
     assertEquals(0, overview.status());
     for (Path script : MoreFiles.listFiles(Path.of("../bin"))) {
       String name = script.getFileName().toString();
-      if (!name.matches("garrison|launch|build|studies")) {
+      if (!name.matches("garrison|launch|build|share-classes|studies")) {
         String verb = name.replace("runner", "train").replace("garrison-", "");
         assertTrue(overview.out().contains("\n  " + verb + " "), verb);
         assertEquals(run("my*/bin/" + name + " --help"), run("garrison help " + verb));

@@ -78,7 +78,7 @@ public record RunResult(
     if (text) {
       line.append(String.format(Locale.ROOT, " perplexity=%.3f", Math.exp(evaluation.loss())));
     }
-    line.append(String.format(Locale.ROOT, " steps-per-s=%.1f", stepsPerSecond));
+    line.append(" steps-per-s=").append(Rates.text(stepsPerSecond));
     if (skipped > 0) {
       line.append(" skipped=").append(skipped);
     }

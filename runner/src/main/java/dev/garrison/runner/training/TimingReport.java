@@ -86,13 +86,13 @@ final class TimingReport {
     text.append(
         String.format(
             Locale.ROOT,
-            "timing, %s: %d steps in %.3f s (in-graph %.3f s, off-graph %.3f s), %.2f steps/s%n",
+            "timing, %s: %d steps in %.3f s (in-graph %.3f s, off-graph %.3f s), %s steps/s%n",
             label,
             steps,
             total / 1e9,
             inGraph / 1e9,
             (total - inGraph) / 1e9,
-            steps * 1e9 / total));
+            Rates.text(steps * 1e9 / total)));
   }
 
   private static long inGraph(PhaseTimes step) {

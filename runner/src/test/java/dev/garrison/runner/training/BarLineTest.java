@@ -28,7 +28,7 @@ class BarLineTest {
 
   @Test
   void hasNoBarAndNoTimeLeftWithoutAnEnd() {
-    assertEquals("step 7  loss 1.0000  2.0 steps/s", new BarLine(5, 0).text(7, 2, 1, "", 80));
+    assertEquals("step 7  loss 1.0000  2.00 steps/s", new BarLine(5, 0).text(7, 2, 1, "", 80));
   }
 
   @Test

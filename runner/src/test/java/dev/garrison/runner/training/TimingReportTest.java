@@ -53,7 +53,7 @@ class TimingReportTest {
           timing, with the first step: 3 steps in 0.960 s (in-graph 0.240 s, off-graph 0.720 s), \
           3.13 steps/s
           timing, without the first step: 2 steps in 0.160 s (in-graph 0.040 s, off-graph 0.120 s), \
-          12.50 steps/s
+          12.5 steps/s
           timing: aggregation is 25.0% of a step
           timing, attack: 57 runs of the defence, 0.480 s, 50.0% of the steps' time
           traffic: 6.000 MB out and 1.500 MB in, 2.000 and 0.500 MB a step
