@@ -80,3 +80,6 @@ NOTES = {
     "flwr": "flwr.server.strategy. The newer flwr.serverapp is not timed, and can be faster.",
     "torch": "plain matrix products, with no check for NaN or cancellation.",
 }
+
+# For libraries that compile while they run
+WARM_UP_SECONDS = {"garrison": 3}

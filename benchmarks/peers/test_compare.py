@@ -40,7 +40,7 @@ class CompareTest(unittest.TestCase):
                 "import sys\nsys.modules.update(byzfl=None, byzpy=None, torch=None)\n"
             )
             done = subprocess.run(
-                [sys.executable, Path(__file__).with_name("compare"), "--n=7", "--f=2", "--d=500"],
+                [sys.executable, Path(__file__).with_name("compare"), "--n=7", "--f=2", "--d=500", "--turns=1"],
                 env={**os.environ, "PYTHONPATH": folder},
                 capture_output=True,
                 text=True,
