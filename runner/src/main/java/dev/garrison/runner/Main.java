@@ -1,10 +1,8 @@
 package dev.garrison.runner;
 
-import com.google.common.base.Throwables;
-import java.util.concurrent.CompletionException;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Throwables;
 import dev.garrison.core.Failure;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
@@ -28,7 +26,9 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -87,7 +87,8 @@ public final class Main {
     if (!(request.action() instanceof Request.Run)) {
       boolean needless =
           request.plugins().isEmpty()
-              && (request.action() instanceof Request.Help || request.action() instanceof Request.Version);
+              && (request.action() instanceof Request.Help
+                  || request.action() instanceof Request.Version);
       return PluginRegistry.load(needless ? List.of() : Kinds.ALL, request.plugins());
     }
     CompletableFuture<?> libraries =

@@ -14,7 +14,8 @@ public final class Vectors {
 
   private static final class Holder {
     static final Kernels KERNELS = KernelChoice.choose();
-static final TieredKernels TIERED = new TieredKernels(KERNELS, Long.getLong("garrison.scalar-terms", 0));
+    static final TieredKernels TIERED =
+        new TieredKernels(KERNELS, Long.getLong("garrison.scalar-terms", 0));
   }
 
   /** For loops that every run has; the launcher says how many terms stay scalar. */
