@@ -23,4 +23,11 @@ class BlindInversionTest extends LocalAttackContract {
   void isCalledBlindToo() {
     assertInstanceOf(BlindInversion.class, AttackPlugins.create("blind"));
   }
+
+  @Test
+  void aFactorLengthensTheProposal() {
+    float[] proposal = {1, -2.5f};
+    new BlindInversion(100).tamper(0, proposal);
+    assertArrayEquals(new float[] {-100, 250}, proposal);
+  }
 }

@@ -45,12 +45,7 @@ final class NodeProcess implements AutoCloseable {
    */
   NodeProcess(int index, Optional<CertificateAuthority> authority) throws IOException {
     TaskId slot = new TaskId("workers", index);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(Main.class.getName(), Boolean.toString(authority.isPresent())));
-    process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    process = start(Main.class, List.of(Boolean.toString(authority.isPresent())));
     if (authority.isPresent()) {
       OutputStream in = process.getOutputStream();
       authority.get().issue(slot).write(in);
@@ -59,6 +54,16 @@ final class NodeProcess implements AutoCloseable {
     BufferedReader out = process.inputReader();
     address =
         new NodeAddress(slot, HostAndPort.fromParts("127.0.0.1", Integer.parseInt(out.readLine())));
+  }
+
+  /** Starts a program with this process's JVM, options and classes. */
+  static Process start(Class<?> main, List<String> words) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(words);
+    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }
 
   NodeAddress address() {

@@ -101,8 +101,7 @@ public final class WireBenchmark {
     return run(wide, workers, d, new WideExperiment(d).fingerprint());
   }
 
-  private static RunSetup run(
-      PluginSpec experiment, int workers, int dimension, DataFingerprint data) {
+  static RunSetup run(PluginSpec experiment, int workers, int dimension, DataFingerprint data) {
     return new RunSetup(
         experiment,
         ReplicaOptions.defaults(),

@@ -26,6 +26,7 @@ final class Commands {
   private static final ImmutableMap<String, String> PROGRAMS =
       ImmutableMap.<String, String>builder()
           .put("data", "tools.data.Data")
+          .put("site", "tools.site.internal.Site")
           .put("watch", "tools.watch.Watch")
           .put("evaluate", "tools.evaluate.Evaluate")
           .put("predict", "tools.predict.internal.Predict")

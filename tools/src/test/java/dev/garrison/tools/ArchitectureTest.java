@@ -14,6 +14,7 @@ import dev.garrison.tools.predict.internal.Predict;
 import dev.garrison.tools.redteam.RedTeam;
 import dev.garrison.tools.replay.Replay;
 import dev.garrison.tools.signsgd.SignSgd;
+import dev.garrison.tools.site.internal.Site;
 import dev.garrison.tools.sweep.Sweep;
 import dev.garrison.tools.watch.Watch;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,7 @@ class ArchitectureTest {
         Predict.class,
         Sweep.class,
         Replay.class,
+        Site.class,
         Watch.class);
   }
 }

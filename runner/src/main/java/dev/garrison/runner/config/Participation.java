@@ -1,6 +1,7 @@
 package dev.garrison.runner.config;
 
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.util.Optional;
 
 /**
@@ -15,7 +16,7 @@ public interface Participation {
       return new DrawnWorkers(workers, config.rounds().participants(), config.numerics().seed());
     }
     // On a cluster all are asked, and nobody knows who will be first
-    return config.cluster().isPresent()
+    return config.cluster().isPresent() || HostFlags.SITES.isGiven(config.options())
         ? new DrawnWorkers(workers, workers, config.numerics().seed())
         : new Windows(config.arrivals().get(), config.population());
   }

@@ -33,6 +33,7 @@ final class RunConfigReader {
             : given;
     HostFlags.CHECK_DATA.refuseIfGiven(options, "trains nothing, so it is no run; leave it out");
     Optional<ClusterConfig> cluster = Topology.read(options, environment);
+    boolean remote = cluster.isPresent() || HostFlags.SITES.isGiven(options);
     PluginSpec aggregator = aggregator(options, trainer);
     PluginSpec experiment = experiment(options);
     ReproducibilityOptions numerics = ReproducibilityOptions.read(options);
@@ -43,7 +44,7 @@ final class RunConfigReader {
     }
     Optional<Arrivals> arrivals =
         trainer.declares(Feature.BUFFERING)
-            ? Optional.of(Arrivals.read(options, population, cluster.isPresent()))
+            ? Optional.of(Arrivals.read(options, population, remote))
             : Optional.empty();
     Rounds rounds =
         Rounds.read(options, population.workers(), population.declared(), length(options));
@@ -87,8 +88,9 @@ final class RunConfigReader {
             cluster,
             peers,
             arrivals,
-            RuntimeOptions.read(options, cluster.isPresent()),
+            RuntimeOptions.read(options, remote),
             options);
+    SiteOptions.check(config);
     WithoutEffect.refuse(options, config);
     return config;
   }
@@ -116,7 +118,7 @@ final class RunConfigReader {
   }
 
   static PluginSpec experiment(OptionValues options) {
-    PluginSpec spec = Flags.EXPERIMENT.get(options);
+    PluginSpec spec = SiteOptions.experiment(options, Flags.EXPERIMENT.get(options));
     // They override the experiment's own arguments, which may come from a file
     for (String option : Flags.SHORTHANDS) {
       if (options.has(option)) {
@@ -128,7 +130,12 @@ final class RunConfigReader {
 
   private static PluginSpec transport(OptionValues options, boolean network) {
     PluginSpec spec = HostFlags.TRANSPORT.get(options);
-    String usual = HostFlags.MPI.isGiven(options) ? "mpi" : network ? "grpc" : spec.name();
+    String usual =
+        HostFlags.MPI.isGiven(options)
+            ? "mpi"
+            : network
+                ? "grpc"
+                : SiteOptions.transport(options, experiment(options)).orElse(spec.name());
     return HostFlags.TRANSPORT.isGiven(options) ? spec : new PluginSpec(usual, spec.args());
   }
 

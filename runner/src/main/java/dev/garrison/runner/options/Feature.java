@@ -44,7 +44,9 @@ public enum Feature {
   /** Workers clip their gradients. */
   WORKER_CLIP(Of.TRAINER),
   /** Messages may hold only some coordinates. */
-  SPARSE_CODECS(Of.TRAINER);
+  SPARSE_CODECS(Of.TRAINER),
+  /** Sites with their own data dial the server. */
+  SITES(Of.BOTH);
 
   private enum Of {
     TRAINER,

@@ -40,6 +40,7 @@ public final class RunPage {
   private final JsonObject identity;
   private final boolean earlierFormat;
   private final Map<Integer, BitSet> excluded = new HashMap<>();
+  private final Optional<SitesSection> sites;
   private int steps;
   private long skipped;
 
@@ -49,10 +50,12 @@ public final class RunPage {
     this.run = saved.json();
     this.identity = saved.identity();
     this.earlierFormat = saved.format() < StoredFormat.RUN.current();
+    this.sites = SitesSection.of(dir);
     MetricsFile.read(
         dir.resolve("metrics.csv"),
         row -> {
           steps = Ints.saturatedCast(row.step());
+          sites.ifPresent(section -> section.add(row));
           skipped += row.skipped() ? 1 : 0;
           row.excluded()
               .forEach(id -> excluded.computeIfAbsent(id, first -> new BitSet()).set(steps - 1));
@@ -75,13 +78,16 @@ public final class RunPage {
                     name(identity.has("aggregator") ? "aggregator" : "trainer"),
                     identity.has("attack") || identity.has("local-attack")
                         ? "attacked by " + name(identity.has("attack") ? "attack" : "local-attack")
-                        : "no attack"));
+                        : sites.isPresent() ? identity.get("nb-workers") + " seats" : "no attack"));
     RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
     result(curves).ifPresent(page::lead);
     page.paragraph(Html.text(progress()));
+    if (sites.isPresent()) {
+      sites.get().addTo(page);
+    }
     // A killed run of format 1 lacks this file
     Optional<WorkersSection> workers =
-        Files.exists(dir.resolve("workers.csv"))
+        sites.isEmpty() && Files.exists(dir.resolve("workers.csv"))
             ? Optional.of(new WorkersSection(dir, identity, excluded, steps))
             : Optional.empty();
     workers.ifPresent(section -> section.findings(page));

@@ -162,7 +162,9 @@ final class Evaluations implements AutoCloseable {
           try (kept) {
             Evaluation evaluation = evaluator.evaluate(step, kept);
             note(step, evaluation);
-            record.accept(step, kept, evaluation);
+            if (Evaluator.isScored(evaluation)) {
+              record.accept(step, kept, evaluation);
+            }
           }
         });
     trigger.done(step);

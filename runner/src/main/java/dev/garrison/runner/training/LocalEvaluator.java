@@ -5,6 +5,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.transport.Evaluator;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class LocalEvaluator implements Evaluator {
   /** A text model has no class per example, and an imported model gives only its loss. */
   private boolean hasClassScores() {
     return experiment.test().shape().isClassification()
+        && !(experiment.test() instanceof AbsentExamples)
         && experiment.test().shape().targets() == 1
         && !(experiment.model() instanceof ModelWithGradient);
   }

@@ -170,6 +170,9 @@ final class RunSession {
     timeline.ifPresent(recorded -> attempts.go(() -> write(recorded)));
     // Last: whoever follows the run from elsewhere takes this for its end.
     attempts.go(this::conclude);
+    if (attempts.failure().isEmpty() && last > 0 && trainer.step() >= last) {
+      attempts.go(parts.transport()::complete);
+    }
   }
 
   private void steps() {
@@ -226,7 +229,7 @@ final class RunSession {
     if (end.isPresent() && end.get().step() >= evaluations.lastStep()) {
       Moment left = end.get();
       Evaluation result = evaluations.finish(left.step(), left.model());
-      if (!Double.isFinite(result.loss())) {
+      if (Evaluator.isScored(result) && !Double.isFinite(result.loss())) {
         end = Optional.empty();
         left.close();
         throw new DivergedException(

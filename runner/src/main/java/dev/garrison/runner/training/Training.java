@@ -14,6 +14,7 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.EndOfInput;
@@ -350,6 +351,7 @@ public final class Training implements AutoCloseable {
     if (isDone() && !wasKilledAtItsEnd()) {
       return done();
     }
+    parts.transport().begin(firstStep);
     trainer.awaitReady(PATIENCE);
     Outputs outputs = folder.open();
     if (config.behaviour().endWithInput()) {
@@ -430,7 +432,9 @@ public final class Training implements AutoCloseable {
   }
 
   private Evaluation evaluateHere() {
-    return here.evaluate(firstStep, trainer.parameters());
+    return parts.experiment().test() instanceof AbsentExamples
+        ? Evaluator.UNSCORED
+        : here.evaluate(firstStep, trainer.parameters());
   }
 
   /** How the run ended, if {@link #run} threw a failure after training had begun. */
@@ -448,6 +452,7 @@ public final class Training implements AutoCloseable {
     checkpointStore.ifPresent(this::refuseCheckpointsOfAnother);
     observer.ifPresent(looking -> looking.begin(ObservedRun.of(parts, trainer)));
     outputs.runDir().ifPresent(this::describe);
+    outputs.runDir().ifPresent(parts.transport()::recordIn);
     return new RunSession(
         running,
         parts,

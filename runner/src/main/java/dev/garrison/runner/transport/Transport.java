@@ -5,6 +5,7 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import java.nio.file.Path;
 
 /**
  * Sends the parameters to the workers of a run and returns their proposals. A plugin: its
@@ -50,4 +51,19 @@ public interface Transport {
   default int lanes() {
     return 0;
   }
+
+  /**
+   * The run has its state, and is about to wait for its workers.
+   *
+   * @param step updates made so far
+   */
+  default void begin(long step) {}
+
+  /** The run's folder is ready for the transport's own files. */
+  default void recordIn(Path dir) {}
+
+  /**
+   * The run has made its last step and written its results. Not called after a stop or a failure.
+   */
+  default void complete() {}
 }

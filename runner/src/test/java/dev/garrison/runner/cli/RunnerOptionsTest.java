@@ -1,6 +1,7 @@
 package dev.garrison.runner.cli;
 
 import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.internal.InitialWeights;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,12 @@ class RunnerOptionsTest {
             --max-staleness 6 | --trainer asynchronous
             --staleness-power 1 | --trainer asynchronous
             --pace 3=10 | --trainer asynchronous
+            --schema s.json
+            --test-data digits | --schema s.json
+            --site-data digits | --schema s.json
+            --sites fed | --schema s.json
+            --listen a:1 | --schema s.json --sites fed
+            --min-sites 2 | --schema s.json --sites fed
             --client a:1
             --attach 3 | only --client a:1
             --stop-run 3 | only --client a:1
@@ -148,6 +155,8 @@ class RunnerOptionsTest {
     return request.action() instanceof Request.Run run
         ? request.toString().replace(run.config().options().toString(), "")
             + InitialWeights.of(run.config())
+            + HostFlags.LISTEN.find(run.config().options())
+            + HostFlags.MIN_SITES.find(run.config().options())
         : request.toString();
   }
 }

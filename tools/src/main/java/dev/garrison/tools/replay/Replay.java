@@ -12,6 +12,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.tools.common.RunFolders;
@@ -69,7 +70,12 @@ public final class Replay {
     }
     Path dir = RunFolders.named(arguments);
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(arguments))) {
-      OptionValues run = local(RunOptions.check(SavedRun.read(dir).options(registry)));
+      OptionValues stored = RunOptions.check(SavedRun.read(dir).options(registry));
+      if (arguments.has("verify") && HostFlags.SITES.isGiven(stored)) {
+        throw UserException.option(
+            "verify", "needs the training examples, which stayed at the sites; leave it out");
+      }
+      OptionValues run = local(stored);
       if (!arguments.has("verify")) {
         return new RuleReplay(registry, dir, run, arguments).run(stop);
       }

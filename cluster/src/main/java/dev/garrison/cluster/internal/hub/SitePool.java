@@ -43,10 +43,15 @@ public final class SitePool implements SeatedPool {
   private static final Duration SCORES_AT_LEAST = Duration.ofSeconds(10);
   private static final Duration SCORES_AT_MOST = Duration.ofMinutes(10);
 
-  /** How a run waits for its sites; see {@link RemotePool} for the components. */
+  /**
+   * How a run waits for its sites; see {@link RemotePool} for the other components.
+   *
+   * @param atFirst sites without which the run does not begin, at least {@code needed}
+   */
   public record Patience(
       StepTimeout timeout,
       int needed,
+      int atFirst,
       BooleanSupplier stopAsked,
       Optional<Duration> longestWait,
       Optional<ArrivalWindow> window) {}
@@ -95,7 +100,7 @@ public final class SitePool implements SeatedPool {
     return port.get().number();
   }
 
-  /** Hands over the text of {@code sites.json} now, every second, and at {@link #finish}. */
+  /** Hands over the text of {@code sites.json} now, every second, and after {@link #scores}. */
   public void reportTo(Consumer<String> writer) {
     report = () -> writer.accept(seats.text());
     desk.await(report);
@@ -109,7 +114,7 @@ public final class SitePool implements SeatedPool {
     long tooFew = System.nanoTime();
     LOG.info(awaited());
     while (!patience.stopAsked().getAsBoolean()) {
-      if (seats.present() < patience.needed()) {
+      if (seats.present() < patience.atFirst()) {
         tooFew = System.nanoTime();
         waiting.look(this::awaited);
       } else if (seats.absent().isEmpty()) {
@@ -128,14 +133,14 @@ public final class SitePool implements SeatedPool {
 
   private String awaited() {
     List<String> absent = seats.absent();
-    return "waiting for %s: %d of %d seats are taken, and a step needs %d"
+    return "waiting for %s: %d of %d seats are taken, and the run needs %d"
         .formatted(
             absent.isEmpty()
                 ? "more sites to be invited"
                 : PeerText.clean(String.join(", ", absent)),
             seats.present(),
             count,
-            patience.needed());
+            patience.atFirst());
   }
 
   @Override
@@ -176,16 +181,13 @@ public final class SitePool implements SeatedPool {
             Math.min(limit, Math.max(SCORES_AT_LEAST.toNanos(), 10 * (System.nanoTime() - start)));
       }
     }
+    desk.await(report);
     return answers.stream().flatMap(answer -> answer.getNow(Optional.empty()).stream()).toList();
   }
 
-  /** Dismisses the sites. Unless the run is complete, they keep dialling. */
-  public void finish(boolean complete) {
-    desk.dismissAll(
-        complete
-            ? Status.OK
-            : Status.UNAVAILABLE.withDescription("the server stopped before the run was complete"));
-    desk.await(report);
+  /** Tells the sites that the run is complete. After {@link #close} alone, they keep dialling. */
+  public void complete() {
+    desk.dismissAll(Status.OK);
   }
 
   @Override
@@ -234,7 +236,8 @@ public final class SitePool implements SeatedPool {
   @Override
   public void close() {
     try (pool) {
-      finish(false);
+      desk.await(report);
+      desk.dismissAll(Status.UNAVAILABLE.withDescription("it stopped before the run was complete"));
       port.ifPresent(OpenPort::close);
     } finally {
       desk.close();

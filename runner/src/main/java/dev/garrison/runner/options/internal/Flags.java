@@ -39,6 +39,29 @@ public final class Flags {
               "NAME",
               "how workers share the examples, like dirichlet,alpha:0.5; default iid")
           .in(Scope.RESOLVED);
+  public static final RunOption<String> SCHEMA =
+      METHOD
+          .text(
+              "schema",
+              "FILE",
+              "for sites, in place of --experiment: the schema that their data must fit")
+          .in(Scope.RESOLVED);
+  public static final RunOption<String> TEST_DATA =
+      METHOD
+          .text(
+              "test-data",
+              "SPEC",
+              "with --schema: the server's own examples, like csv,file:test.csv; default: report the sites' median scores")
+          .in(Scope.RESOLVED)
+          .goesWith(SCHEMA);
+  public static final RunOption<List<String>> SITE_DATA =
+      METHOD
+          .many(
+              "site-data",
+              "SPEC",
+              "with --schema: rehearse a federation in this process, with the data of each site")
+          .in(Scope.RESOLVED)
+          .goesWith(SCHEMA);
   public static final RunOption<PluginSpec> AGGREGATOR =
       METHOD.plugin("aggregator", "gradient aggregation rule (GAR)").needs(Feature.SERVER_RULE);
   public static final RunOption<PluginSpec> ASSIGNMENT =

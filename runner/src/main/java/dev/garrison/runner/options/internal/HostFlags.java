@@ -129,6 +129,26 @@ public final class HostFlags {
               "with --peers: longest wait for a neighbour, which is then skipped until it catches up")
           .orElse(10)
           .goesWith(PEERS);
+  public static final RunOption<Optional<Path>> SITES =
+      CLUSTER
+          .path(
+              "sites",
+              "DIR",
+              "train with the sites of this federation, which keep their data; see garrison site")
+          .needs(Feature.SITES)
+          .insteadOf(SERVER, PEERS);
+  public static final RunOption<String> LISTEN =
+      CLUSTER
+          .text("listen", "HOST:PORT", "with --sites: the address to listen at, like 0.0.0.0:7443")
+          .goesWith(SITES);
+  public static final RunOption<Integer> MIN_SITES =
+      CLUSTER
+          .integer(
+              "min-sites",
+              "K",
+              1,
+              "with --sites: wait for so many, at the start and in a synchronous step; default: what the rule needs")
+          .goesWith(SITES);
   public static final RunOption<String> CLIENT =
       CLUSTER
           .text("client", "HOST:PORT", "submit the run to a deployed cluster's parameter server")

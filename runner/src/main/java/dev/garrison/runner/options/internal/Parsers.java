@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the kinds of value that options have. */
-final class Parsers {
+public final class Parsers {
   private static final Pattern DURATION = Pattern.compile("(\\d{1,9})([smhd]?)");
   private static final Map<String, Integer> SECONDS =
       Map.of("", 1, "s", 1, "m", 60, "h", 3600, "d", 86400);
@@ -58,7 +58,8 @@ final class Parsers {
     };
   }
 
-  static Duration duration(OptionValues options, String name) {
+  /** Seconds, or a number with one of the units s, m, h and d. */
+  public static Duration duration(OptionValues options, String name) {
     Matcher form = DURATION.matcher(text(options, name));
     if (!form.matches() || Integer.parseInt(form.group(1)) == 0) {
       throw UserException.expected(

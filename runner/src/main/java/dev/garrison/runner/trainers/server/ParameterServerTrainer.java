@@ -16,6 +16,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 @Supports({
   Feature.SERVER_RULE,
   Feature.ONE_SERVER,
+  Feature.SITES,
   Feature.PRE_AGGREGATORS,
   Feature.MODEL_STATE,
   Feature.TRUST,

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dev.garrison.aggregators.LongSearch;
+import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import java.util.List;
@@ -58,7 +59,8 @@ final class ServerWarnings {
   /** A warning if no worker has enough examples for a batch. */
   private static Optional<String> repeats(ServerComponents parts) {
     int computing = parts.settings.count() - parts.settings.silent().size();
-    if (parts.experiment.batchSize() <= parts.experiment.train().size() / computing) {
+    if (parts.pool instanceof SeatedPool
+        || parts.experiment.batchSize() <= parts.experiment.train().size() / computing) {
       // Some worker has at least the mean, and assigning millions of examples would take long
       return Optional.empty();
     }

@@ -1,0 +1,53 @@
+package dev.garrison.runner.trainers.server;
+
+import dev.garrison.aggregators.Cohort;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Weights from the numbers of examples that sites claim. Beside the user's cap, no claim counts for
+ * more than the (f+1)-th greatest, which an honest site reaches too. The cap then falls until no f
+ * sites hold half of a step's weight, so that no claim can make the rule refuse a step.
+ */
+final class ClaimedWeights {
+  private ClaimedWeights() {}
+
+  /**
+   * The weight of each seat.
+   *
+   * @param claims by seat; 0 for an empty one
+   * @param cohort of a step
+   * @param answered the seats of this step's proposals
+   */
+  static long[] of(long[] claims, long cap, Cohort cohort, int[] answered) {
+    long[] made = LongStream.of(claims).filter(claim -> claim > 0).sorted().toArray();
+    long high = made.length > cohort.f() ? Math.min(cap, made[made.length - 1 - cohort.f()]) : 1;
+    long low = 1;
+    for (long tried = high; low < high; tried = (low + high + 1) / 2) {
+      long[] weights = capped(claims, tried);
+      if (isSafe(LongStream.of(weights), cohort.n(), cohort.f())
+          && isSafe(
+              IntStream.of(answered).mapToLong(seat -> weights[seat]),
+              answered.length,
+              cohort.f())) {
+        low = tried;
+      } else {
+        high = tried - 1;
+      }
+    }
+    return capped(claims, low);
+  }
+
+  private static long[] capped(long[] claims, long cap) {
+    return LongStream.of(claims).map(claim -> claim == 0 ? cap : Math.min(claim, cap)).toArray();
+  }
+
+  /** Whether the f greatest weights sum to less than the n − f least. */
+  private static boolean isSafe(LongStream weights, int n, int f) {
+    long[] sorted = weights.sorted().toArray();
+    return n > f
+        && Arrays.stream(sorted, sorted.length - f, sorted.length).sum()
+            < Arrays.stream(sorted, 0, n - f).sum();
+  }
+}

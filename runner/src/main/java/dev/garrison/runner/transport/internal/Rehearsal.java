@@ -1,0 +1,54 @@
+package dev.garrison.runner.transport.internal;
+
+import dev.garrison.cluster.WorkerPool;
+import dev.garrison.core.Plugin;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.transport.Evaluator;
+import dev.garrison.runner.transport.InProcess;
+import dev.garrison.runner.transport.Transport;
+import dev.garrison.runner.transport.TransportRun;
+
+/** Runs a federation's sites in this process. */
+@Plugin(name = "rehearsal", summary = "the sites of --site-data, in this process")
+@Supports({Feature.BUFFERING})
+public final class Rehearsal implements Transport {
+  private final InProcess workers;
+  private final int f;
+
+  /** Refuses a run that has a cluster. */
+  public Rehearsal(RunConfig config) {
+    workers = new InProcess(config);
+    f = config.population().declared();
+  }
+
+  @Override
+  public WorkerPool open(TransportRun run) {
+    if (!(run.experiment() instanceof Federated sites) || sites.rehearsed().isEmpty()) {
+      throw HostFlags.SITES.refusal(
+          "missing; name the federation's folder, or rehearse with --schema and --site-data");
+    }
+    return workers.open(run);
+  }
+
+  @Override
+  public Evaluator evaluator(TransportRun run, Evaluator here) {
+    Federated sites = (Federated) run.experiment();
+    return sites.serverData().isPresent()
+        ? here
+        : (step, model) ->
+            MedianScores.of(
+                sites.rehearsed().stream()
+                    .map(site -> run.replica().evaluate(model, site.test(), sites.evalBatchSize()))
+                    .toList(),
+                f);
+  }
+
+  @Override
+  public int lanes() {
+    return workers.lanes();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.garrison.runner.transport.internal;
+
+import com.google.common.base.Preconditions;
+import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.ArrivalWindow;
+import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.internal.federation.Federation;
+import dev.garrison.cluster.internal.federation.SiteMethods;
+import dev.garrison.cluster.internal.federation.Tenure;
+import dev.garrison.cluster.internal.hub.SitePool;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.sites.SiteRecipe;
+import dev.garrison.experiments.objectives.Objective;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.transport.Evaluator;
+import dev.garrison.runner.transport.Transport;
+import dev.garrison.runner.transport.TransportRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Listens for the sites of a federation. */
+@Plugin(
+    name = "sites",
+    summary = "parties that keep their own data and dial in; --sites selects it")
+@Supports({Feature.BUFFERING, Feature.SITES})
+public final class SiteTransport implements Transport {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private final RunConfig config;
+  private final Federation federation;
+  private final InetSocketAddress address;
+  private final int least;
+  private SitePool pool;
+  private String written = "";
+
+  /** Opens the federation's folder. */
+  public SiteTransport(RunConfig config) {
+    this.config = config;
+    OptionValues options = config.options();
+    Path dir =
+        HostFlags.SITES
+            .get(options)
+            .orElseThrow(() -> HostFlags.SITES.refusal("missing; name the federation's folder"));
+    address =
+        address(
+            HostFlags.LISTEN.required(
+                options, "say where the sites reach this process, like --listen 0.0.0.0:7443"));
+    least = HostFlags.MIN_SITES.find(options).orElse(1);
+    if (config.population().workers() > SiteMethods.MAX_SEATS) {
+      throw Flags.NB_WORKERS.refusal(
+          "a federation has at most %d seats; give fewer".formatted(SiteMethods.MAX_SEATS));
+    } else if (least > config.population().workers()) {
+      throw HostFlags.MIN_SITES.refusal("is more than the seats of --nb-workers; give fewer");
+    }
+    try {
+      federation = Federation.open(dir, Clock.systemUTC());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (UserException e) {
+      throw e.inOption(HostFlags.SITES.name());
+    }
+  }
+
+  private static InetSocketAddress address(String text) {
+    try {
+      HostAndPort given = HostAndPort.fromString(text);
+      Preconditions.checkArgument(given.hasPort() && !given.getHost().isEmpty());
+      return new InetSocketAddress(InetAddress.getByName(given.getHost()), given.getPort());
+    } catch (IllegalArgumentException | UnknownHostException e) {
+      throw UserException.expected(
+              HostFlags.LISTEN.name(), "HOST:PORT of this machine, like 0.0.0.0:7443", text)
+          .because(e);
+    }
+  }
+
+  @Override
+  public WorkerPool open(TransportRun run) {
+    if (!(run.experiment() instanceof Federated experiment) || !experiment.rehearsed().isEmpty()) {
+      throw Flags.EXPERIMENT.refusal(
+          "names examples, and sites bring their own; give --schema FILE instead");
+    }
+    SiteMethods.checked(run.registry(), Codec.KIND, config.codec());
+    experiment
+        .recipe()
+        .flatMap(SiteRecipe::model)
+        .ifPresent(spec -> SiteMethods.checked(run.registry(), Model.KIND, spec));
+    experiment
+        .recipe()
+        .flatMap(SiteRecipe::objective)
+        .ifPresent(spec -> SiteMethods.checked(run.registry(), Objective.KIND, spec));
+    if (!config.population().trusted().isEmpty()) {
+      LOG.warn("--trusted-workers names seats: whoever takes one of them is trusted");
+    }
+    try {
+      pool =
+          new SitePool(
+              federation,
+              run.setup(),
+              experiment,
+              new SitePool.Patience(
+                  config.behaviour().stepWait().timeout(),
+                  Math.max(run.needed(), Math.min(least, config.rounds().participants())),
+                  Math.max(run.needed(), least),
+                  run.stopAsked(),
+                  config.behaviour().longestWait(),
+                  config.arrivals().map(some -> new ArrivalWindow(some.buffer(), some::weight))));
+      return pool;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Evaluator evaluator(TransportRun run, Evaluator here) {
+    boolean ownData = ((Federated) run.experiment()).serverData().isPresent();
+    return (step, model) -> {
+      List<Evaluation> claims = pool.scores(step, model);
+      return ownData
+          ? here.evaluate(step, model)
+          : MedianScores.of(claims, config.population().declared());
+    };
+  }
+
+  @Override
+  public void begin(long step) {
+    try {
+      LOG.info(
+          "listening for sites at {}",
+          HostAndPort.fromParts(address.getHostString(), pool.listen(address, step)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (UserException e) {
+      throw e.inOption(HostFlags.LISTEN.name());
+    }
+  }
+
+  @Override
+  public void recordIn(Path dir) {
+    pool.reportTo(
+        text -> {
+          if (!text.equals(written)) {
+            written = text;
+            try {
+              DurableFiles.write(dir.resolve(Tenure.FILE), text);
+            } catch (IOException e) {
+              LOG.warn("the run's page shows the sites as they were: {}", Reason.withFile(e));
+            }
+          }
+        });
+  }
+
+  @Override
+  public void complete() {
+    pool.complete();
+  }
+}
