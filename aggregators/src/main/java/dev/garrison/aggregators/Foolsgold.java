@@ -19,13 +19,15 @@ import java.util.stream.IntStream;
  * <p>Shapes: n rows of length d. Formula: c_ij is the cosine of the sums of all that workers i and
  * j have sent, v_i = max_j c_ij. Where v_i &lt; v_j, c_ij is multiplied by v_i / v_j. With s_i = 1
  * − max_j c_ij, scaled to a maximum of 1, row i weighs ln(s_i / (1 − s_i)) + ½, kept in [0, 1]. If
- * all weights are 0, so is the result.
+ * all weights are 0, so is the result. The maxima run over all N workers that ever sent a row, so a
+ * sybil that is sampled alone still meets its like.
  *
  * <p>Requirement: n ≥ 2. It promises nothing: a single attacker passes, and honest workers with
  * similar data lose their weight. A row that is not finite is excluded and spends one of the f; too
  * few others give a {@link NotEnoughProposalsException}.
  *
- * <p>Inputs are not modified. One call at a time. Cost: d·n² operations; a state of n·d floats.
+ * <p>Inputs are not modified. One call at a time. Cost: d·n·N + N² operations; a state of N·d
+ * floats.
  *
  * <p>Paper: Fung et al. 2020, The Limitations of Federated Learning in Sybil Settings, RAID.
  */
@@ -39,6 +41,11 @@ public final class Foolsgold implements Aggregator, Stateful {
   private final boolean normalize;
   private final WorkerRows sums = new WorkerRows();
   private final RowGram gram = new RowGram();
+  private final HistoryCosines kept = new HistoryCosines();
+
+  private interface Cosines {
+    double of(int i, int j);
+  }
 
   /** The declared f plays no part. */
   public Foolsgold(
@@ -63,8 +70,7 @@ public final class Foolsgold implements Aggregator, Stateful {
       ColumnBlocks.forEach(sum.length, (from, to, block) -> add(row, sum, from, to));
       histories[i] = sum;
     }
-    gram.compute(histories);
-    double[] weights = weights(histories.length);
+    double[] weights = weights(proposals, histories);
     double total = normalize ? Arrays.stream(weights).sum() : 1;
     for (int i = 0; i < weights.length; i++) {
       if (weights[i] == 0) {
@@ -85,13 +91,31 @@ public final class Foolsgold implements Aggregator, Stateful {
     }
   }
 
-  private double[] weights(int n) {
+  /** The weights of the finite rows, whose histories are given. */
+  private double[] weights(Proposals proposals, float[][] histories) {
+    Map<Integer, float[]> all = sums.all();
+    if (IntStream.range(0, proposals.count()).map(proposals::worker).filter(sums::has).count()
+        == all.size()) {
+      // Nobody is absent, so every product is new
+      kept.clear();
+      gram.compute(histories);
+      return weights(histories.length, gram::cosine);
+    }
+    int[] present =
+        IntStream.range(0, rows.count()).map(rows::index).map(proposals::worker).toArray();
+    kept.update(all, present);
+    double[] ofAll = weights(all.size(), kept::cosine);
+    return IntStream.of(present).mapToDouble(worker -> ofAll[kept.position(worker)]).toArray();
+  }
+
+  private static double[] weights(int n, Cosines cosines) {
     double[] nearest =
-        IntStream.range(0, n).mapToDouble(i -> similarity(i, n, j -> 1) + 1e-5).toArray();
+        IntStream.range(0, n).mapToDouble(i -> similarity(i, n, cosines, j -> 1) + 1e-5).toArray();
     // Copies have a cosine of 1 only up to rounding, which must not decide between them
     double[] own =
         IntStream.range(0, n)
-            .mapToDouble(i -> 1 - similarity(i, n, j -> Math.min(1, nearest[i] / nearest[j])))
+            .mapToDouble(
+                i -> 1 - similarity(i, n, cosines, j -> Math.min(1, nearest[i] / nearest[j])))
             .map(s -> s < 1e-12 ? 0 : s)
             .toArray();
     double greatest = Doubles.max(own);
@@ -101,9 +125,9 @@ public final class Foolsgold implements Aggregator, Stateful {
         .toArray();
   }
 
-  private double similarity(int i, int n, IntToDoubleFunction pardon) {
+  private static double similarity(int i, int n, Cosines cosines, IntToDoubleFunction pardon) {
     return IntStream.range(0, n)
-        .mapToDouble(j -> j == i ? 0 : gram.cosine(i, j) * pardon.applyAsDouble(j))
+        .mapToDouble(j -> j == i ? 0 : cosines.of(i, j) * pardon.applyAsDouble(j))
         .max()
         .orElseThrow();
   }
@@ -116,6 +140,7 @@ public final class Foolsgold implements Aggregator, Stateful {
   @Override
   public void restore(Map<String, float[]> state) {
     sums.restore(state);
+    kept.clear();
   }
 
   @Override

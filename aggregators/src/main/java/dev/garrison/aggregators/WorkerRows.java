@@ -32,6 +32,13 @@ final class WorkerRows implements Stateful {
     return row;
   }
 
+  /** All vectors by worker: not to be modified. */
+  Map<Integer, float[]> all() {
+    Map<Integer, float[]> all = new HashMap<>();
+    rows.forEach((name, row) -> all.put(Integer.valueOf(name.substring("worker".length())), row));
+    return all;
+  }
+
   @Override
   public Map<String, float[]> state() {
     handedOver.addAll(rows.keySet());

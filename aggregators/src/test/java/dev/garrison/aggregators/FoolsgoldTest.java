@@ -3,7 +3,9 @@ package dev.garrison.aggregators;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Floats;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Cases by hand have six decimals. */
@@ -71,5 +73,37 @@ class FoolsgoldTest extends AggregatorContract {
     Aggregator rule = build(new Cohort(3, 0));
     rule.aggregate(Rows.parse("1 0 0; 0 90 0; 0 90 0"));
     assertArrayEquals(new float[] {1, 0, 0}, rule.aggregate(Rows.parse("1 0 0; 0 1 0; 0 0 1")));
+  }
+
+  @Test
+  void recognizesASybilWhoseTwinIsAbsent() {
+    Aggregator rule = build(new Cohort(2, 0));
+    rule.aggregate(Rows.parse("1 0 0; 0 9 0"));
+    assertArrayEquals(
+        new float[] {0, 0, 1},
+        rule.aggregate(new Proposals(1, new int[] {2, 3}, Rows.parse("0 0 1; 0 9 0"))));
+  }
+
+  /** An absent worker's history counts as if it had sent zeros. */
+  @Test
+  void keptProductsAreThoseOfAllHistoriesAlsoAfterAResume() {
+    SplittableRandom random = new SplittableRandom(1);
+    Cohort cohort = new Cohort(6, 0);
+    Foolsgold sampled = new Foolsgold(cohort, false);
+    Foolsgold padded = new Foolsgold(cohort, false);
+    for (int step = 0; step < 20; step++) {
+      int[] ids = random.ints(0, 6).distinct().limit(step % 7 == 0 ? 6 : 3).sorted().toArray();
+      float[][] all = new float[6][9];
+      for (int id : ids) {
+        all[id] = Floats.toArray(random.doubles(9, -1, 1).boxed().toList());
+      }
+      Proposals some = Proposals.of(all).only(ids);
+      Foolsgold resumed = new Foolsgold(cohort, false);
+      resumed.restore(sampled.state());
+      float[] result = sampled.aggregate(some);
+      assertArrayEquals(result, resumed.aggregate(some), "seed 1");
+      // Two kernels sum in different orders
+      assertArrayEquals(padded.aggregate(all), result, 1e-6f, "seed 1");
+    }
   }
 }

@@ -36,6 +36,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
   private final List<LocalAttack> attacks;
   private final SparseSender sparse;
   private final float clip;
+  private final double stateDecay;
   private final RowNorms norms = new RowNorms();
 
   /**
@@ -43,6 +44,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
    * @param sources opens the batches that make up a worker's proposal
    * @param momentum null for none
    * @param attacks in the order in which they act
+   * @param stateDecay of the model's running averages, per batch
    */
   LogicalWorker(
       int id,
@@ -51,8 +53,10 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       WorkerMomentum momentum,
       List<LocalAttack> attacks,
       float clip,
+      double stateDecay,
       Seed run) {
     this.clip = clip;
+    this.stateDecay = stateDecay;
     this.sparse = new SparseSender(run);
     this.id = id;
     this.workers = workers;
@@ -179,7 +183,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
    * Makes local SGD steps.
    *
    * @param row receives the difference that they make
-   * @param averages receives the means over the batches
+   * @param averages receives the batches' statistics, weighted as a running average weights them
    * @return the mean of the batches' losses
    */
   private float descend(
@@ -191,14 +195,16 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       float[] row,
       float[] averages) {
     bench.model().start(parameters);
+    double weight = 0;
     double losses = 0;
     float[] ofBatch = new float[averages.length];
     for (int k = 0; k < work.steps(); k++) {
       try (Parameters now = k == 0 ? parameters.retain() : bench.model().now()) {
         losses += gradient(source, step * work.steps() + k, now, bench, row, ofBatch);
       }
+      weight = stateDecay * weight + 1;
       for (int i = 0; i < averages.length; i++) {
-        averages[i] += ofBatch[i] / work.steps();
+        averages[i] += (float) ((ofBatch[i] - (double) averages[i]) / weight);
       }
       bench.model().descend(row, work.rate());
     }

@@ -69,6 +69,7 @@ public final class LogicalWorkers {
                 momentum,
                 attacks(registry, experiment, settings, id),
                 settings.clip(),
+                experiment.model().stateDecay(),
                 settings.seed()));
       }
     }

@@ -58,6 +58,7 @@ class LogicalWorkerTest {
         null,
         List.of(),
         0,
+        0,
         new Seed(0));
   }
 

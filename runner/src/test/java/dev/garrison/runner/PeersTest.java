@@ -208,4 +208,26 @@ class PeersTest {
     List<String> totals = Files.readAllLines(folder.resolve("node0/workers.csv"));
     assertEquals(List.of("2,0,0,0,0,0,0,0", "3,0,0,20,0,0,0,0"), totals.subList(3, 5));
   }
+
+  @Test
+  @Tag("long")
+  void preAggregatorsClippingAndRunningAveragesAreThoseOfOneProcess() throws IOException {
+    String trainer = "graph:complete,algorithm:robust,b:1";
+    String[] more = {
+      "experiment", CentredModel.EXPERIMENT, "pre-aggregators", "nnm", "worker-clip", "0.1"
+    };
+    Training.run(
+        run(trainer, 3)
+            .experiment(more[1])
+            .preAggregators(more[3])
+            .option(more[4], more[5])
+            .runDir(folder.resolve("one"))
+            .build());
+    train(trainer, 3, addresses(), node -> true, more);
+    Map<String, float[]> together = RunFiles.vectors(folder.resolve("one"));
+    Map<String, float[]> alone = RunFiles.vectors(folder.resolve("node2"));
+    assertArrayEquals(together.get("nodes/model2"), alone.get("parameters"));
+    assertArrayEquals(together.get("model-state/of2/averages"), alone.get("model-state/averages"));
+    assertEquals(4, alone.get("model-state/averages").length);
+  }
 }

@@ -1,8 +1,11 @@
 package dev.garrison.runner;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Snapshot;
@@ -44,6 +47,18 @@ final class Stepper implements AutoCloseable {
   static float[] train(String command, int steps) {
     try (Stepper run = new Stepper(command)) {
       return run.start().advance(steps).model();
+    }
+  }
+
+  /** Fails unless a run that is restored after one step makes the same next two. */
+  static void assertResumes(String command) {
+    try (Stepper whole = new Stepper(command);
+        Stepper rest = new Stepper(command);
+        Checkpoint saved = whole.start().advance(1).checkpoint();
+        Parameters model = saved.model()) {
+      assertArrayEquals(whole.model(), StoredModel.flatten(model));
+      rest.trainer.restore(saved, false);
+      assertArrayEquals(whole.advance(2).model(), rest.advance(2).model());
     }
   }
 

@@ -4,17 +4,34 @@ import com.google.common.collect.ImmutableList;
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Computations that give other numbers than in an earlier release, whatever the arguments. */
 public final class Corrections {
   /**
    * @param lastFormat the format of the run folders of the last release without the correction
    * @param plugins specs with the arguments under which it applies
+   * @param settings the further condition on a run's identity
    */
-  private record Correction(int lastFormat, String effect, List<String> plugins) {}
+  private record Correction(
+      int lastFormat, String effect, List<String> plugins, Predicate<JsonObject> settings) {
+    Correction(int lastFormat, String effect, List<String> plugins) {
+      this(lastFormat, effect, plugins, identity -> true);
+    }
+  }
 
   private static final ImmutableList<Correction> ALL =
       ImmutableList.of(
+          new Correction(
+              2,
+              "now makes the workers' local steps and clips as they do, so its results differ",
+              List.of("fltrust"),
+              identity -> identity.has("local-steps") || identity.has("worker-clip")),
+          new Correction(
+              2,
+              "now compares with absent workers too, so its results differ unless all rows reach it",
+              List.of("foolsgold", "in-parts,rule:foolsgold")),
           new Correction(
               1,
               "now searches on both sides of the honest mean, so its results may differ",
@@ -47,13 +64,22 @@ public final class Corrections {
             .map(PluginTree::spec)
             .toList();
     return ALL.stream()
-        .filter(correction -> format <= correction.lastFormat())
+        .filter(
+            correction -> format <= correction.lastFormat() && correction.settings().test(identity))
         .flatMap(
             correction ->
                 correction.plugins().stream()
                     .filter(plugin -> isAmong(PluginSpec.parse(plugin), used))
                     .map(plugin -> plugin + " " + correction.effect()))
         .toList();
+  }
+
+  /** The same for a model's running averages, which have no part in its checksums. */
+  public static Optional<String> ofRunningAverages(int format, JsonObject identity) {
+    boolean local = identity.has("local-steps") && identity.get("local-steps").getAsInt() > 1;
+    return format <= 2 && (local || identity.has("weights"))
+        ? Optional.of("running averages now follow local steps and weights, so evaluations differ")
+        : Optional.empty();
   }
 
   private static boolean isAmong(PluginSpec plugin, List<PluginSpec> used) {

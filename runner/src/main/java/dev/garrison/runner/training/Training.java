@@ -313,7 +313,7 @@ public final class Training implements AutoCloseable {
     if (observer.isEmpty()) {
       LOG.info("resuming from the checkpoint of step {}", checkpoint.step());
     }
-    UpgradedRun.announce(config, before);
+    UpgradedRun.announce(config, before, !checkpoint.under(Checkpoint.MODEL_STATE).isEmpty());
     changes.forEach(change -> LOG.warn("changed: {}", change));
     if (!Changes.knowsData(before)) {
       LOG.warn(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -64,8 +65,9 @@ final class UpgradedRun {
    * Says if another build made a checkpoint, and which results were corrected since.
    *
    * @param identity the checkpoint's
+   * @param hasAverages whether its model has running averages
    */
-  static void announce(RunConfig config, JsonObject identity) {
+  static void announce(RunConfig config, JsonObject identity, boolean hasAverages) {
     Optional<SavedRun> saved = saved(config);
     Build build = Build.read();
     saved
@@ -77,7 +79,9 @@ final class UpgradedRun {
         Changes.knowsData(identity)
             ? saved.map(SavedRun::format).orElse(StoredFormat.RUN.current())
             : 1;
-    Corrections.since(format, identity)
+    Stream.concat(
+            Corrections.since(format, identity).stream(),
+            Corrections.ofRunningAverages(format, identity).filter(text -> hasAverages).stream())
         .forEach(text -> LOG.warn("since this checkpoint: {}", text));
   }
 
@@ -90,9 +94,9 @@ final class UpgradedRun {
   private static Map<String, List<PluginSpec>> plugins(RunConfig config) {
     Map<String, List<PluginSpec>> plugins = new LinkedHashMap<>();
     plugins.put("experiment", List.of(config.experiment()));
+    plugins.put("pre-aggregators", config.preAggregators());
     if (config.isServed()) {
       plugins.put("aggregator", List.of(config.aggregator()));
-      plugins.put("pre-aggregators", config.preAggregators());
       plugins.put("optimizer", List.of(config.optimizer()));
     }
     plugins.put("learning-rate", List.of(config.learningRate()));

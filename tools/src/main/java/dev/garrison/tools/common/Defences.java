@@ -1,14 +1,18 @@
 package dev.garrison.tools.common;
 
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.server.Defence;
+import java.util.List;
 
 /** Builds a run's defence without its data or its model. */
 public final class Defences {
@@ -29,16 +33,25 @@ public final class Defences {
         new Cohort(sending.rounds().participants(), sending.rounds().declared()),
         copies,
         (step, out) -> {
-          throw refusal(config);
+          throw refusal(registry, config);
         },
         out -> {
-          throw refusal(config);
+          throw refusal(registry, config);
         },
         ranges,
         Weights.equal());
   }
 
-  private static UserException refusal(RunConfig config) {
+  private static UserException refusal(PluginRegistry registry, RunConfig config) {
+    for (PluginSpec step : config.preAggregators()) {
+      List<Class<?>> needs = registry.describe(PreAggregator.KIND, step.name()).provided();
+      if (needs.contains(ServerParameters.class)) {
+        return UserException.option(
+            "pre-aggregators",
+            step,
+            "needs the model, and only proposals are recorded; name others, or give the option without a value");
+      }
+    }
     return UserException.option(
         "aggregator",
         config.aggregator(),

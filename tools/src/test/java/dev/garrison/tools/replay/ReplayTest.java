@@ -106,4 +106,11 @@ class ReplayTest {
     Files.writeString(file, Files.readString(file).replaceFirst("(\n6,.*,)\\w+", "$1bad"));
     assertTrue(replay(1, "--verify 4..9").lastLine().startsWith("differs: step 6 "));
   }
+
+  @Test
+  void namesThePreAggregatorThatNeedsTheModel() {
+    train("--model jvm-logistic --max-step 1 --record-proposals 1 --pre-aggregators kardam");
+    String said = replay(2, "--aggregator average").err();
+    assertTrue(said.contains("--pre-aggregators kardam: needs the model"), said);
+  }
 }

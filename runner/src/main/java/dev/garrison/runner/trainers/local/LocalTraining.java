@@ -30,6 +30,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 
 /**
  * The nodes' local steps, several nodes at a time. The number of threads affects only the speed.
@@ -75,6 +76,7 @@ public final class LocalTraining implements Stateful, AutoCloseable {
   private final int parallelism;
 
   private final OptionalInt replay;
+  private ObjIntConsumer<float[]> statistics = (values, node) -> {};
 
   /**
    * @param nodes those that have a model
@@ -96,6 +98,14 @@ public final class LocalTraining implements Stateful, AutoCloseable {
     this.gradients = new RowBuffers<>(() -> new Payload.Floats(new float[dimension]));
     this.slots = new ComputeSlots(parallelism, replica, experiment, new Float32());
     this.threads = new ForkJoinPool(parallelism);
+  }
+
+  /**
+   * Sets who gets each batch's part in the running averages, and its node. Several nodes call it at
+   * a time.
+   */
+  public void reportStatisticsTo(ObjIntConsumer<float[]> listener) {
+    statistics = listener;
   }
 
   /**
@@ -184,6 +194,7 @@ public final class LocalTraining implements Stateful, AutoCloseable {
     for (int k = 0; k < count; k++) {
       last = compute(node, first + k, model, gradient);
       losses += last.loss();
+      statistics.accept(last.averages(), node.id());
       step.descend(node.id(), model, gradient.values());
     }
     gradients.give(gradient);

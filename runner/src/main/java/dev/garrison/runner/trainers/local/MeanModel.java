@@ -4,10 +4,12 @@ import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
+import java.util.function.UnaryOperator;
 
 /** The mean of several models, which is what such a run evaluates and exports. One thread. */
 public final class MeanModel implements AutoCloseable {
   private final ParameterBuffers buffers;
+  private final UnaryOperator<Parameters> complete;
   private float[] mean;
   private float[] before;
 
@@ -20,6 +22,12 @@ public final class MeanModel implements AutoCloseable {
    * @param dimension d
    */
   public MeanModel(int dimension) {
+    this(dimension, UnaryOperator.identity());
+  }
+
+  /** The same for a model to which {@code complete} adds running averages. */
+  public MeanModel(int dimension, UnaryOperator<Parameters> complete) {
+    this.complete = complete;
     this.buffers = new ParameterBuffers(dimension);
     this.mean = new float[dimension];
     this.before = new float[dimension];
@@ -65,7 +73,7 @@ public final class MeanModel implements AutoCloseable {
   /** The same for TensorFlow; a caller that keeps it retains it. */
   public Parameters parameters() {
     if (parameters == null) {
-      parameters = buffers.copyOf(mean);
+      parameters = complete.apply(buffers.copyOf(mean));
     }
     return parameters;
   }

@@ -191,4 +191,18 @@ record Network(
                     bounds[weak.get(0)],
                     graph.degree(weak.get(0))));
   }
+
+  /** Names an honest node that has more Byzantine neighbours than its b; empty if none has. */
+  Optional<String> outnumbered() {
+    return honest()
+        .filter(
+            node ->
+                graph.neighbours().get(node).stream().filter(id -> !isHonest(id)).count()
+                    > bounds[node])
+        .mapToObj(
+            node ->
+                "node %d has more Byzantine neighbours than b:%d: the rule is not told the truth"
+                    .formatted(node, bounds[node]))
+        .findFirst();
+  }
 }

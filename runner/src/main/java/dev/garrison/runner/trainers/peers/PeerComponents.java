@@ -2,10 +2,18 @@ package dev.garrison.runner.trainers.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Average;
+import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Indices;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleContext;
+import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.gossip.CopyMethod;
 import dev.garrison.aggregators.gossip.DualMethod;
@@ -14,29 +22,29 @@ import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.PeerAlgorithm;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.Topology;
-import dev.garrison.attacks.Attack;
-import dev.garrison.attacks.LocalAttack;
-import dev.garrison.cluster.Assignments;
-import dev.garrison.cluster.LogicalWorkers;
+import dev.garrison.aggregators.gossip.rules.Robust;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
+import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.config.Paces;
+import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.PeerConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.schedules.LearningRate;
-import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.ModelState;
+import dev.garrison.runner.trainers.internal.ModelStates;
+import dev.garrison.runner.trainers.internal.WorkerPlan;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import dev.garrison.runner.transport.PeerRun;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,30 +55,12 @@ import java.util.OptionalInt;
  * mistake before the run writes anything. One thread.
  */
 final class PeerComponents implements AutoCloseable {
-  /** Options of runs that only a parameter server has. */
-  private static final List<String> OTHERS =
-      List.of(
-          "aggregator",
-          "pre-aggregators",
-          "assignment",
-          "audit",
-          "optimizer",
-          "max-wait",
-          "participation",
-          "resync",
-          "server",
-          "state-aggregator",
-          "step-timeout",
-          "transport",
-          "trusted-examples",
-          "trusted-workers",
-          "weights",
-          "byzantine-placement");
 
   private static final int DEFAULT_INTERVAL = 8;
 
   final Experiment experiment;
-  final WorkerSettings settings;
+  final WorkerPlan plan;
+  final ModelStates states;
   final Network network;
   final Exchange exchange;
   final LocalTraining training;
@@ -92,72 +82,65 @@ final class PeerComponents implements AutoCloseable {
   PeerComponents(TrainerParts parts, PeerOptions options) {
     this.options = options;
     config = parts.config();
-    refuseOthers(config);
-    registry = parts.registry();
+    registry =
+        parts.registry().providing(Bindings.none().with(ParameterRanges.class, parts.ranges()));
     WorkerRoles population = config.population();
     seed = config.numerics().seed();
     localSteps = config.rounds().batches();
+    plan = new WorkerPlan(parts, Participation.of(config));
+    WorkerSettings settings = plan.settings();
     experiment = parts.experiment();
-    PeerAlgorithm algorithm =
+    PeerAlgorithm named =
         registry.create(
             PeerAlgorithm.KIND,
             options.algorithm(),
             Bindings.none()
                 .with(PluginRegistry.class, registry)
                 .with(Seed.class, seed.derive("algorithm")));
+    PeerAlgorithm algorithm = PreAggregatedMixing.around(named, registry, config);
     PeerGraph graph =
         registry
             .create(Topology.KIND, options.graph(), Bindings.none())
             .connect(population.workers(), seed.derive("graph"));
-    rate =
-        registry.create(
-            LearningRate.KIND,
-            config.rounds().localLearningRate().orElse(config.learningRate()),
-            Bindings.none().with(StepsPerEpoch.class, this::stepsPerEpoch));
-    Optional<Attack> attack = config.attack().map(spec -> parts.attack("attack", spec));
+    rate = plan.localRate().orElse(plan.learningRate());
     OptionalInt only =
         config.peers().map(peers -> OptionalInt.of(peers.node())).orElse(OptionalInt.empty());
-    if (only.isEmpty()) {
-      refuseDelays(attack);
-      refuseDelays(config.localAttack().map(spec -> parts.attack("local-attack", spec)));
+    if (only.isEmpty() && plan.delays()) {
+      throw new UserException(
+          "peer-to-peer: time is virtual, so an attack that answers late changes nothing; pace makes nodes"
+              + " slow, or take silent");
     }
-    boolean local = attack.filter(LocalAttack.class::isInstance).isPresent();
-    ImmutableSortedSet<Integer> silent =
-        attack.isPresent() && !local ? population.byzantine() : ImmutableSortedSet.of();
-    ImmutableSet<Integer> attacked = local ? population.byzantine() : population.local();
+    ImmutableSortedSet<Integer> silent = ImmutableSortedSet.copyOf(settings.silent());
     if (only.isPresent() && !silent.isEmpty()) {
       throw UserException.option(
           "attack",
           "knows the models of all nodes, and with --peers nobody does; take one that a node runs by"
               + " itself, like noise");
     }
-    network = Network.of(options, graph, algorithm, silent, attacked, only, population.declared());
-    settings =
-        new WorkerSettings(
-            population.workers(),
-            silent,
-            attacked,
-            local ? config.attack() : config.localAttack(),
-            config.numerics().workerMomentum("sgd", 0),
-            seed);
+    network =
+        Network.of(
+            options, graph, algorithm, silent, settings.attacked(), only, population.declared());
+    tryRule(named instanceof AgreementMethod method ? method.rule() : named);
     paces = Paces.read(options.pace(), population.workers());
     refuseSlowing();
     Optional<Meetings> meetings = meetings(options, algorithm, graph);
     replica = parts.replica();
-    if (replica.stateSize() > 0) {
-      throw new UserException(
-          "peer-to-peer: the model has running averages, which nodes do not exchange; take one without,"
-              + " like norm:group");
-    }
+    states =
+        ModelStates.of(
+            network.computing(),
+            node -> only.isPresent() || network.isHonest(node),
+            this::ownStatistics);
     boolean alone = algorithm instanceof AgreementMethod || algorithm instanceof LossMethod;
     if (alone && (localSteps > 1 || only.isPresent())) {
       throw new UserException(
           "algorithm: %s exchanges several times between two steps, which it does in one process and without --local-steps"
               .formatted(options.algorithm().name()));
     }
-    codec = PeerCodec.of(registry, config.codec(), options.algorithm(), algorithm, network);
+    codec = PeerCodec.of(registry, config.codec(), options.algorithm(), named, network);
     // Last, since they have threads
-    training = training(settings, only, options.replay());
+    training = plan.training(settings, id -> only.orElse(id) == id, options.replay());
+    training.reportStatisticsTo(
+        (values, node) -> states.get(node).ifPresent(own -> own.update(Proposals.of(values))));
     exchange =
         codec instanceof SparseCodec sparse
             ? new SparseExchange(exchange(algorithm), network, sparse, seed, replica.dimension())
@@ -168,7 +151,7 @@ final class PeerComponents implements AutoCloseable {
             : new Timetable(
                 training,
                 exchange,
-                attack.filter(all -> !local).map(all -> new Liars(all, network)),
+                plan.forgingAttack().map(all -> new Liars(all, network)),
                 paces,
                 meetings,
                 localSteps,
@@ -176,18 +159,31 @@ final class PeerComponents implements AutoCloseable {
                 codec);
   }
 
-  private LocalTraining training(WorkerSettings how, OptionalInt only, OptionalInt replay) {
-    return new LocalTraining(
-        LogicalWorkers.build(
-            registry,
-            experiment,
-            how,
-            replica.dimension(),
-            id -> only.isEmpty() || only.getAsInt() == id),
-        experiment,
-        replica,
-        Math.max(1, Runtime.getRuntime().availableProcessors() / config.numerics().workerThreads()),
-        replay);
+  /** Nodes build a server's rule only when they mix, so a mistake in it would show too late. */
+  private void tryRule(PeerAlgorithm mixing) {
+    if (mixing instanceof Robust robust) {
+      network
+          .counted()
+          .mapToObj(node -> new Cohort(network.graph().degree(node) + 1, network.bounds()[node]))
+          .distinct()
+          .filter(cohort -> robust.stands(cohort.n() - 1, cohort.f()))
+          .forEach(
+              cohort ->
+                  RuleContext.of(registry, cohort, seed)
+                      .withTrustedWorkers(0)
+                      .rule(robust.inner()));
+    }
+  }
+
+  /** A node's running averages follow its own batches, so no neighbour can poison them. */
+  private Optional<ModelState> ownStatistics() {
+    return replica.stateSize() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new ModelState(
+                new Average(new Cohort(1, 0), Weights.equal()),
+                replica.initialState(),
+                replica.stateDecay()));
   }
 
   private Exchange exchange(PeerAlgorithm algorithm) {
@@ -207,15 +203,18 @@ final class PeerComponents implements AutoCloseable {
   /** Tries out models on the nodes' batches, without a momentum or an attack that would notice. */
   private LocalTraining judge() {
     LocalTraining trial =
-        training(
+        plan.training(
             new WorkerSettings(
                 network.nodes(),
                 network.silent(),
                 ImmutableSet.of(),
                 Optional.empty(),
                 0,
-                settings.seed()),
-            OptionalInt.empty(),
+                seed,
+                ImmutableIntArray.of(),
+                ImmutableDoubleArray.of(),
+                plan.settings().clip()),
+            id -> true,
             OptionalInt.empty());
     judges.add(trial);
     return trial;
@@ -270,7 +269,7 @@ final class PeerComponents implements AutoCloseable {
         String.join(
             "\n",
             network.graph().toString(),
-            options.algorithm().toString(),
+            options.algorithm() + Joiner.on(' ').join(config.preAggregators()),
             options.weights().toString(),
             Boolean.toString(options.lazy()),
             options.exchange().toString(),
@@ -299,6 +298,10 @@ final class PeerComponents implements AutoCloseable {
     if (options.interval().isPresent() && options.exchange() != Meetings.Kind.RANDOM) {
       throw new UserException("interval: goes with exchange:random");
     }
+    if (options.exchange() != Meetings.Kind.ROUND && !config.preAggregators().isEmpty()) {
+      throw UserException.option(
+          "pre-aggregators", "a node has to hear all neighbours at once; take exchange:round");
+    }
     if (options.exchange() != Meetings.Kind.ROUND
         && !(algorithm instanceof DualMethod || algorithm instanceof CopyMethod)
         && !(algorithm instanceof MixingRule rule && rule.hearsOneAtATime())) {
@@ -314,40 +317,6 @@ final class PeerComponents implements AutoCloseable {
               Meetings.drawn(
                   graph, options.interval().orElse(DEFAULT_INTERVAL), seed.derive("exchange")));
     };
-  }
-
-  private static void refuseOthers(RunConfig config) {
-    for (String option : OTHERS) {
-      if (config.options().has(option)) {
-        throw UserException.option(
-            option, "has no meaning with --trainer peer-to-peer; leave it out");
-      }
-    }
-  }
-
-  /** Refuses attacks that only take time, which is virtual here. */
-  private static void refuseDelays(Optional<Attack> attack) {
-    if (attack.isPresent()
-        && attack.get() instanceof LocalAttack one
-        && one.delay(0).compareTo(Duration.ZERO) > 0) {
-      throw new UserException(
-          "peer-to-peer: time is virtual, so an attack that answers late changes nothing; pace makes nodes"
-              + " slow, or take silent");
-    }
-  }
-
-  /** Which training examples each node has. */
-  Assignments assignments() {
-    return Assignments.of(experiment, settings);
-  }
-
-  /** Rounds per epoch. */
-  long stepsPerEpoch() {
-    Assignments assignments = assignments();
-    return StepsPerEpoch.of(
-        assignments.examples(),
-        assignments.byWorker().size(),
-        (long) experiment.batchSize() * localSteps);
   }
 
   @Override

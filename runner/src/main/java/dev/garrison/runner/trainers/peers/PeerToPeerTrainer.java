@@ -5,12 +5,14 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.util.concurrent.RateLimiter;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.attacks.FalseAverages;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
+import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Weight;
@@ -49,7 +51,14 @@ import org.apache.logging.log4j.Logger;
 @Plugin(
     name = "peer-to-peer",
     summary = "no server: every node has a model and communicates only with its neighbours")
-@Supports({Feature.PEERS, Feature.LOCAL_STEPS, Feature.CODECS, Feature.SPARSE_CODECS})
+@Supports({
+  Feature.PEERS,
+  Feature.PRE_AGGREGATORS,
+  Feature.WORKER_CLIP,
+  Feature.LOCAL_STEPS,
+  Feature.CODECS,
+  Feature.SPARSE_CODECS
+})
 public final class PeerToPeerTrainer implements Trainer {
   private static final Logger LOG = LogManager.getLogger();
 
@@ -79,7 +88,7 @@ public final class PeerToPeerTrainer implements Trainer {
     this.parts = new PeerComponents(run, options);
     this.network = parts.network;
     this.models = new float[network.nodes()][];
-    this.mean = new MeanModel(run.replica().dimension());
+    this.mean = new MeanModel(run.replica().dimension(), parts.states::join);
   }
 
   @Override
@@ -101,6 +110,12 @@ public final class PeerToPeerTrainer implements Trainer {
   }
 
   @Override
+  public void initializeTrained(float[] parameters, float[] averages) {
+    parts.states.startFrom(averages);
+    initialize(parameters);
+  }
+
+  @Override
   public void restore(Checkpoint checkpoint, boolean withChanges) {
     Map<String, float[]> saved = checkpoint.arraysUnder("nodes");
     network
@@ -114,6 +129,7 @@ public final class PeerToPeerTrainer implements Trainer {
               models[node] = model;
             });
     parts.exchange.restore(checkpoint.arraysUnder("exchange"));
+    parts.states.restore(checkpoint.arraysUnder(Checkpoint.MODEL_STATE));
     parts.training.restore(checkpoint.arraysUnder("training"));
     round = checkpoint.step();
     restored = true;
@@ -245,13 +261,17 @@ public final class PeerToPeerTrainer implements Trainer {
     network.computing().forEach(node -> all.put("nodes/model" + node, models[node].clone()));
     parts.exchange.state().forEach((name, values) -> all.put("exchange/" + name, values));
     parts.training.state().forEach((name, values) -> all.put("training/" + name, values));
+    all.putAll(StateNames.prefix(Checkpoint.MODEL_STATE, parts.states.state()));
     return all;
   }
 
   @Override
   public Optional<PeerModels> peers() {
     ImmutableSortedMap.Builder<Integer, Parameters> all = ImmutableSortedMap.naturalOrder();
-    network.counted().forEach(node -> all.put(node, Parameters.copyOf(models[node])));
+    for (int node : network.counted().toArray()) {
+      Parameters model = Parameters.copyOf(models[node]);
+      all.put(node, parts.states.get(node).map(own -> own.join(model)).orElse(model));
+    }
     Paces paces = parts.paces;
     OptionalInt slowest =
         paces.slowest() == 1
@@ -274,21 +294,27 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public ImmutableList<String> warnings() {
-    if (options.knownBound()) {
-      return ImmutableList.of();
+    ImmutableList.Builder<String> all = ImmutableList.builder();
+    if (!options.knownBound()) {
+      network.weakness(run.config().population().declared()).ifPresent(all::add);
+      (options.bound().isPresent() ? network.outnumbered() : parts.plan.undeclaredWarning())
+          .ifPresent(all::add);
     }
-    return network.weakness(run.config().population().declared()).stream()
-        .collect(ImmutableList.toImmutableList());
+    parts.plan.repeatsWarning().ifPresent(all::add);
+    if (parts.plan.localAttack().filter(FalseAverages.class::isInstance).isPresent()) {
+      all.add("false-averages harms nobody: nodes keep their running averages to themselves");
+    }
+    return all.build();
   }
 
   @Override
   public Assignments assignments() {
-    return parts.assignments();
+    return parts.plan.assignments();
   }
 
   @Override
   public long stepsPerEpoch() {
-    return parts.stepsPerEpoch();
+    return parts.plan.stepsPerEpoch();
   }
 
   @Override

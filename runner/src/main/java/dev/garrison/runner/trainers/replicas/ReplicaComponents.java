@@ -1,33 +1,40 @@
 package dev.garrison.runner.trainers.replicas;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ContiguousSet;
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Median;
+import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.asynchronous.Kardam;
+import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.ColludingAttack;
-import dev.garrison.attacks.LocalAttack;
-import dev.garrison.cluster.Assignments;
-import dev.garrison.cluster.LogicalWorkers;
-import dev.garrison.cluster.WorkerSettings;
-import dev.garrison.core.Bindings;
-import dev.garrison.core.PluginRegistry;
+import dev.garrison.attacks.KnownDefence;
+import dev.garrison.cluster.codec.Float32;
 import dev.garrison.core.Seed;
+import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
-import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.optimizers.ServerGraph;
-import dev.garrison.runner.schedules.LearningRate;
-import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.Adversary;
+import dev.garrison.runner.trainers.internal.Colluders;
+import dev.garrison.runner.trainers.internal.ModelState;
+import dev.garrison.runner.trainers.internal.ModelStates;
+import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.runner.trainers.internal.ServerGradient;
+import dev.garrison.runner.trainers.internal.WorkerPlan;
 import dev.garrison.runner.trainers.local.LocalTraining;
+import dev.garrison.runner.trainers.server.Defence;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -37,29 +44,7 @@ import java.util.stream.IntStream;
  * mistake before the run writes anything. One thread.
  */
 final class ReplicaComponents implements AutoCloseable {
-  /** Options of runs with a single server. */
-  private static final List<String> OTHERS =
-      List.of(
-          "pre-aggregators",
-          "assignment",
-          "audit",
-          "codec",
-          "local-steps",
-          "max-wait",
-          "participation",
-          "resync",
-          "server",
-          "state-aggregator",
-          "step-timeout",
-          "transport",
-          "trusted-examples",
-          "trusted-workers",
-          "weights",
-          "byzantine-placement");
-
-  final Optimizer optimizer;
-  final LearningRate rate;
-  final WorkerSettings settings;
+  final WorkerPlan plan;
   final LocalTraining training;
 
   /** Whose gradients each server takes, and whose models workers and servers do. */
@@ -69,31 +54,28 @@ final class ReplicaComponents implements AutoCloseable {
   final Median median;
 
   /** What Byzantine workers send, and what lying servers tell; empty if there are none. */
-  final Optional<Forger> workersForger;
+  final Optional<Adversary> workersAdversary;
 
-  final Optional<Forger> serversForger;
+  final Optional<Adversary> serversAdversary;
 
   /** By id, for the servers that do not lie. */
-  final ImmutableList<ServerGraph> graphs;
+  final List<ServerGraph> graphs;
 
-  final ImmutableList<Aggregator> rules;
-  private final TrainerParts parts;
-  private final RunConfig config;
-  private final Seed seed;
+  final List<Defence> defences;
+  final ModelStates states;
+
+  /** Of one server at a time. */
+  final Optional<ServerGradient> serverGradient;
+
+  /** The parts with a memory, by their names among the servers' state. */
+  final Map<String, Stateful> stateful = new HashMap<>();
 
   /**
    * @throws UserException if the configuration is invalid
    */
   ReplicaComponents(TrainerParts parts, ReplicaOptions options) {
-    this.parts = parts;
-    config = parts.config();
-    for (String option : OTHERS) {
-      if (config.options().has(option)) {
-        throw UserException.option(
-            option, "has no meaning with --trainer replicated-servers; leave it out");
-      }
-    }
-    seed = config.numerics().seed();
+    RunConfig config = parts.config();
+    Seed seed = config.numerics().seed();
     WorkerRoles population = config.population();
     int workers = population.workers();
     int declared = population.declared();
@@ -106,102 +88,101 @@ final class ReplicaComponents implements AutoCloseable {
     }
     Cohort heard = new Cohort(workers - declared, declared);
     int honest = options.servers() - options.lying();
-    rules =
-        IntStream.range(0, honest)
-            .mapToObj(server -> rule(heard, server))
-            .collect(ImmutableList.toImmutableList());
-    PluginRegistry registry = parts.registry();
-    optimizer = registry.create(Optimizer.KIND, config.optimizer(), Bindings.none());
-    rate =
-        registry.create(
-            LearningRate.KIND,
-            config.learningRate(),
-            Bindings.none().with(StepsPerEpoch.class, this::stepsPerEpoch));
-    Optional<Attack> attack = config.attack().map(spec -> parts.attack("attack", spec));
-    boolean local = attack.filter(LocalAttack.class::isInstance).isPresent();
-    workersForger =
-        colluding("attack", attack.filter(all -> !local))
-            .map(all -> new Forger(all, population.byzantine(), heard, rules.get(0)));
+    defences =
+        IntStream.range(0, honest).mapToObj(server -> defence(parts, heard, server)).toList();
+    IntStream.range(0, honest)
+        .forEach(
+            server ->
+                defences.get(server).parts().forEach((name, part) -> register(server, name, part)));
+    plan = new WorkerPlan(parts, Participation.of(config));
+    workersAdversary = plan.adversary(heard, () -> knownDefence(parts, heard), new Float32());
     Cohort servers = new Cohort(options.quorum(), options.declared());
     median = new Median(servers, Weights.equal());
-    ImmutableSortedSet<Integer> liars =
-        IntStream.range(honest, options.servers())
-            .boxed()
-            .collect(ImmutableSortedSet.toImmutableSortedSet(Integer::compare));
-    serversForger =
-        colluding("trainer", options.attack().map(spec -> parts.attack("trainer", spec)))
-            .map(all -> new Forger(all, liars, servers, median));
+    ImmutableSortedSet<Integer> liars = ContiguousSet.closedOpen(honest, options.servers());
+    serversAdversary =
+        options
+            .attack()
+            .map(spec -> colluding(parts.attack("trainer", spec)))
+            .map(
+                attack ->
+                    new Adversary(
+                        attack,
+                        Colluders.always(liars),
+                        servers,
+                        new KnownDefence(median),
+                        new Float32()));
     gradients =
         new Quorum(workers, heard.n(), population.byzantine(), seed.derive("first gradients"));
     models = new Quorum(options.servers(), options.quorum(), liars, seed.derive("first models"));
-    settings =
-        new WorkerSettings(
-            workers,
-            workersForger.isPresent() ? population.byzantine() : ImmutableSet.of(),
-            local ? population.byzantine() : population.local(),
-            local ? config.attack() : config.localAttack(),
-            config.numerics().workerMomentum(config.optimizer().name(), optimizer.workerMomentum()),
-            seed);
-    Replica replica = parts.replica();
-    if (replica.stateSize() > 0) {
-      throw new UserException(
-          "replicated-servers: the model has running averages, which servers do not exchange; take one"
-              + " without, like norm:group");
-    }
+    states =
+        ModelStates.of(
+            IntStream.range(0, honest),
+            server -> true,
+            () -> ModelState.of(parts, heard, Weights.equal()));
+    serverGradient = ServerGradient.of(parts);
     int threads = config.numerics().workerThreads();
     graphs =
         IntStream.range(0, honest)
-            .mapToObj(server -> new ServerGraph(optimizer, replica.dimension(), threads))
-            .collect(ImmutableList.toImmutableList());
-    training =
-        new LocalTraining(
-            LogicalWorkers.build(
-                registry, parts.experiment(), settings, replica.dimension(), id -> true),
-            parts.experiment(),
-            replica,
-            Math.max(1, Runtime.getRuntime().availableProcessors() / threads),
-            OptionalInt.empty());
+            .mapToObj(
+                server -> new ServerGraph(plan.optimizer(), parts.replica().dimension(), threads))
+            .toList();
+    training = plan.training(plan.settings(), id -> true, OptionalInt.empty());
   }
 
-  private Aggregator rule(Cohort heard, int server) {
-    try {
-      return parts
-          .registry()
-          .create(
-              Aggregator.KIND,
-              config.aggregator(),
-              Bindings.none()
-                  .with(Cohort.class, heard)
-                  .with(Seed.class, seed.derive("aggregator", server))
-                  .with(Weights.class, Weights.equal())
-                  .with(TrustedWorkers.class, TrustedWorkers.of(config.population().workers(), 0))
-                  .with(PluginRegistry.class, parts.registry()));
-    } catch (UserException e) {
-      throw e.inOption("aggregator");
+  private Defence defence(TrainerParts parts, Cohort heard, int server) {
+    RunConfig config = parts.config();
+    Seed seed = config.numerics().seed().derive("aggregator", server);
+    RuleContext context =
+        RunRules.context(parts.registry(), config, heard)
+            .with(Seed.class, seed)
+            .with(Copies.class, parts.copies())
+            .withRanges(parts.ranges())
+            .withTrustedGradient((step, out) -> serverGradient.orElseThrow().compute(step, out))
+            .withParameters(
+                out -> {
+                  try (Parameters now = graphs.get(server).current()) {
+                    now.copyTo(out);
+                  }
+                });
+    if (config.population().trusted().isEmpty()) {
+      context =
+          context.with(TrustedWorkers.class, TrustedWorkers.of(config.population().workers(), 0));
+    }
+    return Defence.build(config, context, seed);
+  }
+
+  private void register(int server, String name, Object part) {
+    if (part instanceof Kardam) {
+      throw UserException.option(
+          "pre-aggregators",
+          "kardam must know the model behind each gradient, and a replicated server does not;"
+              + " take another");
+    }
+    if (part instanceof Stateful memory) {
+      stateful.put((name.equals("aggregator") ? "rule" : name + "-") + server, memory);
     }
   }
 
-  private static Optional<ColludingAttack> colluding(String option, Optional<Attack> attack) {
-    if (attack.isPresent() && !(attack.get() instanceof ColludingAttack)) {
-      throw UserException.option(option, "does not forge what several send; take another attack");
+  /** The first server's. Only one with a memory is copied for an attack's trials. */
+  private KnownDefence knownDefence(TrainerParts parts, Cohort heard) {
+    Aggregator first = defences.get(0).rehearsed();
+    KnownDefence itself = new KnownDefence(first);
+    return itself.mayBeRun()
+        ? itself
+        : new KnownDefence(first, () -> defence(parts, heard, 0).rehearsed());
+  }
+
+  private static ColludingAttack colluding(Attack attack) {
+    if (attack instanceof ColludingAttack forging) {
+      return forging;
     }
-    return attack.map(ColludingAttack.class::cast);
-  }
-
-  /** Which training examples each worker has. */
-  Assignments assignments() {
-    return Assignments.of(parts.experiment(), settings);
-  }
-
-  /** Steps per epoch. */
-  long stepsPerEpoch() {
-    Assignments all = assignments();
-    return StepsPerEpoch.of(all.examples(), all.byWorker().size(), parts.experiment().batchSize());
+    throw UserException.option("trainer", "does not forge what several send; take another attack");
   }
 
   @Override
   public void close() {
     training.close();
     graphs.forEach(ServerGraph::close);
+    serverGradient.ifPresent(ServerGradient::close);
   }
 }

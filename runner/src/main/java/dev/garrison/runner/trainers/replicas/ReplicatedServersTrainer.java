@@ -3,18 +3,20 @@ package dev.garrison.runner.trainers.replicas;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.Ledger;
+import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.Assignments;
+import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
@@ -26,14 +28,20 @@ import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.Adversary;
+import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import dev.garrison.runner.trainers.local.MeanModel;
+import dev.garrison.runner.trainers.server.Defence;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * Trains with several parameter servers, some of which may lie, as some workers may. Nobody waits
@@ -47,12 +55,19 @@ import java.util.stream.IntStream;
     summary = "several parameter servers, some of which may be Byzantine",
     paper =
         "El-Mhamdi et al. 2020, Genuinely Distributed Byzantine Machine Learning, PODC; Guerraoui et al. 2021, Garfield, DSN")
-@Supports({Feature.SERVER_RULE})
+@Supports({
+  Feature.SERVER_RULE,
+  Feature.PRE_AGGREGATORS,
+  Feature.MODEL_STATE,
+  Feature.TRUST,
+  Feature.WORKER_CLIP
+})
 public final class ReplicatedServersTrainer implements Trainer {
+  private static final Logger LOG = LogManager.getLogger();
+
   private final TrainerParts run;
   private final ReplicaOptions options;
   private final ReplicaComponents parts;
-  private final Paces paces;
 
   /** The servers' models by id; those of lying ones hold what they last told. */
   private final float[][] models;
@@ -62,12 +77,16 @@ public final class ReplicatedServersTrainer implements Trainer {
 
   private final float[][] rows;
 
+  /** What each worker reports for the running averages. */
+  private final float[][] statistics;
+
   /** Room for a server's aggregate, and for what honest servers agree on. */
   private final float[] aggregate;
 
   private final float[][] next;
   private final MeanModel mean;
   private long step;
+  private boolean hasSkipped;
   private long previousEnd;
   private StepPhase phase = StepPhase.BETWEEN_STEPS;
 
@@ -82,13 +101,14 @@ public final class ReplicatedServersTrainer implements Trainer {
     this.parts = new ReplicaComponents(run, options);
     int workers = run.config().population().workers();
     int dimension = run.replica().dimension();
-    this.paces = Paces.read("", workers);
     this.models = new float[options.servers()][dimension];
     this.seen = new float[workers][dimension];
     this.rows = new float[workers][dimension];
     this.aggregate = new float[dimension];
     this.next = new float[parts.graphs.size()][dimension];
-    this.mean = new MeanModel(dimension);
+    this.mean = new MeanModel(dimension, parts.states::join);
+    this.statistics = new float[workers][];
+    parts.training.reportStatisticsTo((values, worker) -> statistics[worker] = values);
   }
 
   @Override
@@ -96,6 +116,12 @@ public final class ReplicatedServersTrainer implements Trainer {
     parts.graphs.forEach(graph -> graph.initialize(parameters));
     Arrays.setAll(models, server -> parameters.clone());
     renewMean();
+  }
+
+  @Override
+  public void initializeTrained(float[] parameters, float[] averages) {
+    parts.states.startFrom(averages);
+    initialize(parameters);
   }
 
   @Override
@@ -113,10 +139,9 @@ public final class ReplicatedServersTrainer implements Trainer {
       StateNames.unprefix("slots" + server, saved)
           .forEach((name, values) -> slots.put(name, Parameters.copyOf(values)));
       set(server, slots.build());
-      if (parts.rules.get(server) instanceof Stateful rule) {
-        rule.restore(StateNames.unprefix("rule" + server, saved));
-      }
     }
+    parts.stateful.forEach((name, part) -> part.restore(StateNames.unprefix(name, saved)));
+    parts.states.restore(checkpoint.arraysUnder(Checkpoint.MODEL_STATE));
     parts.training.restore(checkpoint.arraysUnder("training"));
     step = checkpoint.step();
     renewMean();
@@ -140,10 +165,8 @@ public final class ReplicatedServersTrainer implements Trainer {
     phase = StepPhase.APPLYING;
     tellWorkers();
     ImmutableSortedMap<Integer, LocalTraining.Done> done =
-        parts.training.steps(
-            paces,
+        parts.training.step(
             step,
-            step + 1,
             seen,
             (worker, model, gradient) ->
                 System.arraycopy(gradient, 0, rows[worker], 0, gradient.length));
@@ -154,10 +177,13 @@ public final class ReplicatedServersTrainer implements Trainer {
             .toArray();
     Set<Integer> silent = Maps.filterValues(done, what -> !what.sends()).keySet();
     long computed = System.nanoTime();
-    parts.workersForger.ifPresent(all -> all.forge(step, honest, rows));
+    parts.workersAdversary.ifPresent(adversary -> forge(adversary, honest));
     long forged = System.nanoTime();
-    float rate = parts.rate.at(step);
-    IntStream.range(0, parts.graphs.size()).forEach(server -> update(server, silent, rate));
+    float rate = parts.plan.learningRate().at(step);
+    boolean applied = false;
+    for (int server = 0; server < parts.graphs.size(); server++) {
+      applied |= update(server, silent, rate);
+    }
     if ((step + 1) % options.gather() == 0) {
       gather();
     }
@@ -170,7 +196,9 @@ public final class ReplicatedServersTrainer implements Trainer {
     return listener.accept(
         new StepReport(
             step,
-            done.values().stream()
+            Maps.filterKeys(done, id -> !parts.plan.settings().attacked().contains(id))
+                .values()
+                .stream()
                 .mapToDouble(LocalTraining.Done::loss)
                 .average()
                 .orElse(Double.NaN),
@@ -178,7 +206,7 @@ public final class ReplicatedServersTrainer implements Trainer {
             mean.moved(),
             rows.length,
             Attendance.ALL,
-            false,
+            !applied,
             0,
             new PhaseTimes(computed - start, forged - computed, end - forged, 0, total),
             ImmutableList.of(),
@@ -189,40 +217,66 @@ public final class ReplicatedServersTrainer implements Trainer {
   /** Each worker takes the median of the first models that come. */
   private void tellWorkers() {
     int[] honest = IntStream.range(0, parts.graphs.size()).toArray();
-    parts.serversForger.ifPresent(all -> all.forge(step, honest, models));
+    parts.serversAdversary.ifPresent(all -> all.forge(step, honest, models));
     for (int worker = 0; worker < seen.length; worker++) {
       median(parts.models.at(step, worker, -1, Set.of()), seen[worker]);
     }
   }
 
   private void median(int[] servers, float[] out) {
-    float[][] first = Arrays.stream(servers).mapToObj(id -> models[id]).toArray(float[][]::new);
-    parts.median.aggregate(new Proposals(step, servers, first), out);
+    parts.median.aggregate(select(servers, models), out);
   }
 
-  /** A server applies its rule to the first gradients that come. */
-  private void update(int server, Set<Integer> silent, float rate) {
+  private Proposals select(int[] ids, float[][] byId) {
+    return new Proposals(
+        step, ids, Arrays.stream(ids).mapToObj(id -> byId[id]).toArray(float[][]::new));
+  }
+
+  /** Colluders try their rows on the first server, and report an honest worker's statistics. */
+  private void forge(Adversary adversary, int[] honest) {
+    computeOwnGradient(0);
+    adversary.forge(step, honest, rows);
+    parts.plan.settings().silent().forEach(id -> statistics[id] = statistics[honest[0]]);
+  }
+
+  private void computeOwnGradient(int server) {
+    if (parts.serverGradient.isPresent()) {
+      try (Parameters model = parts.graphs.get(server).current()) {
+        parts.serverGradient.get().computeAt(step, model, LocalWork.GRADIENT);
+      }
+    }
+  }
+
+  /** A server applies its defence to the first gradients that come; false if these are too few. */
+  private boolean update(int server, Set<Integer> silent, float rate) {
     int[] there = parts.gradients.at(step, server, -1, silent);
-    parts
-        .rules
-        .get(server)
-        .aggregate(
-            new Proposals(
-                step, there, Arrays.stream(there).mapToObj(id -> rows[id]).toArray(float[][]::new)),
-            aggregate);
-    try (Parameters updated =
-        parts
-            .graphs
-            .get(server)
-            .apply(aggregate, rate * parts.optimizer.rateFactor(there.length), step + 1)) {
+    Proposals first = select(there, rows);
+    Defence defence = parts.defences.get(server);
+    computeOwnGradient(server);
+    try {
+      defence.pipeline().aggregate(first, aggregate);
+    } catch (NotEnoughProposalsException e) {
+      if (!hasSkipped) {
+        LOG.warn(
+            "server {} skips step {}, and more may follow: {}", server, step + 1, e.getMessage());
+      }
+      hasSkipped = true;
+      return false;
+    }
+    Set<Integer> excluded = Set.copyOf(Ints.asList(first.excludedWorkers()));
+    defence.ledger().ifPresent(ledger -> ledger.note(excluded, Set.of(), Set.of()));
+    parts.states.get(server).ifPresent(state -> state.update(select(there, statistics)));
+    float scaled = rate * parts.plan.optimizer().rateFactor(there.length);
+    try (Parameters updated = parts.graphs.get(server).apply(aggregate, scaled, step + 1)) {
       updated.copyTo(models[server]);
     }
+    return true;
   }
 
   /** Servers take the median of the first models, each with its own among them. */
   private void gather() {
     int[] honest = IntStream.range(0, parts.graphs.size()).toArray();
-    parts.serversForger.ifPresent(all -> all.forge(step, honest, models));
+    parts.serversAdversary.ifPresent(all -> all.forge(step, honest, models));
     for (int server : honest) {
       median(parts.models.at(step, seen.length + server, server, Set.of()), next[server]);
     }
@@ -288,28 +342,52 @@ public final class ReplicatedServersTrainer implements Trainer {
                   servers.put(slots + name, values);
                 });
       }
-      if (parts.rules.get(server) instanceof Stateful rule) {
-        servers.putAll(StateNames.prefix("rule" + server, rule.state()));
-      }
     }
+    parts.stateful.forEach((name, part) -> servers.putAll(StateNames.prefix(name, part.state())));
     Map<String, float[]> all = new HashMap<>(StateNames.prefix("servers", servers));
     all.putAll(StateNames.prefix("training", parts.training.state()));
+    all.putAll(StateNames.prefix(Checkpoint.MODEL_STATE, parts.states.state()));
     return all;
   }
 
   @Override
   public Assignments assignments() {
-    return parts.assignments();
+    return parts.plan.assignments();
   }
 
   @Override
   public long stepsPerEpoch() {
-    return parts.stepsPerEpoch();
+    return parts.plan.stepsPerEpoch();
   }
 
   @Override
   public ImmutableList<WorkerCounts> counts() {
     return ImmutableList.copyOf(Collections.nCopies(rows.length, new WorkerCounts(step, 0, 0, 0)));
+  }
+
+  @Override
+  public ImmutableList<String> warnings() {
+    ImmutableList.Builder<String> all = ImmutableList.builder();
+    parts.plan.undeclaredWarning().ifPresent(all::add);
+    parts.plan.repeatsWarning().ifPresent(all::add);
+    if (options.lying() > options.declared()) {
+      all.add(
+          "lying:%d is more than the f:%d servers that are tolerated"
+              .formatted(options.lying(), options.declared()));
+    }
+    if (parts.plan.delays()) {
+      all.add("the attack's delay is ignored: the seed decides whose gradient comes first");
+    }
+    Defence first = parts.defences.get(0);
+    return all.addAll(
+            RunRules.warnings(run.config(), first.parts().get("aggregator"), first.cohort()))
+        .build();
+  }
+
+  /** The first server's. */
+  @Override
+  public Optional<Ledger> ledger() {
+    return parts.defences.get(0).ledger();
   }
 
   @Override

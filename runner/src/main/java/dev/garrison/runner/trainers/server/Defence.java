@@ -1,16 +1,14 @@
 package dev.garrison.runner.trainers.server;
 
-import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.PreAggregator;
-import dev.garrison.aggregators.Requirement;
 import dev.garrison.aggregators.RowsNeeded;
+import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
-import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.asynchronous.Kardam;
 import dev.garrison.aggregators.redundancy.Copies;
@@ -18,7 +16,6 @@ import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.SparseCodec;
-import dev.garrison.core.Bindings;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -27,13 +24,12 @@ import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
-import java.util.ArrayList;
+import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * The pre-aggregators and the aggregation rule of a run, with their state.
@@ -64,69 +60,82 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
       ServerParameters parameters,
       ParameterRanges ranges,
       Weights weights) {
-    Seed seed = config.numerics().seed();
-    Map<String, Object> parts = new HashMap<>();
-    List<PreAggregator> before = new ArrayList<>();
-    Cohort seen = cohort;
+    RuleContext context =
+        RunRules.context(registry, config, cohort)
+            .with(Copies.class, copies)
+            .with(Weights.class, weights)
+            .withTrustedGradient(gradient)
+            .withParameters(parameters)
+            .withRanges(ranges);
+    return build(config, context, config.numerics().seed().derive("aggregator"));
+  }
+
+  /**
+   * The same from a context, which must have {@link Copies}.
+   *
+   * @param seed of the rule; those of the pre-aggregators derive from the context's
+   */
+  public static Defence build(RunConfig config, RuleContext context, Seed seed) {
+    PluginRegistry registry = context.get(PluginRegistry.class);
+    Cohort cohort = context.cohort();
     AtomicInteger minimum = new AtomicInteger();
-    for (PluginSpec spec : config.preAggregators()) {
-      String name = "pre-aggregator" + before.size();
-      Bindings bindings =
-          bindings(seen, seed.derive(name))
-              .with(Copies.class, copies)
-              .with(ServerParameters.class, parameters)
-              .with(RowsNeeded.class, minimum::get);
-      PreAggregator step =
-          inOption("pre-aggregators", () -> registry.create(PreAggregator.KIND, spec, bindings));
-      if (step instanceof Vote && !before.isEmpty()) {
+    List<PreAggregator> before =
+        RunRules.inOption(
+            "pre-aggregators",
+            () ->
+                context
+                    .with(RowsNeeded.class, minimum::get)
+                    .preAggregators(config.preAggregators()));
+    Map<String, Object> parts = new HashMap<>();
+    for (int k = 0; k < before.size(); k++) {
+      PreAggregator step = before.get(k);
+      PluginSpec spec = config.preAggregators().get(k);
+      if (step instanceof Vote && k > 0) {
         throw UserException.option(
             "pre-aggregators",
             "vote compares what workers sent, so it must come first, before %s"
                 .formatted(config.preAggregators().get(0).name()));
       }
-      if (step instanceof Ledger && (seen.n() != cohort.n() || copies.replication() > 1)) {
+      int rows = context.behind(before.subList(0, k)).cohort().n();
+      if (step instanceof Ledger
+          && (rows != cohort.n() || context.get(Copies.class).replication() > 1)) {
         throw UserException.option(
             "pre-aggregators",
             spec,
             "needs one row for each worker; put it first, and leave --assignment out");
       }
-      if (step instanceof Kardam) {
-        checkKardam(config, before.isEmpty());
+      if (registry
+          .describe(PreAggregator.KIND, spec.name())
+          .provided()
+          .contains(TrustedGradient.class)) {
+        throw UserException.option(
+            "pre-aggregators", spec, "only a rule gets the server's own gradient; make it one");
       }
-      before.add(step);
-      parts.put(name, step);
-      seen = step.after(seen);
+      if (step instanceof Kardam) {
+        checkKardam(config, k == 0);
+      }
+      parts.put("pre-aggregator" + k, step);
     }
-    TrustedWorkers trusted =
-        new TrustedWorkers(config.population().workers(), config.population().trusted());
-    Bindings bindings =
-        bindings(seen, seed.derive("aggregator"))
-            .with(Copies.class, copies)
-            .with(Weights.class, weights)
-            .with(PluginRegistry.class, registry)
-            .with(TrustedGradient.class, gradient)
-            .with(ServerParameters.class, parameters)
-            .with(ParameterRanges.class, ranges)
-            .with(TrustedWorkers.class, trusted);
+    RuleContext seeded = context.with(Seed.class, seed);
     Aggregator rule =
-        behind(cohort, seen, () -> registry.create(Aggregator.KIND, config.aggregator(), bindings));
+        RunRules.inOption(
+            "aggregator", () -> RunRules.rule(config, config.aggregator(), seeded, before));
     if (rule instanceof Decode && !before.isEmpty()) {
       throw UserException.option(
           "pre-aggregators",
           "--aggregator decode needs the rows as workers sent them; leave it out");
     }
     if (before.stream().anyMatch(Ledger.class::isInstance)
-        && UnusedOptions.asks(registry, config, PluginRegistry.class)) {
+        && RunRules.asks(registry, config.aggregator(), PluginRegistry.class)) {
       throw UserException.option(
           "pre-aggregators",
           "evictions could leave the rule inside %s too few rows; take a plain rule"
               .formatted(config.aggregator().name()));
     }
     parts.put("aggregator", rule);
-    Aggregator pipeline =
-        before.isEmpty() ? rule : new Pipeline(ImmutableList.copyOf(before), rule);
-    minimum.set(minimum(cohort, before, rule));
-    return new Defence(cohort, pipeline, parts, minimum.get());
+    Pipeline all = new Pipeline(before, rule);
+    minimum.set(all.minimumRows(cohort));
+    return new Defence(cohort, before.isEmpty() ? rule : all, parts, minimum.get());
   }
 
   /**
@@ -145,60 +154,6 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
             "does not go with kardam, which weighs and drops gradients itself; leave it out");
       }
     }
-  }
-
-  /** Builds the rule; says where its n and f come from, if pre-aggregators changed them. */
-  private static Aggregator behind(Cohort given, Cohort left, Supplier<Aggregator> build) {
-    try {
-      return inOption("aggregator", build);
-    } catch (UserException e) {
-      throw given.equals(left)
-          ? e
-          : e.withRemedy(
-              "that is left of %d workers with f=%d: take more of them, or another rule"
-                  .formatted(given.n(), given.f()));
-    }
-  }
-
-  /**
-   * A rule for rows beside the proposals. It has neither weights nor the server's own gradient.
-   *
-   * @param cohort of the rows
-   */
-  static Aggregator rule(
-      PluginRegistry registry, RunConfig config, PluginSpec spec, Cohort cohort) {
-    // An alias is the same run, so it must draw the same numbers
-    String name = registry.describe(Aggregator.KIND, spec.name()).name();
-    Seed seed = config.numerics().seed().derive("rule beside " + name);
-    TrustedWorkers trusted =
-        new TrustedWorkers(config.population().workers(), config.population().trusted());
-    return registry.create(
-        Aggregator.KIND,
-        spec,
-        bindings(cohort, seed)
-            .with(Weights.class, Weights.equal())
-            .with(TrustedWorkers.class, trusted));
-  }
-
-  private static int minimum(Cohort cohort, List<PreAggregator> before, Aggregator rule) {
-    return IntStream.rangeClosed(1, cohort.n())
-        .filter(count -> suffices(count, cohort, before, rule))
-        .findFirst()
-        .orElse(cohort.n());
-  }
-
-  private static boolean suffices(
-      int count, Cohort all, List<PreAggregator> before, Aggregator rule) {
-    int n = count;
-    Cohort seen = all;
-    for (PreAggregator step : before) {
-      if (!Requirement.of(step.getClass()).holds(n, seen.f())) {
-        return false;
-      }
-      n = step.after(new Cohort(n, 0)).n();
-      seen = step.after(seen);
-    }
-    return Requirement.of(rule.getClass()).holds(n, seen.f());
   }
 
   @Override
@@ -223,19 +178,6 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
         });
   }
 
-  private static Bindings bindings(Cohort cohort, Seed seed) {
-    return Bindings.none().with(Cohort.class, cohort).with(Seed.class, seed);
-  }
-
-  /** Builds a part; adds the option's name to a {@link UserException}. */
-  static <T> T inOption(String option, Supplier<T> build) {
-    try {
-      return build.get();
-    } catch (UserException e) {
-      throw e.inOption(option);
-    }
-  }
-
   /**
    * Checks that it goes with the run's weights and codec.
    *
@@ -251,7 +193,15 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
   }
 
   /** What a searching attack may try its rows on. */
-  Aggregator rehearsed() {
+  public Aggregator rehearsed() {
     return pipeline instanceof Pipeline all ? all.withoutLedgers() : pipeline;
+  }
+
+  /** The pre-aggregator that keeps a record of each worker, if any. */
+  public Optional<Ledger> ledger() {
+    return parts.values().stream()
+        .filter(Ledger.class::isInstance)
+        .map(Ledger.class::cast)
+        .findFirst();
   }
 }

@@ -77,9 +77,6 @@ final class DefenceInUse implements Stateful {
 
   /** The pre-aggregator that keeps a record of each worker, if any. */
   Optional<Ledger> ledger() {
-    return now.parts().values().stream()
-        .filter(Ledger.class::isInstance)
-        .map(Ledger.class::cast)
-        .findFirst();
+    return now.ledger();
   }
 }

@@ -20,6 +20,9 @@ import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.internal.Adversary;
+import dev.garrison.runner.trainers.internal.ServerGradient;
+import dev.garrison.runner.trainers.internal.StepBuffers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,8 +153,8 @@ final class ParameterServer implements AutoCloseable {
       previousEnd = start;
     }
     phase = StepPhase.COLLECTING;
-    ownGradient.ifPresent(own -> own.computeAt(step, model.parameters()));
     StepRequest drawn = rounds.request(step, model.parameters(), model.change());
+    ownGradient.ifPresent(own -> own.computeAt(step, model.parameters(), drawn.work()));
     StepRequest request = withoutLeftOut(drawn);
     StepResults round = pool.step(request);
     if (stop.isAsked() && round.answers().isEmpty()) {

@@ -7,6 +7,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.optimizers.ServerGraph;
 import dev.garrison.runner.schedules.LearningRate;
+import dev.garrison.runner.trainers.internal.ModelState;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +29,7 @@ final class ServerModel implements AutoCloseable {
    * Starts from the parameters that the graph holds.
    *
    * @param graph the optimizer's graph; closed by the caller, after this
-   * @param state the model's running averages, if it has any; closed by the caller, after this
+   * @param state the model's running averages, if it has any
    */
   ServerModel(
       Optimizer optimizer,

@@ -30,12 +30,7 @@ final class ServerState {
     parts.audit.ifPresent(audit -> stateful.put("audit", audit));
     stateful.put("defence", parts.inUse);
     parts.state.ifPresent(averages -> stateful.put(Checkpoint.MODEL_STATE, averages));
-    parts.colluding.ifPresent(
-        attack -> {
-          if (attack instanceof Stateful remembering) {
-            stateful.put("attack", remembering);
-          }
-        });
+    parts.adversary.ifPresent(adversary -> stateful.put("attack", adversary));
   }
 
   /** The parameters and the optimizer's slots. */

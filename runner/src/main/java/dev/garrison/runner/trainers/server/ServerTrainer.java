@@ -73,12 +73,13 @@ abstract class ServerTrainer implements Trainer {
     RunConfig config = run.sending();
     return new ParameterServer(
         parts.pool,
-        new RoundPlan(parts.participation, parts.rounds.localSteps(), parts.localRate),
+        new RoundPlan(parts.participation, parts.rounds.localSteps(), parts.plan.localRate()),
         parts.audit,
         parts.inUse::pipeline,
         parts.adversary,
         parts.serverGradient,
-        new ServerModel(parts.optimizer, parts.learningRate, parts.graph, parts.state),
+        new ServerModel(
+            parts.plan.optimizer(), parts.plan.learningRate(), parts.graph, parts.state),
         parts.codec.codec(),
         parts.sparse,
         HonestLoss.of(config),
@@ -146,12 +147,12 @@ abstract class ServerTrainer implements Trainer {
 
   @Override
   public Assignments assignments() {
-    return parts.assignments();
+    return parts.plan.assignments();
   }
 
   @Override
   public long stepsPerEpoch() {
-    return parts.stepsPerEpoch();
+    return parts.plan.stepsPerEpoch();
   }
 
   @Override

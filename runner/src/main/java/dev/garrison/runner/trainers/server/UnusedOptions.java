@@ -2,12 +2,12 @@ package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
-import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.stream.Collectors;
 
 /** Refuses options that the chosen plugins do not use. The command line alone cannot tell this. */
@@ -19,15 +19,7 @@ final class UnusedOptions {
    *     parameters
    * @throws UserException naming the option
    */
-  static void refuse(PluginRegistry registry, RunConfig config, boolean sendsVotes) {
-
-    if (config.options().has("trusted-examples")
-        && !asks(registry, config, TrustedGradient.class)) {
-      throw UserException.option(
-          "trusted-examples",
-          "--aggregator %s makes no use of them, fltrust does; leave it out"
-              .formatted(config.aggregator().name()));
-    }
+  static void refuse(RunConfig config, boolean sendsVotes) {
     if (config.options().has("resync") && !sendsVotes) {
       throw UserException.option(
           "resync",
@@ -41,7 +33,7 @@ final class UnusedOptions {
    * mixed from several workers have no weight of their own.
    */
   static void refuseWeights(PluginRegistry registry, RunConfig config) {
-    if (!asks(registry, config, Weights.class)) {
+    if (!RunRules.asks(registry, config.aggregator(), Weights.class)) {
       throw UserException.option(
           "weights",
           "--aggregator %s counts all workers alike; leave it out, or take a rule of: %s"
@@ -63,10 +55,5 @@ final class UnusedOptions {
                   "--pre-aggregators %s mixes rows, whatever they weigh; leave one of the two out"
                       .formatted(name));
             });
-  }
-
-  /** Whether the rule asks the server for an object of a type. */
-  static boolean asks(PluginRegistry registry, RunConfig config, Class<?> type) {
-    return registry.describe(Aggregator.KIND, config.aggregator().name()).provided().contains(type);
   }
 }

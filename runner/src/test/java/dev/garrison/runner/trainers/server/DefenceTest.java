@@ -17,6 +17,8 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.trainers.internal.ModelState;
+import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.training.Kinds;
 import java.util.Arrays;
 import java.util.List;
@@ -59,11 +61,10 @@ class DefenceTest {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       Function<String, float[]> result =
           name ->
-              Defence.rule(
-                      registry,
+              ModelState.rule(
                       run.config(),
                       PluginSpec.parse(name + ",sample:1"),
-                      new Cohort(9, 1))
+                      RunRules.context(registry, run.config(), new Cohort(9, 1)))
                   .aggregate(rows);
       assertArrayEquals(result.apply("dnc"), result.apply("divide-and-conquer"), "seed 1");
     }

@@ -1,4 +1,4 @@
-package dev.garrison.runner.trainers.server;
+package dev.garrison.runner.trainers.internal;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
@@ -13,13 +13,16 @@ import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
+import dev.garrison.core.Stateful;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The colluding adversary of a run: one attack that forges the proposals of all real Byzantine
- * workers.
+ * workers, or the models of all lying servers. One thread.
  */
-final class Adversary {
+public final class Adversary implements Stateful {
   private final ColludingAttack attack;
   private final Colluders colluders;
   private final Cohort cohort;
@@ -32,7 +35,7 @@ final class Adversary {
    * @param defence the run's pre-aggregators and rule, which the adversary knows
    * @param codec encodes the forged rows
    */
-  Adversary(
+  public Adversary(
       ColludingAttack attack,
       Colluders colluders,
       Cohort cohort,
@@ -54,7 +57,7 @@ final class Adversary {
    * @param averages what the forged answers report of their batches: that of an honest one
    * @param buffers supplies the arrays for the forged rows
    */
-  ImmutableList<WorkerResult> forge(
+  public ImmutableList<WorkerResult> forge(
       Optional<ImmutableSet<Integer>> participants,
       Proposals honest,
       Proposals computed,
@@ -86,6 +89,20 @@ final class Adversary {
     return forged;
   }
 
+  /**
+   * Forges in place, without a codec.
+   *
+   * @param honest ids of the rows that the attack sees, increasing
+   * @param rows by id; those of the colluders are overwritten
+   */
+  public void forge(long step, int[] honest, float[][] rows) {
+    ImmutableSortedSet<Integer> byzantine = colluders.at(step);
+    float[][] seen = Arrays.stream(honest).mapToObj(id -> rows[id]).toArray(float[][]::new);
+    attack.forge(
+        new AdversaryView(new Proposals(step, honest, seen), byzantine, cohort, defence),
+        byzantine.stream().map(id -> rows[id]).toArray(float[][]::new));
+  }
+
   /** Encodes a forged row, as every worker encodes its own. */
   private void send(float[] row, Payload proposal, StepBuffers buffers) {
     codec.code(row, proposal);
@@ -95,7 +112,7 @@ final class Adversary {
   }
 
   /** Those answers of a step that are honest: what the colluders computed is not sent. */
-  ImmutableList<WorkerResult> honest(long step, ImmutableList<WorkerResult> answers) {
+  public ImmutableList<WorkerResult> honest(long step, ImmutableList<WorkerResult> answers) {
     ImmutableSortedSet<Integer> byzantine = colluders.at(step);
     return answers.stream()
         .filter(answer -> !byzantine.contains(answer.worker()))
@@ -103,14 +120,26 @@ final class Adversary {
   }
 
   /** How many times the attack has run the defence to test its rows. */
-  long defenceRuns() {
+  public long defenceRuns() {
     return defence.runs();
   }
 
   /** Shows the attack an update, which it could work out from the parameters. */
-  void applied(float[] aggregate) {
+  public void applied(float[] aggregate) {
     if (attack instanceof AggregateWatcher watcher) {
       watcher.applied(aggregate);
+    }
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return attack instanceof Stateful memory ? memory.state() : Map.of();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    if (attack instanceof Stateful memory) {
+      memory.restore(state);
     }
   }
 }

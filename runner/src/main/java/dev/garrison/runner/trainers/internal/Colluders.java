@@ -1,4 +1,4 @@
-package dev.garrison.runner.trainers.server;
+package dev.garrison.runner.trainers.internal;
 
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
@@ -12,7 +12,7 @@ import dev.garrison.runner.config.WorkerRoles;
  * Which workers collude at a step. Where they are the same at all steps, they compute nothing, as
  * the adversary forges their rows anyway; where they are drawn anew, everybody computes. Immutable.
  */
-interface Colluders {
+public interface Colluders {
   /** Their ids; a resumed run draws the same ones. */
   ImmutableSortedSet<Integer> at(long step);
 

@@ -1,4 +1,4 @@
-package dev.garrison.runner.trainers.server;
+package dev.garrison.runner.trainers.internal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

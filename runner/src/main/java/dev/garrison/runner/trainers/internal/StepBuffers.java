@@ -1,4 +1,4 @@
-package dev.garrison.runner.trainers.server;
+package dev.garrison.runner.trainers.internal;
 
 import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.codec.Codec;
@@ -10,9 +10,9 @@ import dev.garrison.cluster.codec.Payload;
  * @param vectors for aggregates
  * @param proposals for forged rows
  */
-record StepBuffers(RowBuffers<float[]> vectors, RowBuffers<Payload> proposals) {
+public record StepBuffers(RowBuffers<float[]> vectors, RowBuffers<Payload> proposals) {
   /** Creates the buffers. */
-  static StepBuffers of(Codec codec, int dimension) {
+  public static StepBuffers of(Codec codec, int dimension) {
     return new StepBuffers(
         RowBuffers.ofFloats(dimension), new RowBuffers<>(() -> codec.payload(dimension)));
   }

@@ -1,10 +1,12 @@
-package dev.garrison.runner.trainers.server;
+package dev.garrison.runner.trainers.internal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.cluster.LocalWork;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
@@ -49,9 +51,9 @@ class ServerGradientTest {
 
   private float[] gradient(int examples, Seed seed) {
     float[] out = new float[d];
-    try (ServerGradient own = new ServerGradient(replica, train, examples, seed);
+    try (ServerGradient own = new ServerGradient(replica, train, examples, 0, seed);
         Parameters parameters = parameters(1)) {
-      own.computeAt(0, parameters);
+      own.computeAt(0, parameters, LocalWork.GRADIENT);
       own.compute(0, out);
     }
     return out;
@@ -86,14 +88,14 @@ class ServerGradientTest {
     float[] first = new float[d];
     float[] second = new float[d];
     float[] again = new float[d];
-    try (ServerGradient own = new ServerGradient(replica, train, 20, SEED);
+    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED);
         Parameters here = parameters(1);
         Parameters there = parameters(2)) {
-      own.computeAt(0, here);
+      own.computeAt(0, here, LocalWork.GRADIENT);
       own.compute(0, first);
-      own.computeAt(1, there);
+      own.computeAt(1, there, LocalWork.GRADIENT);
       own.compute(1, second);
-      own.computeAt(2, here);
+      own.computeAt(2, here, LocalWork.GRADIENT);
       own.compute(2, again);
     }
     assertTrue(Arrays.mismatch(first, second) >= 0);
@@ -102,9 +104,9 @@ class ServerGradientTest {
 
   @Test
   void isOnlyThatOfTheStepAtHand() {
-    try (ServerGradient own = new ServerGradient(replica, train, 20, SEED);
+    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED);
         Parameters parameters = parameters(1)) {
-      own.computeAt(5, parameters);
+      own.computeAt(5, parameters, LocalWork.GRADIENT);
       Exception e = assertThrows(IllegalStateException.class, () -> own.compute(6, new float[d]));
       assertEquals(
           "the server's own gradient is that of step 5, asked for that of 6", e.getMessage());
@@ -115,12 +117,35 @@ class ServerGradientTest {
   void needsAsManyExamplesAsThereAreAtMost() {
     int size = train.size();
     Exception e =
-        assertThrows(UserException.class, () -> new ServerGradient(replica, train, size + 1, SEED));
+        assertThrows(
+            UserException.class, () -> new ServerGradient(replica, train, size + 1, 0, SEED));
     assertEquals(
         "--trusted-examples: expected at most the "
             + size
             + " training examples, got "
             + (size + 1),
         e.getMessage());
+  }
+
+  @Test
+  void withLocalStepsIsTheDeltaThatTheyMake() {
+    float[] model = replica.initialParameters(new Seed(1));
+    float[] expected = new float[d];
+    float[] row = new float[d];
+    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED);
+        Parameters start = parameters(1)) {
+      for (int k = 0; k < 3; k++) {
+        try (Parameters now = Parameters.copyOf(model)) {
+          own.computeAt(k, now, LocalWork.GRADIENT);
+        }
+        own.compute(k, row);
+        Vectors.axpy(-0.5f, row, model);
+        Vectors.axpy(0.5f, row, expected);
+      }
+      own.computeAt(0, start, new LocalWork(3, 0.5f));
+      own.compute(0, row);
+    }
+    // A difference of rounded models
+    assertArrayEquals(expected, row, 1e-6f);
   }
 }

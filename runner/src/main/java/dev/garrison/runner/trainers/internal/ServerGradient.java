@@ -1,0 +1,148 @@
+package dev.garrison.runner.trainers.internal;
+
+import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.cluster.LocalWork;
+import dev.garrison.core.Batch;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchSampler;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.GradientComputer;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.Replica;
+import dev.garrison.runner.config.ReproducibilityOptions;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The server's own gradient, on a few trusted examples. The seed draws them from the training data;
+ * they form one batch, the same at every step. The gradient is computed once per step, however
+ * often the rule asks for it. It depends only on the seed, the step and the parameters, so
+ * checkpoints need not store it. Only the training loop calls this.
+ *
+ * <p>Rules take its length for that of an honest proposal, so the server makes the workers' local
+ * steps, and clips as they do.
+ */
+public final class ServerGradient implements TrustedGradient, AutoCloseable {
+  private final GradientComputer lane;
+  private final Batch batch;
+  private final Seed draws;
+  private final float[] gradient;
+  private final float clip;
+  private final RowNorms norms = new RowNorms();
+  private float[] model = {};
+  private long step = -1;
+
+  /**
+   * @param replica closed by the caller, after this
+   * @param train training data of the replica's shape
+   * @param examples number of trusted examples
+   * @param clip maximum norm; 0 for any
+   * @param seed for the choice of examples and the model's random numbers
+   * @throws UserException if the training data have fewer examples
+   */
+  public ServerGradient(Replica replica, Dataset train, int examples, float clip, Seed seed) {
+    this.clip = clip;
+    if (examples > train.size()) {
+      throw UserException.option(
+          "trusted-examples",
+          "expected at most the " + train.size() + " training examples, got " + examples);
+    }
+    batch = new Batch(train.shape(), examples);
+    int[] all = IntStream.range(0, train.size()).toArray();
+    try (BatchSampler sampler = new BatchSampler(train, all, seed)) {
+      // The first batch of a seeded order contains no example twice.
+      sampler.fill(0, batch);
+    }
+    draws = seed.derive("draws");
+    lane = replica.lane(examples);
+    gradient = new float[replica.dimension()];
+  }
+
+  /**
+   * That of a run; empty if its rule needs none.
+   *
+   * @throws UserException if {@code --trusted-examples} is too large or has no effect
+   */
+  public static Optional<ServerGradient> of(TrainerParts parts) {
+    RunConfig config = parts.config();
+    if (RunRules.asks(parts.registry(), config.aggregator(), TrustedGradient.class)) {
+      ReproducibilityOptions numerics = config.numerics();
+      return Optional.of(
+          new ServerGradient(
+              parts.replica(),
+              parts.experiment().train(),
+              numerics.trustedExamples(),
+              numerics.workerClip(),
+              numerics.seed().derive("trusted-examples")));
+    }
+    Flags.TRUSTED_EXAMPLES.refuseIfGiven(
+        config.options(),
+        "--aggregator %s makes no use of them, fltrust does; leave it out"
+            .formatted(config.aggregator().name()));
+    return Optional.empty();
+  }
+
+  /**
+   * Computes the gradient of a step.
+   *
+   * @param now number of the step
+   * @param parameters the same that the workers use
+   * @param work what the workers compute
+   * @throws DivergedException if it is not finite
+   */
+  public void computeAt(long now, Parameters parameters, LocalWork work) {
+    float loss = work.steps() == 0 ? gradient(now, parameters) : descend(now, parameters, work);
+    if (!Vectors.allFinite(gradient)) {
+      throw new DivergedException(
+          "step %d: the server's own gradient is not finite, its loss is %s: the model diverged"
+              .formatted(now + 1, loss));
+    }
+    if (clip > 0) {
+      norms.compute(new float[][] {gradient});
+      float factor = (float) Math.min(1, clip / Math.sqrt(norms.squared(0)));
+      Vectors.scale(factor, gradient, gradient, 0, gradient.length);
+    }
+    step = now;
+  }
+
+  private float gradient(long number, Parameters parameters) {
+    return lane.gradient(parameters, batch, draws.derive("step", number), gradient);
+  }
+
+  /** Leaves the model delta in the place of the gradient; returns the last loss. */
+  private float descend(long now, Parameters start, LocalWork work) {
+    model = model.length == 0 ? new float[gradient.length] : model;
+    start.copyTo(model);
+    float loss = Float.NaN;
+    for (int k = 0; k < work.steps(); k++) {
+      try (Parameters reached = Parameters.copyOf(model)) {
+        loss = gradient(now * work.steps() + k, reached);
+      }
+      Vectors.axpy(-work.rate(), gradient, model);
+    }
+    start.copyTo(gradient);
+    Vectors.axpy(-1, model, gradient);
+    return loss;
+  }
+
+  @Override
+  public void compute(long asked, float[] out) {
+    if (asked != step) {
+      throw new IllegalStateException(
+          "the server's own gradient is that of step " + step + ", asked for that of " + asked);
+    }
+    System.arraycopy(gradient, 0, out, 0, out.length);
+  }
+
+  @Override
+  public void close() {
+    lane.close();
+  }
+}

@@ -1,0 +1,280 @@
+package dev.garrison.runner.trainers.internal;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.redundancy.Copies;
+import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.ColludingAttack;
+import dev.garrison.attacks.KnownDefence;
+import dev.garrison.attacks.LocalAttack;
+import dev.garrison.attacks.NeighbourhoodAttack;
+import dev.garrison.cluster.Assignments;
+import dev.garrison.cluster.LogicalWorkers;
+import dev.garrison.cluster.WorkerSettings;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Replica;
+import dev.garrison.runner.config.Participation;
+import dev.garrison.runner.config.Placement;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.schedules.LearningRate;
+import dev.garrison.runner.schedules.StepsPerEpoch;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.local.LocalTraining;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What the workers of a run do under any trainer: who attacks how, their momentum, clipping and
+ * examples, and the optimizer and schedules that depend on these. One thread.
+ */
+public final class WorkerPlan {
+  private static final String LOCAL_ATTACK = "local-attack";
+
+  private final TrainerParts parts;
+  private final RunConfig config;
+  private final Participation participation;
+  private final LearningRate learningRate;
+  private final Optional<LearningRate> localRate;
+  private final Optimizer optimizer;
+  private final Optional<Attack> forging;
+  private final Optional<LocalAttack> local;
+  private final WorkerSettings settings;
+  private long stepsPerEpoch;
+
+  /**
+   * Reads the data, but only after the optimizer and the schedules are checked.
+   *
+   * @throws UserException if the configuration is invalid
+   */
+  public WorkerPlan(TrainerParts parts, Participation participation) {
+    this.parts = parts;
+    this.participation = participation;
+    config = parts.sending();
+    learningRate = schedule("learning-rate", config.learningRate());
+    localRate =
+        config.rounds().localLearningRate().map(spec -> schedule("local-learning-rate", spec));
+    optimizer =
+        RunRules.inOption(
+            "optimizer",
+            () -> parts.registry().create(Optimizer.KIND, config.optimizer(), Bindings.none()));
+    float momentum =
+        config.numerics().workerMomentum(config.optimizer().name(), optimizer.workerMomentum());
+    WorkerRoles roles = config.population();
+    roles.trusted().forEach(this::refuseAttackedTrust);
+    Optional<Attack> attack = config.attack().map(spec -> attack("attack", spec));
+    forging = attack.filter(one -> !(one instanceof LocalAttack));
+    boolean attackIsLocal = attack.isPresent() && forging.isEmpty();
+    if (attackIsLocal) {
+      refuseBesideLocalAttack(config.attack().orElseThrow().name());
+    }
+    local =
+        (attackIsLocal ? attack : config.localAttack().map(spec -> attack(LOCAL_ATTACK, spec)))
+            .map(LocalAttack.class::cast);
+    // Nobody runs these, but their names and arguments are checked
+    config.idleAttacks().forEach(this::attack);
+    settings =
+        new WorkerSettings(
+            roles.workers(),
+            forging.isPresent() && config.placement() != Placement.ANEW
+                ? roles.byzantine()
+                : ImmutableSet.of(),
+            attackIsLocal ? roles.byzantine() : roles.local(),
+            attackIsLocal ? config.attack() : config.localAttack(),
+            momentum,
+            config.numerics().seed(),
+            batches(parts.copies(), momentum),
+            ImmutableDoubleArray.copyOf(parts.copies().code()),
+            config.numerics().workerClip());
+  }
+
+  private LearningRate schedule(String option, PluginSpec spec) {
+    Bindings epoch = Bindings.none().with(StepsPerEpoch.class, this::stepsPerEpoch);
+    return RunRules.inOption(option, () -> parts.registry().create(LearningRate.KIND, spec, epoch));
+  }
+
+  private Attack attack(String option, PluginSpec spec) {
+    Attack built = parts.attack(option, spec);
+    if (option.equals(LOCAL_ATTACK) && !(built instanceof LocalAttack)) {
+      throw UserException.option(
+          LOCAL_ATTACK,
+          spec.name()
+              + " is not local, it forges the rows of several workers; give it as"
+              + " --attack, with --nb-real-byz-workers");
+    }
+    return built;
+  }
+
+  private void refuseBesideLocalAttack(String name) {
+    if (config.placement() == Placement.ANEW) {
+      throw UserException.option(
+          "byzantine-placement",
+          "anew goes with attacks that forge rows; %s is in fixed workers".formatted(name));
+    }
+    if (config.localAttack().isPresent()) {
+      throw UserException.option(
+          LOCAL_ATTACK,
+          "--attack %s is a local attack too, and a run has one; give --attack one".formatted(name)
+              + " that forges rows, or leave it out");
+    }
+  }
+
+  private void refuseAttackedTrust(int id) {
+    Optional<PluginSpec> attack = parts.experiment().attackOn(id);
+    if (attack.isPresent()) {
+      throw UserException.option(
+          "trusted-workers",
+          "the experiment puts %s into worker %d; trust another"
+              .formatted(attack.get().name(), id));
+    }
+  }
+
+  /** The batch of each worker; empty if each has its own. */
+  private static ImmutableIntArray batches(Copies copies, float momentum) {
+    if (copies.replication() == 1) {
+      return ImmutableIntArray.of();
+    }
+    if (momentum > 0) {
+      throw UserException.option(
+          "assignment",
+          "the workers' momentum (--worker-momentum, or of --optimizer) would differ for ever where"
+              + " one of them missed a step; take --optimizer momentum at the server");
+    }
+    return copies.code().isEmpty()
+        ? ImmutableIntArray.copyOf(IntStream.range(0, copies.senders()).map(copies::batch))
+        : ImmutableIntArray.of();
+  }
+
+  /** What every worker is built from, in any process. */
+  public WorkerSettings settings() {
+    return settings;
+  }
+
+  /** The optimizer of each server. */
+  public Optimizer optimizer() {
+    return optimizer;
+  }
+
+  /** The schedule of the optimizer. */
+  public LearningRate learningRate() {
+    return learningRate;
+  }
+
+  /** The schedule of the workers' local steps; empty if they send gradients. */
+  public Optional<LearningRate> localRate() {
+    return localRate;
+  }
+
+  /** The attack that forges the messages of Byzantine workers, if any. */
+  public Optional<Attack> forgingAttack() {
+    return forging;
+  }
+
+  /** The attack that runs inside some workers, under whichever option it was given. */
+  public Optional<LocalAttack> localAttack() {
+    return local;
+  }
+
+  /** Whether that attack makes its workers answer late. */
+  public boolean delays() {
+    return local.filter(attack -> !attack.delay(0).isZero()).isPresent();
+  }
+
+  /**
+   * The adversary of a server; empty if no attack forges rows.
+   *
+   * @throws UserException if the attack needs neighbourhoods
+   */
+  public Optional<Adversary> adversary(Cohort cohort, Supplier<KnownDefence> defence, Codec codec) {
+    if (forging.filter(NeighbourhoodAttack.class::isInstance).isPresent()) {
+      throw UserException.option(
+          "attack",
+          "%s tells every neighbour something else, and a server is the only one; it goes with --trainer peer-to-peer"
+              .formatted(config.attack().orElseThrow().name()));
+    }
+    Colluders colluders = Colluders.of(config, parts.copies());
+    return forging.map(
+        attack -> new Adversary((ColludingAttack) attack, colluders, cohort, defence.get(), codec));
+  }
+
+  /**
+   * Builds workers that each compute at a model of their own, in this process.
+   *
+   * @param how {@link #settings}, or a variation of them
+   * @param here selects the workers
+   * @param replay number of steps after which they start again with step 0; empty for never
+   */
+  public LocalTraining training(WorkerSettings how, IntPredicate here, OptionalInt replay) {
+    Replica replica = parts.replica();
+    return new LocalTraining(
+        LogicalWorkers.build(parts.registry(), parts.experiment(), how, replica.dimension(), here),
+        parts.experiment(),
+        replica,
+        Math.max(1, Runtime.getRuntime().availableProcessors() / config.numerics().workerThreads()),
+        replay);
+  }
+
+  /** Which training examples each worker has. */
+  public Assignments assignments() {
+    return Assignments.of(parts.experiment(), settings);
+  }
+
+  /** The number of steps per epoch. */
+  public long stepsPerEpoch() {
+    if (stepsPerEpoch == 0) {
+      Assignments all = assignments();
+      long perStep = (long) parts.experiment().batchSize() * config.rounds().batches();
+      stepsPerEpoch =
+          participation.steps(StepsPerEpoch.of(all.examples(), all.byWorker().size(), perStep));
+    }
+    return stepsPerEpoch;
+  }
+
+  /** A warning if more workers attack than are declared. */
+  public Optional<String> undeclaredWarning() {
+    WorkerRoles roles = parts.config().population();
+    if (roles.faulty().size() <= roles.declared()) {
+      return Optional.empty();
+    }
+    String given =
+        Stream.of(
+                "--nb-real-byz-workers " + roles.byzantine().size(),
+                "--nb-local-byz-workers " + roles.local().size())
+            .filter(text -> !text.endsWith(" 0"))
+            .collect(Collectors.joining(" and "));
+    return Optional.of(
+        "%s is more than --nb-decl-byz-workers %d: the rule is not told the truth"
+            .formatted(given, roles.declared()));
+  }
+
+  /** A warning if no worker has enough examples for a batch. */
+  public Optional<String> repeatsWarning() {
+    int batch = parts.experiment().batchSize();
+    int computing = settings.count() - settings.silent().size();
+    if (batch <= parts.experiment().train().size() / computing) {
+      // Some worker has at least the mean, and assigning millions of examples would take long
+      return Optional.empty();
+    }
+    int most =
+        assignments().byWorker().values().stream()
+            .mapToInt(one -> one.shard().length)
+            .max()
+            .orElse(0);
+    return batch <= most
+        ? Optional.empty()
+        : Optional.of(
+            "batch-size %d: no %s has more than %d examples, so they repeat within a batch; take a smaller one"
+                .formatted(batch, settings.batches().isEmpty() ? "worker" : "batch's share", most));
+  }
+}
