@@ -22,6 +22,14 @@ class ReproduceScriptsTest {
     assertTrue(file.toFile().setExecutable(true));
   }
 
+  private void stubRuns(int epochs) throws IOException {
+    stub("signsgd", "true");
+    stub(
+        "sweep",
+        "sed 's/\t.*/\tresult: epoch=%d test-loss=0.7 test-acc=0.5000 dir=x/' \"$2\""
+            .formatted(epochs));
+  }
+
   private Outcome run(String script, String... words) throws Exception {
     for (String file : List.of(script, "study.sh")) {
       Files.copy(
@@ -37,7 +45,7 @@ class ReproduceScriptsTest {
 
   @Test
   void aRunThatWasStoppedIsNoResultOfTheStudy() throws Exception {
-    stub("signsgd", "echo 'result: epoch=8 test-loss=0.7 test-acc=0.5000 dir=x'");
+    stubRuns(8);
     Outcome outcome = run("signsgd", "--only", "logreg", "--seeds", "1");
     assertEquals(1, outcome.status(), outcome.err());
     assertEquals(
@@ -51,7 +59,7 @@ class ReproduceScriptsTest {
 
   @Test
   void aFinishedRunIsAResultOfTheStudy() throws Exception {
-    stub("signsgd", "echo 'result: epoch=80 test-loss=0.7 test-acc=0.5000 dir=x'");
+    stubRuns(80);
     stub("plot", "echo figure");
     Outcome outcome = run("signsgd", "--only", "logreg", "--seeds", "2");
     assertEquals(0, outcome.status(), outcome.err());
@@ -60,7 +68,8 @@ class ReproduceScriptsTest {
 
   @Test
   void theStudySaysItsCostBeforeItsFirstRun() throws Exception {
-    stub("signsgd", "case $* in *--keep*) echo 'error: a real run' >&2; exit 1;; esac");
+    stub("signsgd", "true");
+    stub("sweep", "echo 'error: a real run' >&2; exit 1");
     Outcome outcome = run("signsgd", "--only", "logreg,mnist", "--seeds", "3");
     // 27 cells of logreg, and the 11 published ones of MNIST
     assertTrue(
@@ -71,11 +80,12 @@ class ReproduceScriptsTest {
   @Test
   void theComparisonShowsTheWorstAttack() throws Exception {
     stub(
-        "runner",
+        "sweep",
         """
-        case $* in *optimal-empire*) best=0.61 ;; *) best=0.9 ;; esac
-        echo "top1-X-acc:$best" >"$4"
-        echo 'result: step=5 top1-X-acc=0.5 loss=1'
+        echo rule,f,gamma,attack,best,final
+        echo trimmed-mean,2,0,sign-flip,0.9,0.5
+        echo trimmed-mean,2,0,optimal-empire,0.61,0.5
+        echo trimmed-mean,2,0,optimal-little,0.9,0.5
         """);
     Outcome outcome = run("comparison", "5", "--f", "2", "--gamma", "0", "--csv", "all.csv");
     assertEquals(0, outcome.status(), outcome.err());

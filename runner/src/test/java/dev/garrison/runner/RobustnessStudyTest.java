@@ -31,9 +31,18 @@ class RobustnessStudyTest {
         printf 'head\\nnone,1,0.9\\nzero,1,0.8\\n' >"$dir/redteam-attacks.csv"
         """);
     stub("plot", "echo figure");
+    stub(
+        "sweep",
+        """
+        grep -v ^broken "$2" | while IFS='\t' read -r name command; do
+          ./$command && echo "$name\tresult:"
+        done
+        ! grep -q ^broken "$2"
+        """);
     Files.copy(
         Path.of("../bin/studies/robustness"),
         Files.createDirectory(bin.resolve("studies")).resolve("robustness"));
+    Files.copy(Path.of("../bin/studies/study.sh"), bin.resolve("studies/study.sh"));
     Outcome outcome =
         Outcome.of(
             new ProcessBuilder("bash", "studies/robustness", "1", "--only", "decode,in-parts")
@@ -47,5 +56,12 @@ class RobustnessStudyTest {
           Runs.run(RunFiles.words(call.replaceFirst("--seeds .*", "--checkpoint-dir -")));
       assertEquals(0, trained.status(), trained.err());
     }
+    Outcome partial =
+        Outcome.of(
+            new ProcessBuilder("bash", "studies/robustness", "--only", "broken,median")
+                .directory(bin.toFile()));
+    assertEquals(1, partial.status(), partial.err());
+    assertTrue(partial.out().contains("| median | 90.0 |"), partial.out());
+    assertTrue(partial.out().contains("broken, worker momentum 0 failed"), partial.out());
   }
 }

@@ -5,15 +5,14 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.records.RunCurves;
 import dev.garrison.tools.internal.EarlierResults;
+import dev.garrison.tools.internal.RunRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -42,19 +41,14 @@ final class RunShelf {
   }
 
   private static RunCurves read(Path folder) {
-    Path eval = folder.resolve("eval");
-    Path metrics = folder.resolve("metrics.csv");
-    if (!Files.exists(eval) && !Files.exists(metrics)) {
-      throw new UserException(
-          "DIR: %s is not a run's folder: neither eval nor metrics.csv is in it".formatted(folder));
-    }
     try {
-      RunCurves run = RunCurves.read(metrics, Optional.of(eval));
-      if (Files.exists(metrics) && run.training().isEmpty()) {
-        LOG.warn(
-            "{}: no step in it that this version can read; its training loss is left out", metrics);
-      }
-      return run;
+      return new RunRecords(folder)
+          .curves()
+          .orElseThrow(
+              () ->
+                  new UserException(
+                      "DIR: %s is not a run's folder: neither eval nor metrics.csv is in it"
+                          .formatted(folder)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

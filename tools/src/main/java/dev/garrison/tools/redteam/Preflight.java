@@ -1,14 +1,22 @@
 package dev.garrison.tools.redteam;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.garrison.attacks.Attack;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
+import dev.garrison.tools.internal.batch.LineStream;
+import java.io.PrintStream;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Checks all runs before the first one starts. */
 final class Preflight {
@@ -26,9 +34,20 @@ final class Preflight {
    * Builds a run for each attack and closes it again, and trains with the first attack for a few
    * steps. The training also shows how much memory a run needs.
    *
+   * @param said receives what the runs write to standard error
    * @throws UserException with all problems, one per line
    */
-  void refuseWhatCannotRun() {
+  void refuseWhatCannotRun(Consumer<String> said) {
+    PrintStream err = System.err;
+    try (PrintStream captured = new PrintStream(new LineStream(said), true, UTF_8)) {
+      System.setErr(captured);
+      checkAttacks();
+    } finally {
+      System.setErr(err);
+    }
+  }
+
+  private void checkAttacks() {
     Set<String> problems = new LinkedHashSet<>();
     for (String attack : plan.attacks()) {
       if (stop.isAsked()) {
@@ -37,8 +56,7 @@ final class Preflight {
       try {
         build(attack);
         if (attack.equals(plan.attacks().get(0))) {
-          // Fails for a regression, which has no accuracy
-          TrialRun.run(registry, plan.rehearsal(), stop, plan.keys().get(0));
+          rehearse();
         }
       } catch (UserException e) {
         // The runner calls the option --attack
@@ -62,5 +80,28 @@ final class Preflight {
     }
     TrialKey key = new TrialKey(attack, plan.request().firstSeed());
     Training.prepare(registry, plan.config(key), stop, 0).close();
+  }
+
+  private void rehearse() {
+    RunConfig config = plan.rehearsal();
+    try (Training training = Training.prepare(registry, config, stop, 0)) {
+      if (training.run().evaluation().accuracy().isEmpty()) {
+        throw regression(config);
+      }
+    } catch (DivergedException e) {
+      if (!Experiment.create(registry, config.experiment(), config.numerics().seed())
+          .train()
+          .shape()
+          .isClassification()) {
+        throw regression(config).because(e);
+      }
+    }
+  }
+
+  private static UserException regression(RunConfig config) {
+    return UserException.option(
+        "experiment",
+        "a red team compares accuracies, and a regression has none, got \"%s\""
+            .formatted(config.experiment()));
   }
 }

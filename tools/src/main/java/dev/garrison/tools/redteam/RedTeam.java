@@ -29,7 +29,7 @@ public final class RedTeam {
   }
 
   /** Runs the whole program without ending the process; returns the exit status. */
-  static int run(StopSignal stop, String... words) {
+  public static int run(StopSignal stop, String... words) {
     return Program.run(
         () -> {
           Optional<RedTeamRequest> request = RedTeamRequest.parse(words);
@@ -39,7 +39,12 @@ public final class RedTeam {
           }
           try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.get().plugins());
               RedTeamRun campaign =
-                  new RedTeamRun(request.get(), registry, stop, ShellWords.join(List.of(words)))) {
+                  new RedTeamRun(
+                      request.get(),
+                      RedTeamOptions.engine(words),
+                      registry,
+                      stop,
+                      ShellWords.join(List.of(words)))) {
             return campaign.run();
           } catch (RunFailedException e) {
             System.err.print(e.details());

@@ -2,9 +2,11 @@ package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.tools.sweep.store.Engine;
 import java.util.List;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -109,6 +111,11 @@ final class RedTeamOptions {
     return all;
   }
 
+  /** Where a command line has its runs made. */
+  static Engine engine(String... words) {
+    return Engine.of(Arguments.parse(all(), words));
+  }
+
   static ImmutableSet<String> ownNames() {
     return own().getOptions().stream()
         .map(Option::getLongOpt)
@@ -139,7 +146,8 @@ final class RedTeamOptions {
         "processes",
         "K|auto",
         "parallel runs, each in a process of its own; 1 is one after the other in this"
-            + " process; default auto: as many as cores and free memory allow");
+            + " process; default auto: as many as cores and free memory allow; with --on, as for garrison sweep");
+    Engine.addOptions(own);
     own.one("report-dir", "DIR", "where tables, picture and page go; default redteam");
     own.flag(
         "overwrite",

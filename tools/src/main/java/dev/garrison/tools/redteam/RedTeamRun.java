@@ -1,27 +1,57 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.internal.batch.Batch;
+import dev.garrison.tools.internal.batch.BatchProgress;
+import dev.garrison.tools.sweep.store.Engine;
+import dev.garrison.tools.sweep.store.Manifest;
+import dev.garrison.tools.sweep.store.Manifests;
+import dev.garrison.tools.sweep.store.StoredRun;
+import dev.garrison.tools.sweep.store.SweepWorker;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** One red team, from its request to its report. One thread. */
-final class RedTeamRun implements AutoCloseable {
+final class RedTeamRun implements Batch.Listener, AutoCloseable {
+  /** The workers' folder within the report's, while runs are under way. */
+  private static final String STORE = ".runs";
+
+  private final Engine engine;
   private final PluginRegistry registry;
   private final StopSignal stop;
   private final PrintStream err = System.err;
-  private final Notices notices = new Notices(err::println);
+
   private final Plan plan;
   private final Verdict conclusion;
   private final KeptTrials kept;
-  private final TrialProgress tally;
+  private final List<Trial> trials;
+  private final List<TrialKey> open;
+
+  /** Each text is shown once: every run would repeat a warning about f, for example. */
+  private final Set<String> said = ConcurrentHashMap.newKeySet();
+
+  /** Ends the runs, at a signal or at the first failure. */
+  private final StopSignal end = new StopSignal();
+
+  private Optional<RuntimeException> failure = Optional.empty();
+  private BatchProgress progress;
 
   /**
    * @param registry closed by the caller
@@ -29,13 +59,21 @@ final class RedTeamRun implements AutoCloseable {
    * @param words the command line, for the report
    * @throws UserException if the report's folder is not available
    */
-  RedTeamRun(RedTeamRequest request, PluginRegistry registry, StopSignal stop, String words) {
+  RedTeamRun(
+      RedTeamRequest request,
+      Engine engine,
+      PluginRegistry registry,
+      StopSignal stop,
+      String words) {
     this.registry = registry;
     this.stop = stop;
     this.plan = Plan.of(request, registry);
     this.conclusion = new Verdict(plan, "bin/redteam " + words);
     this.kept = new KeptTrials(plan, registry);
-    this.tally = new TrialProgress(plan.keys().size(), kept.found(), System::nanoTime);
+    this.engine = engine;
+    this.trials = new ArrayList<>(kept.found());
+    Set<TrialKey> done = trials.stream().map(Trial::key).collect(Collectors.toSet());
+    this.open = plan.keys().stream().filter(key -> !done.contains(key)).toList();
   }
 
   /**
@@ -45,16 +83,21 @@ final class RedTeamRun implements AutoCloseable {
    * @throws UserException if a run's options are wrong
    * @throws RunFailedException if a run failed
    */
-  int run() {
-    if (tally.done() == tally.total()) {
-      err.printf("all %d runs are there already; --overwrite makes them again%n", tally.total());
-      return conclusion.draw(tally.trials(), err);
+  int run() throws IOException {
+    if (open.isEmpty()) {
+      err.printf(
+          "all %d runs are there already; --overwrite makes them again%n", plan.keys().size());
+      return conclusion.draw(trials, err);
     }
     // Find mistakes that do not depend on the attack first
     RunConfig config = plan.config(plan.keys().get(0));
-    CapturedErrors.during(
-        line -> notices.accept(new Notice("", line)),
-        new Preflight(registry, plan, stop)::refuseWhatCannotRun);
+    new Preflight(registry, plan, stop)
+        .refuseWhatCannotRun(
+            line -> {
+              if (said.add(line)) {
+                err.println(line);
+              }
+            });
     if (plan.leavesOutSlow()) {
       err.println(
           "slow is left out: without --step-timeout every step waits for everybody, and no number"
@@ -70,67 +113,104 @@ final class RedTeamRun implements AutoCloseable {
                           + dir));
       makeRuns(processes(config));
     }
-    return conclusion.draw(tally.trials(), err);
+    return conclusion.draw(trials, err);
   }
 
   private int processes(RunConfig config) {
-    int processes = Processes.count(plan.request(), config, open().size(), err::println);
+    int processes =
+        engine.isLocal()
+            ? Processes.count(plan.request(), config, open.size(), err::println)
+            : Math.min(open.size(), plan.request().processes().orElse(engine.usualProcesses()));
     if (plan.request().progress()) {
       err.printf(
           "attacks: %d, seeds: %d, runs: %d, processes: %d%n",
-          plan.attacks().size(), plan.seeds().size(), tally.total(), processes);
-      if (tally.done() > 0) {
-        err.printf("%d runs are there already; resuming with the others%n", tally.done());
+          plan.attacks().size(), plan.seeds().size(), plan.keys().size(), processes);
+      if (trials.size() > 0) {
+        err.printf("%d runs are there already; resuming with the others%n", trials.size());
       }
     }
     return processes;
   }
 
-  private List<TrialKey> open() {
-    Set<TrialKey> done = new HashSet<>();
-    kept.found().forEach(trial -> done.add(trial.key()));
-    return plan.keys().stream().filter(key -> !done.contains(key)).toList();
+  private void makeRuns(int processes) throws IOException {
+    Path store = plan.request().reportDir().resolve(STORE);
+    delete(store);
+    stop.whenAsked(end::ask);
+    progress = new BatchProgress(plan.keys().size(), trials.size(), plan.request().progress());
+    Batch batch = Batch.of(store, manifests(), progress, this);
+    if (engine.isLocal() && processes == 1) {
+      batch.makeHere(SweepWorker::new, end);
+    } else {
+      batch.makeOn(engine, TrialProcess.class, processes, !engine.isLocal(), end);
+    }
+    if (end.isAsked() || trials.size() == plan.keys().size()) {
+      delete(store);
+    } else {
+      failure =
+          Optional.of(
+              new RunFailedException("the processes did not make all runs; see " + store, ""));
+    }
+    if (failure.isPresent()) {
+      reportWhatThereIs(failure.get());
+      throw failure.get();
+    }
   }
 
-  private void makeRuns(int processes) {
-    List<TrialMaker> makers = new ArrayList<>();
-    try (Display display = display()) {
-      notices.to(display::line);
-      try {
-        hire(makers, processes);
-        new TrialPool(makers, open(), stop, kept, tally, display).work();
-      } finally {
-        makers.forEach(TrialMaker::close);
-        notices.to(err::println);
+  private static void delete(Path store) throws IOException {
+    if (Files.exists(store)) {
+      MoreFiles.deleteRecursively(store, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+
+  /** Only other machines can have other code or data, and hashing them takes a second or more. */
+  private List<Manifest> manifests() {
+    if (engine.isLocal()) {
+      return open.stream().map(plan::options).map(Manifest::unchecked).toList();
+    }
+    try (Manifests manifests = new Manifests(plan.request().shared())) {
+      return open.stream().map(key -> manifests.of(plan.options(key), plan.config(key))).toList();
+    }
+  }
+
+  @Override
+  public String name(int index) {
+    return open.get(index).toString();
+  }
+
+  @Override
+  public void printed(int index, String line) {
+    if (said.add(line)) {
+      progress.println(name(index) + ": " + line);
+    }
+  }
+
+  @Override
+  public String ended(int index, StoredRun run) throws IOException {
+    if (!run.isDone()) {
+      if (!end.isAsked()) {
+        String reason = name(index) + ": " + run.failure().orElseThrow();
+        Optional<String> trace = run.trace();
+        failure =
+            Optional.of(
+                trace.isPresent()
+                    ? new RunFailedException(reason, trace.get())
+                    : new UserException(reason));
+        end.ask();
       }
-    } catch (RuntimeException e) {
-      reportWhatThereIs(e);
-      throw e;
+      return "failed";
     }
-  }
-
-  private void hire(List<TrialMaker> makers, int processes) {
-    if (processes == 1) {
-      makers.add(new InProcessTrials(registry, plan, stop, notices));
-      return;
-    }
-    int cores = Math.max(1, Runtime.getRuntime().availableProcessors() / processes);
-    for (int i = 0; i < processes; i++) {
-      makers.add(new ProcessTrials(plan, cores, notices));
-    }
-  }
-
-  private Display display() {
-    if (!plan.request().progress()) {
-      return Display.quiet(err);
-    }
-    int width = Terminal.width(0);
-    return width > 0 ? new BarDisplay(err, tally, width) : new LineDisplay(err, tally);
+    Trial trial = Trial.of(open.get(index), run.result());
+    kept.add(trial);
+    trials.add(trial);
+    Trial worst = Collections.min(trials, Comparator.comparingDouble(Trial::last));
+    progress.remark(
+        String.format(Locale.ROOT, "worst %.4f %s", worst.last(), worst.key().attack()));
+    return trial.outcome();
   }
 
   private void reportWhatThereIs(RuntimeException failure) {
     try {
-      conclusion.draw(tally.trials(), err);
+      conclusion.draw(trials, err);
     } catch (UncheckedIOException e) {
       failure.addSuppressed(e);
     }

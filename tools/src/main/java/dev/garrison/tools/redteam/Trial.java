@@ -1,5 +1,10 @@
 package dev.garrison.tools.redteam;
 
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.tools.sweep.store.StoredRun;
+import java.util.Locale;
+import java.util.Map;
+
 /**
  * A completed run.
  *
@@ -11,4 +16,23 @@ package dev.garrison.tools.redteam;
  * @param seconds time to train and evaluate
  */
 record Trial(
-    TrialKey key, double last, double best, boolean diverged, long skipped, double seconds) {}
+    TrialKey key, double last, double best, boolean diverged, long skipped, double seconds) {
+  /** What a red team keeps of a run's scores. */
+  static Trial of(TrialKey key, StoredRun.Result result) {
+    Map<String, Double> scores = result.scores();
+    double last = result.diverged() ? 0 : scores.get(EvaluationLine.ACCURACY);
+    return new Trial(
+        key,
+        last,
+        scores.getOrDefault(StoredRun.Result.BEST, last),
+        result.diverged(),
+        scores.getOrDefault(StoredRun.Result.SKIPPED, 0.0).longValue(),
+        result.seconds());
+  }
+
+  /** The result and the time, for a line of progress. */
+  String outcome() {
+    return (diverged ? "diverged" : String.format(Locale.ROOT, "%.4f", last))
+        + String.format(Locale.ROOT, "  %.1f s", seconds);
+  }
+}

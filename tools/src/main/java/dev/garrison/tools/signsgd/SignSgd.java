@@ -27,7 +27,7 @@ public final class SignSgd {
   }
 
   /** Runs the whole program without ending the process; returns the exit status. */
-  static int run(StopSignal stop, String... words) {
+  public static int run(StopSignal stop, String... words) {
     return Program.run(
         () -> {
           Optional<SignSgdRequest> request = SignSgdRequest.parse(words);

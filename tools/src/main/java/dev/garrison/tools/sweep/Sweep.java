@@ -18,7 +18,6 @@ import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.results.SqlIndex;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
-import dev.garrison.tools.sweep.store.SweepWorker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +44,16 @@ public final class Sweep {
     return Program.<InterruptedException>run(() -> perform(stop, words));
   }
 
-  private static int perform(StopSignal stop, String... words)
-      throws IOException, InterruptedException {
-    String verb = words.length > 0 && words[0].matches("query|work") ? words[0] : "";
+  private static int perform(StopSignal stop, String... words) throws IOException {
+    String verb = words.length > 0 && words[0].matches("query|work|batch") ? words[0] : "";
     Arguments arguments =
         Arguments.parse(
-            verb.isEmpty()
-                ? SweepOptions.run()
-                : verb.equals("query") ? SweepOptions.query() : SweepOptions.work(),
+            switch (verb) {
+              case "query" -> SweepOptions.query();
+              case "work" -> SweepOptions.work();
+              case "batch" -> SweepOptions.batch();
+              default -> SweepOptions.run();
+            },
             List.of("GRID"),
             Arrays.copyOfRange(words, verb.isEmpty() ? 0 : 1, words.length));
     if (arguments.has("help")) {
@@ -70,7 +71,10 @@ public final class Sweep {
         if (arguments.has("end-with-stdin")) {
           EndOfInput.watch(stop::ask);
         }
-        new SweepWorker(stop).work(file, arguments.integer("limit", Integer.MAX_VALUE, 1));
+        CommandBatch.worker(stop).work(file, arguments.integer("limit", Integer.MAX_VALUE, 1));
+      }
+      case "batch" -> {
+        return new CommandBatch(file).run(arguments, stop);
       }
       default -> {
         try (SweepRun sweep =

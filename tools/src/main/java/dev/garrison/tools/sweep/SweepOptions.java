@@ -7,13 +7,14 @@ import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.results.Query;
+import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.apache.commons.cli.Options;
 
-/** The options of {@code bin/sweep} and its two further commands. */
+/** The options of {@code bin/sweep} and its further commands. */
 final class SweepOptions {
   private SweepOptions() {}
 
@@ -26,6 +27,13 @@ final class SweepOptions {
   static Options query() {
     OptionSet set = shared();
     addQuery(set);
+    return set.options();
+  }
+
+  static Options batch() {
+    OptionSet set = OptionSet.withHelp();
+    set.one("processes", "K", "commands at once");
+    Engine.addOptions(set);
     return set.options();
   }
 
@@ -68,9 +76,7 @@ final class SweepOptions {
         "processes",
         "K",
         "runs at once: here (default: as cores and memory allow), on each host (1), or in Slurm's array (20)");
-    set.one(
-        "on", "WHERE", "local, ssh:HOST,HOST, slurm or spark; the machines share a file system");
-    set.one("submit", "COMMAND", "ssh, sbatch or spark-submit with options of your own");
+    Engine.addOptions(set);
     set.one("serve", "HOST:PORT", "show the report at a local address while the sweep runs");
   }
 

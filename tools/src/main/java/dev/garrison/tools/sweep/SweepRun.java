@@ -21,6 +21,8 @@ import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.EarlierResults;
+import dev.garrison.tools.internal.batch.Batch;
+import dev.garrison.tools.internal.batch.BatchProgress;
 import dev.garrison.tools.redteam.Processes;
 import dev.garrison.tools.sweep.grid.Grid;
 import dev.garrison.tools.sweep.grid.Setting;
@@ -37,7 +39,6 @@ import dev.garrison.tools.sweep.store.Manifests;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.Stage;
 import dev.garrison.tools.sweep.store.StoredRun;
-import dev.garrison.tools.sweep.store.Supervisor;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -56,7 +57,7 @@ import java.util.stream.Stream;
  * One thread.
  */
 final class SweepRun implements AutoCloseable {
-  private static final int ARRAY_TASKS = 20;
+
   private final Arguments arguments;
   private final String command;
   private final StopSignal stop;
@@ -140,7 +141,7 @@ final class SweepRun implements AutoCloseable {
   }
 
   /** Returns the exit status. */
-  int run() throws IOException, InterruptedException {
+  int run() throws IOException {
     Stage tuning = GridLines.locating(file, this::tuningStage);
     Stage last = GridLines.locating(file, () -> finalStage(tuning));
     boolean tuned = tuning.missing().isEmpty();
@@ -150,6 +151,9 @@ final class SweepRun implements AutoCloseable {
     SweepFile planned = sweep(Iterables.concat(tuning.entries(), last.entries()));
     // A mistake in a table shows now, and not after hours
     for (OptionValues table : tables) {
+      if (manifests.areRegressions()) {
+        Query.refuseAccuracies(table);
+      }
       new Query(planned, store, table);
     }
     describe(tuning, last, tuned);
@@ -212,7 +216,8 @@ final class SweepRun implements AutoCloseable {
 
   /** Seed by seed, so that an interrupted sweep has something of every cell. */
   private Stage finalStage(Stage tuning) {
-    Tuning choices = new Tuning(tuning.entries(), store);
+    Tuning choices =
+        new Tuning(tuning.entries(), store, tables.stream().allMatch(Query::reportsBestStep));
     Stage stage = new Stage(manifests, store, false);
     for (long seed : seeds) {
       cells.stream()
@@ -262,7 +267,7 @@ final class SweepRun implements AutoCloseable {
   }
 
   /** Returns whether all runs of the stage are done. */
-  private boolean make(Stage stage) throws IOException, InterruptedException {
+  private boolean make(Stage stage) throws IOException {
     if (stage.entries().isEmpty()) {
       return true;
     }
@@ -271,13 +276,11 @@ final class SweepRun implements AutoCloseable {
     store.alone(() -> ordered.write(folder));
     List<Manifest> missing = stage.missing();
     if (!missing.isEmpty()) {
-      try (Supervisor supervisor =
-          new Supervisor(
-              engine.commands(
-                  Sweep.class, list, Math.min(missing.size(), processes(missing)), missing.size()),
-              stage.runs())) {
-        supervisor.run(stop);
-      }
+      int processes = processes(missing);
+      int all = stage.runs().size();
+      BatchProgress progress = new BatchProgress(all, all - missing.size(), true);
+      new Batch(list, progress, new Batch.Listener() {})
+          .makeOn(engine, Sweep.class, processes, true, stop);
     }
     ListMultimap<String, Path> failed = LinkedListMultimap.create();
     for (StoredRun run : stage.runs()) {
@@ -293,7 +296,7 @@ final class SweepRun implements AutoCloseable {
 
   private int processes(List<Manifest> runs) throws IOException {
     if (arguments.has("processes") || !engine.isLocal()) {
-      return arguments.integer("processes", engine.kind().equals("slurm") ? ARRAY_TASKS : 1, 1);
+      return arguments.integer("processes", engine.usualProcesses(), 1);
     }
     if (runs.size() == 1
         || runs.stream().anyMatch(run -> run.settings().get("gpu").getAsBoolean())) {

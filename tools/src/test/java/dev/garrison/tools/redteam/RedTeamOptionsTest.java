@@ -32,6 +32,8 @@ class RedTeamOptionsTest {
                 --nb-real-byz-workers 1
                 --processes 2
                 --report-dir elsewhere
+                --on slurm
+                --submit mine | --on slurm
                 --overwrite
                 --init-from trained
                 --transport mine
@@ -106,7 +108,7 @@ class RedTeamOptionsTest {
             request -> {
               RunConfig.of(
                   request.shared().with("checkpoint-dir", "-").with("max-step", request.steps()));
-              return request.toString();
+              return request + " " + RedTeamOptions.engine(words);
             })
         .orElse("help");
   }

@@ -6,10 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
+import dev.garrison.core.ShellWords;
 import dev.garrison.runner.OwnAttack;
+import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.NeedsFonts;
+import dev.garrison.testing.Outcome;
+import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.Printed;
+import dev.garrison.tools.sweep.Sweep;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -354,5 +360,48 @@ class RedTeamTest {
     assertTrue(printed().startsWith("usage: garrison redteam "), printed());
     assertEquals(2, RedTeam.run(stop, "--sedes", "3"));
     assertEquals("error: unknown option --sedes; did you mean --seeds?\n", said());
+  }
+
+  @Test
+  void aLineIsShownOnceWithTheRunThatPrintedItFirst() throws IOException {
+    String own = " --plugins " + OwnAttack.compile(folder);
+    PrintStream real = System.err;
+    assertEquals(
+        0,
+        run("--aggregator median --attacks zero,own,does:print --seeds 2 --processes 1" + own),
+        said());
+    assertEquals(
+        List.of("own,does:print, seed 1: garrison-reply {"),
+        said().lines().filter(line -> line.endsWith(": garrison-reply {")).toList());
+    assertEquals(real, System.err);
+    assertFalse(Files.exists(report(".runs")));
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("long")
+  void anotherMachineFindsWhatThisOneFinds() throws Exception {
+    String team = "--aggregator median --attacks none,little --max-step 20 --processes 1";
+    assertEquals(0, run(team), said());
+    List<String> here = results();
+    Path sweep = folder.resolve("bin/sweep");
+    DurableFiles.write(
+        sweep,
+        "#!/bin/sh\nexec " + ShellWords.join(OwnJvm.brief(Sweep.class).command()) + " \"$@\"\n");
+    assertTrue(sweep.toFile().setExecutable(true));
+    List<String> words = new ArrayList<>(Splitter.on(' ').splitToList(DEFENCE + team));
+    // Stands in for ssh: drops the host's name, and runs the command here
+    words.addAll(
+        List.of(
+            "--on=ssh:localhost",
+            "--submit=sh -c 'eval \"$1\"'",
+            "--overwrite",
+            "--report-dir=" + report("")));
+    Outcome outcome =
+        Outcome.of(
+            OwnJvm.with(
+                List.of("-Dgarrison.home=" + folder), RedTeam.class, words.toArray(String[]::new)));
+    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(here, results());
   }
 }

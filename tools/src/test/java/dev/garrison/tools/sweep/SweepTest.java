@@ -283,4 +283,14 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
     String plan = sweep(0, words(grid, "--plan")).out();
     assertTrue(plan.startsWith("2 tuning runs\n"), plan);
   }
+
+  @Test
+  void aTableOfARegressionsAccuracyIsRefusedBeforeTheRuns() throws IOException {
+    String[] words = words("");
+    Files.writeString(
+        Path.of(words[0]),
+        "{experiment: linreg, aggregator: average, 'nb-workers': 3, tables: '--metric best'}");
+    assertTrue(sweep(2, words).err().contains("a regression has no accuracy"));
+    assertEquals(1, MoreFiles.listFiles(folder).size());
+  }
 }

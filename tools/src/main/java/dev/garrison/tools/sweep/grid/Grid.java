@@ -1,5 +1,6 @@
 package dev.garrison.tools.sweep.grid;
 
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -10,12 +11,14 @@ import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * What a sweep is to run. Immutable.
@@ -102,12 +105,23 @@ public record Grid(
     }
     return new Grid(
         title,
-        notes,
+        Stream.concat(notes.stream(), participationNote(Iterables.concat(cells, candidates)))
+            .toList(),
         List.copyOf(cells),
         seeds,
         candidates,
         tuningSeeds,
         tables.isEmpty() ? List.of("") : tables);
+  }
+
+  private static Stream<String> participationNote(Iterable<Setting> cells) {
+    Set<String> values = new HashSet<>();
+    cells.forEach(cell -> values.add(cell.get(Setting.PARTICIPATION)));
+    values.remove("");
+    return values.contains("1") || Setting.mixesSharesAndCounts(Setting.PARTICIPATION, values)
+        ? Stream.of(
+            "participation: an integer counts workers and a decimal is a share, so 1 is one worker and 1.0 is all")
+        : Stream.empty();
   }
 
   /** Refuses an unknown option here, where its line is known. */

@@ -43,6 +43,9 @@ public record Setting(Map<String, String> values) {
   /** The key of a cell that has only so many of the grid's seeds. */
   public static final String SEEDS = "seeds";
 
+  /** The option for which 1 is one worker, and 1.0 is all. */
+  static final String PARTICIPATION = "participation";
+
   private static final ImmutableSet<String> OWN_KEYS =
       ImmutableSet.of(PUBLISHED, SEEDS, VALIDATION, "label");
   private static final Options RUNNER = CommandLineOptions.all();
@@ -88,7 +91,7 @@ public record Setting(Map<String, String> values) {
 
   /**
    * Whether all of a pattern's values are here. A name matches a plugin with any arguments, and 1
-   * matches 1.0.
+   * matches 1.0 unless one is a count and the other a share.
    */
   public boolean matches(Setting pattern) {
     return pattern.values.entrySet().stream()
@@ -97,8 +100,16 @@ public record Setting(Map<String, String> values) {
               String value = get(wanted.getKey());
               Double number = Doubles.tryParse(value);
               return (value + ",").startsWith(wanted.getValue() + ",")
-                  || (number != null && number.equals(Doubles.tryParse(wanted.getValue())));
+                  || (number != null
+                      && number.equals(Doubles.tryParse(wanted.getValue()))
+                      && !mixesSharesAndCounts(wanted.getKey(), List.of(value, wanted.getValue())));
             });
+  }
+
+  /** Whether some of a key's values are numbers of workers, and others shares of them. */
+  public static boolean mixesSharesAndCounts(String key, Collection<String> values) {
+    return key.equals(PARTICIPATION)
+        && values.stream().map(value -> Ints.tryParse(value) == null).distinct().count() > 1;
   }
 
   /**

@@ -41,7 +41,8 @@ record Answer(
     }
   }
 
-  static Answer of(List<Cell> cells, List<String> axes, Score score, boolean bootstrap) {
+  static Answer of(
+      List<Cell> cells, List<String> axes, Score score, boolean bootstrap, boolean atBestStep) {
     Comparator<Cell> order = (one, other) -> 0;
     for (String axis : axes) {
       List<String> values =
@@ -56,7 +57,7 @@ record Answer(
         List.of(),
         cells.stream()
             .sorted(order)
-            .map(cell -> new Line(cell, score.of(cell), cell.validation()))
+            .map(cell -> new Line(cell, score.of(cell), cell.validation(atBestStep)))
             .toList());
   }
 

@@ -77,12 +77,16 @@ record Cell(List<SweepFile.Entry> entries, SortedMap<Long, FinishedRun> runs) {
     return has(metric) ? best : -1;
   }
 
-  /** How good the cell gets on its validation examples: greater is better. NaN without any. */
-  double validation() {
+  /**
+   * How good the cell is on its validation examples: greater is better. NaN without any.
+   *
+   * @param atBestStep whether its best step counts, or its last
+   */
+  double validation(boolean atBestStep) {
     String metric =
         EvaluationLine.VALIDATION
             + (has(EvaluationLine.ACCURACY) ? EvaluationLine.ACCURACY : EvaluationLine.LOSS);
-    return merit(bestStep(metric), metric);
+    return merit(atBestStep ? bestStep(metric) : Long.MAX_VALUE, metric);
   }
 
   private double merit(long step, String metric) {

@@ -121,7 +121,9 @@ final class Charts {
 
   static boolean isNumeric(Answer answer, String axis) {
     List<Double> numbers = answer.values(axis).stream().map(Doubles::tryParse).distinct().toList();
-    return numbers.size() > 1 && !numbers.contains(null);
+    return numbers.size() > 1
+        && !numbers.contains(null)
+        && !Setting.mixesSharesAndCounts(axis, answer.values(axis));
   }
 
   /**
@@ -129,7 +131,9 @@ final class Charts {
    * setting of the others.
    */
   static Chart curves(Answer answer, String axis) {
-    boolean share = answer.score().share();
+    boolean share =
+        answer.score().share()
+            && answer.lines().stream().anyMatch(line -> line.cell().has(EvaluationLine.ACCURACY));
     String metric = share ? EvaluationLine.ACCURACY : EvaluationLine.LOSS;
     String title = share ? "Test accuracy" : "Test loss";
     Map<Setting, YIntervalSeriesCollection> panels = new LinkedHashMap<>();

@@ -4,11 +4,9 @@ import com.google.common.math.Quantiles;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.garrison.runner.internal.SavedRun;
-import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
-import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.tools.internal.RunRecords;
 import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -35,20 +32,8 @@ record FinishedRun(
   static FinishedRun read(StoredRun run) {
     try {
       StoredRun.Result result = run.result();
-      NavigableMap<Long, Map<String, Double>> evaluations = new TreeMap<>();
-      long delta =
-          SavedRun.read(run.folder())
-              .get(
-                  json ->
-                      json.getAsJsonObject("run")
-                          .getAsJsonObject("evaluation")
-                          .get("delta")
-                          .getAsLong());
-      for (EvaluationLine line : EvaluationFile.read(run.folder().resolve("eval"))) {
-        if (delta <= 0 || line.step() % delta == 0 || line.step() == result.step()) {
-          evaluations.put(line.step(), line.metrics());
-        }
-      }
+      NavigableMap<Long, Map<String, Double>> evaluations =
+          new RunRecords(run.folder()).evaluations(result.step());
       evaluations.putIfAbsent(result.step(), result.scores());
       return new FinishedRun(run, result, evaluations);
     } catch (IOException e) {
@@ -62,10 +47,16 @@ record FinishedRun(
    */
   double at(long step, String metric) {
     if (result.diverged() && step >= result.step()) {
-      return metric.endsWith(EvaluationLine.LOSS) ? Double.POSITIVE_INFINITY : 0;
+      return metric.endsWith(EvaluationLine.LOSS)
+          ? Double.POSITIVE_INFINITY
+          : isRegression() ? Double.NaN : 0;
     }
     Map.Entry<Long, Map<String, Double>> latest = evaluations.floorEntry(step);
     return latest == null ? Double.NaN : latest.getValue().getOrDefault(metric, Double.NaN);
+  }
+
+  boolean isRegression() {
+    return !has(EvaluationLine.ACCURACY) && has(EvaluationLine.LOSS);
   }
 
   boolean has(String metric) {
@@ -78,12 +69,12 @@ record FinishedRun(
         .filter(step -> at(step, EvaluationLine.ACCURACY) >= accuracy)
         .mapToDouble(Long::doubleValue)
         .findFirst()
-        .orElse(Double.POSITIVE_INFINITY);
+        .orElse(isRegression() ? Double.NaN : Double.POSITIVE_INFINITY);
   }
 
   /** The megabytes of all proposals up to a step. */
   double sent(double step) {
-    return Double.isInfinite(step)
+    return !Double.isFinite(step)
         ? step
         : ofSteps(row -> row.step() <= step ? row.proposals() : 0).sum()
             * result.proposalBytes()
@@ -118,14 +109,7 @@ record FinishedRun(
   }
 
   DoubleStream ofSteps(ToDoubleFunction<StepMetrics> value) {
-    DoubleStream.Builder values = DoubleStream.builder();
-    try {
-      MetricsFile.read(
-          stored.folder().resolve("metrics.csv"), row -> values.add(value.applyAsDouble(row)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return values.build();
+    return new RunRecords(stored.folder()).ofSteps(value);
   }
 
   /**

@@ -85,7 +85,8 @@ public final class Query {
                         cells.stream().map(cell -> cell.setting().get(key)).distinct().count() > 1)
                 .toList(),
             score(),
-            options.has("bootstrap"));
+            options.has("bootstrap"),
+            reportsBestStep(options));
     for (String axis : options.all("worst")) {
       all = all.worst(reducible("worst", axis, all));
     }
@@ -102,15 +103,30 @@ public final class Query {
     }
   }
 
+  /** Whether a query is about each cell's best step, so that choices among cells must be too. */
+  public static boolean reportsBestStep(OptionValues options) {
+    return options.text("metric").orElse("").matches("best|validated|validation");
+  }
+
+  /** Refuses a query about accuracies, for runs that are regressions. */
+  public static void refuseAccuracies(OptionValues options) {
+    String name = options.text("metric").orElse("");
+    if (name.matches("last|best|validated|validation|nodes|(steps|mb)-to:.*")) {
+      throw UserException.option(
+          "metric", name, "a regression has no accuracy; use loss or train-loss");
+    }
+  }
+
   private Score score() {
-    boolean any = cells.stream().anyMatch(cell -> cell.has(EvaluationLine.LOSS));
-    String name =
-        options
-            .text("metric")
-            .orElse(
-                any && cells.stream().noneMatch(cell -> cell.has(EvaluationLine.ACCURACY))
-                    ? "loss"
-                    : "last");
+    boolean regression =
+        cells.stream().anyMatch(cell -> cell.has(EvaluationLine.LOSS))
+            && cells.stream().noneMatch(cell -> cell.has(EvaluationLine.ACCURACY));
+    // In a grid with both kinds of task, the classifications may just not be done yet
+    if (regression
+        && cells.stream().noneMatch(cell -> cell.isPossible() && cell.runs().isEmpty())) {
+      refuseAccuracies(options);
+    }
+    String name = options.text("metric").orElse(regression ? "loss" : "last");
     if ((name.startsWith("validat") || options.has("select"))
         && cells.stream()
             .map(cell -> cell.entries().get(0))

@@ -1,5 +1,8 @@
 package dev.garrison.tools.sweep.results;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import dev.garrison.tools.sweep.grid.Setting;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
@@ -11,20 +14,23 @@ import java.util.Map;
 
 /** Chooses among the candidates of a sweep's first stage. It never looks at the test examples. */
 public final class Tuning {
-  private final Map<Setting, Map<Setting, Double>> worst = new HashMap<>();
+  /** By defence and candidate, a score for each attack: the worst first. */
+  private final Map<Setting, Map<Setting, Multiset<Double>>> merits = new HashMap<>();
 
-  /** Reads the stage's runs. */
+  /** Reads the stage's runs, and scores their final models. */
   public Tuning(List<SweepFile.Entry> entries, RunStore store) {
+    this(entries, store, false);
+  }
+
+  /** With {@code atBestStep}, scores each candidate's best step, for tables that report that. */
+  public Tuning(List<SweepFile.Entry> entries, RunStore store, boolean atBestStep) {
     for (Cell cell : Cell.of(entries.stream(), store)) {
-      double merit = cell.validation();
-      worst
+      double merit = cell.validation(atBestStep);
+      double least = cell.isPossible() ? -Double.MAX_VALUE : Double.NEGATIVE_INFINITY;
+      merits
           .computeIfAbsent(defence(cell.entries().get(0).cell()), first -> new LinkedHashMap<>())
-          .merge(
-              cell.tuned(),
-              Double.isNaN(merit)
-                  ? cell.isPossible() ? -Double.MAX_VALUE : Double.NEGATIVE_INFINITY
-                  : merit,
-              Math::min);
+          .computeIfAbsent(cell.tuned(), first -> TreeMultiset.create())
+          .add(Double.isFinite(merit) ? merit : least);
     }
   }
 
@@ -38,9 +44,15 @@ public final class Tuning {
         .without(Setting.PUBLISHED);
   }
 
-  /** The candidate with the best validation score under its worst attack. Ties: the first. */
+  /**
+   * The candidate with the best validation score under its worst attack. Ties go to the next worst
+   * attack, and in the end to the first candidate.
+   */
   public Setting choice(Setting cell) {
-    return Collections.max(worst.get(defence(cell)).entrySet(), Map.Entry.comparingByValue())
+    return Collections.max(
+            merits.get(defence(cell)).entrySet(),
+            Map.Entry.comparingByValue(
+                Comparators.<Double, Double>lexicographical(Double::compare)))
         .getKey();
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.internal.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,18 @@ public record Engine(String kind, List<String> hosts, String submit) {
   private static final String ARRAY =
       "set -o pipefail; trap '' INT HUP; exec 3<&0; %s | { IFS=';' read -r job _ || exit; { read -r _ <&3; scancel \"$job\"; } & cat; kill $! 2>/dev/null; :; }";
 
+  private static final int ARRAY_TASKS = 20;
+
+  /** What Slurm's default MaxArraySize allows. */
+  private static final int MOST_ARRAY_TASKS = 1000;
+
+  /** Adds {@code --on} and {@code --submit}. */
+  public static void addOptions(OptionSet set) {
+    set.one(
+        "on", "WHERE", "local, ssh:HOST,HOST, slurm or spark; the machines share a file system");
+    set.one("submit", "COMMAND", "ssh, sbatch or spark-submit with options of your own");
+  }
+
   /** Reads {@code --on} and {@code --submit}. */
   public static Engine of(OptionValues options) {
     String on = options.text("on").orElse("local");
@@ -61,6 +74,11 @@ public record Engine(String kind, List<String> hosts, String submit) {
   /** Whether the runs are made on this machine. */
   public boolean isLocal() {
     return kind.equals("local");
+  }
+
+  /** The default number of processes where cores and memory are unknown. */
+  public int usualProcesses() {
+    return kind.equals("slurm") ? ARRAY_TASKS : 1;
   }
 
   /**
@@ -107,7 +125,7 @@ public record Engine(String kind, List<String> hosts, String submit) {
                           "--wait",
                           "--parsable",
                           "--job-name=garrison-sweep",
-                          "--array=1-" + processes,
+                          "--array=1-" + arrayTasks(processes),
                           "--signal=B:USR1@60",
                           "--output=" + list.resolveSibling("slurm-%A_%a.out"),
                           "--wrap=" + work)));
@@ -122,6 +140,15 @@ public record Engine(String kind, List<String> hosts, String submit) {
                           work + " --limit 1 --end-with-stdin"));
         };
     return scripts.map(script -> List.of("bash", "-c", script)).toList();
+  }
+
+  static int arrayTasks(int processes) {
+    if (processes > MOST_ARRAY_TASKS) {
+      System.err.printf(
+          "warn: --processes: using %d, the most that Slurm allows in an array by default%n",
+          MOST_ARRAY_TASKS);
+    }
+    return Math.min(processes, MOST_ARRAY_TASKS);
   }
 
   private String call(String... words) {

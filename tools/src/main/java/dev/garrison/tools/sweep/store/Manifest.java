@@ -27,6 +27,19 @@ public record Manifest(
   /** In a plan, the ingredient for data that is not on this machine yet. */
   static final String NOT_DOWNLOADED = "not downloaded";
 
+  /** The only option of a run that is a command of another program. */
+  static final String COMMAND = "command";
+
+  /** A run whose worker does not check that it has the planner's code and data. */
+  public static Manifest unchecked(OptionValues options) {
+    return new Manifest(options.toJson(), options.toJson(), Map.of(), "");
+  }
+
+  /** A command of a program that keeps its own results. */
+  public static Manifest ofCommand(List<String> words) {
+    return unchecked(OptionValues.none().with(COMMAND, words));
+  }
+
   /** The name of its folder. Runs that differ only in their ingredients share the first half. */
   public String key() {
     return hash(settings) + "-" + hash(new TreeMap<>(ingredients));

@@ -101,6 +101,11 @@ public final class Manifests implements AutoCloseable {
     return List.copyOf(absentData.values());
   }
 
+  /** Whether all runs so far are regressions, and so have no accuracy. */
+  public boolean areRegressions() {
+    return sources.values().stream().noneMatch(source -> source.shape().isClassification());
+  }
+
   PluginRegistry registry() {
     return registry;
   }
@@ -190,7 +195,7 @@ public final class Manifests implements AutoCloseable {
    *
    * @throws UserException for a mistake
    */
-  Manifest of(OptionValues options, RunConfig config) {
+  public Manifest of(OptionValues options, RunConfig config) {
     Source source = source(config);
     Seed seed = config.numerics().seed();
     Bindings bindings =

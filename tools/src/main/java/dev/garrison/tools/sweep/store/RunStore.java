@@ -54,7 +54,7 @@ public record RunStore(Path folder) {
   }
 
   /** Asks for runs; returns the file that lists them for a {@link SweepWorker}. */
-  Path order(Map<String, Manifest> runs) throws IOException {
+  public Path order(Map<String, Manifest> runs) throws IOException {
     Path list = folder.resolve("list-" + Manifest.hash(runs.keySet()));
     alone(
         () -> {
@@ -64,6 +64,12 @@ public record RunStore(Path folder) {
           DurableFiles.write(list, String.join("\n", runs.keySet()));
         });
     return list;
+  }
+
+  /** The runs of a list that {@link #order} wrote. */
+  public static List<StoredRun> listed(Path list) throws IOException {
+    RunStore store = new RunStore(list.toAbsolutePath().getParent());
+    return Files.readAllLines(list).stream().map(store::run).toList();
   }
 
   /** The finished runs by the first half of their keys. */

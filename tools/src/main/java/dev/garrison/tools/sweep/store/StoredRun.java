@@ -1,5 +1,6 @@
 package dev.garrison.tools.sweep.store;
 
+import com.google.common.io.MoreFiles;
 import com.google.gson.JsonObject;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
@@ -8,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,6 +24,10 @@ public record StoredRun(Path folder) {
   /** What the run printed. */
   public static final String LOG = "log.txt";
 
+  /** Begins the first line of each attempt in the log. */
+  public static final String ATTEMPT = "info: attempt of ";
+
+  private static final String TRACE = "trace.txt";
   private static final String MANIFEST = "manifest.json";
   private static final String RESULT = "result.json";
   private static final String FAILURE = "failure.txt";
@@ -39,7 +46,22 @@ public record StoredRun(Path folder) {
       Map<String, Double> scores,
       double seconds,
       long proposalBytes,
-      JsonObject machine) {}
+      JsonObject machine) {
+    /** A score of runs without files: the greatest accuracy of all evaluations. */
+    public static final String BEST = "best-accuracy";
+
+    /** A score of runs without files: the number of steps without an update. */
+    public static final String SKIPPED = "skipped";
+
+    /** The only score of a command: its exit status. */
+    public static final String STATUS = "status";
+
+    /** The result of a run without files, or of a command, that began at a {@code nanoTime}. */
+    static Result since(long start, long step, Map<String, Double> scores) {
+      return new Result(
+          step, scores.isEmpty(), scores, (System.nanoTime() - start) / 1e9, 0, new JsonObject());
+    }
+  }
 
   /** Whether it has a result. */
   public boolean isDone() {
@@ -51,8 +73,18 @@ public record StoredRun(Path folder) {
     return Files.exists(folder.resolve(SavedRun.FILE));
   }
 
-  boolean isOpen() {
+  /** Whether it has neither a result nor a failure. */
+  public boolean isOpen() {
     return !isDone() && !Files.exists(folder.resolve(FAILURE));
+  }
+
+  /**
+   * As {@link #isOpen}, but lists the folder: NFS remembers for up to a minute that a file was
+   * absent, unless its folder is opened again.
+   */
+  public boolean isStillOpen() throws IOException {
+    return Collections.disjoint(
+        MoreFiles.listFiles(folder), List.of(folder.resolve(RESULT), folder.resolve(FAILURE)));
   }
 
   /** One word for people. */
@@ -82,6 +114,14 @@ public record StoredRun(Path folder) {
   }
 
   /**
+   * Of a failed run without files: its stack trace, which may be blank; empty for a user's mistake.
+   */
+  public Optional<String> trace() throws IOException {
+    Path file = folder.resolve(TRACE);
+    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+  }
+
+  /**
    * Asks for the run, also after a failure. Until it is done, it takes the latest options: plugins
    * may have moved.
    */
@@ -104,5 +144,10 @@ public record StoredRun(Path folder) {
 
   void fail(String reason) throws IOException {
     DurableFiles.write(folder.resolve(FAILURE), reason + "\n");
+  }
+
+  void fail(String reason, String trace) throws IOException {
+    DurableFiles.write(folder.resolve(TRACE), trace);
+    fail(reason);
   }
 }

@@ -2,14 +2,19 @@ package dev.garrison.tools.sweep.store;
 
 import com.google.common.collect.Lists;
 import dev.garrison.runner.internal.FolderLock;
-import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Keeps processes at work until every run of a stage has ended. A run whose process died goes to
@@ -23,7 +28,8 @@ public final class Supervisor implements AutoCloseable {
   private static final Duration OUTAGE = Duration.ofSeconds(20);
   private static final int UNREACHABLE = 255;
   private static final long GLANCE_MILLIS = 250;
-  private static final double SECONDS_BETWEEN_LINES = 10;
+  private static final int SIGNALLED = 128;
+  private static final int KILLED = SIGNALLED + 9;
 
   private static final class Slot {
     final List<String> command;
@@ -42,47 +48,93 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private final List<Slot> slots;
-  private final List<StoredRun> open;
-  private final int all;
-  private final int wanted;
-  private final long start = System.nanoTime();
-  private double said;
+  private final Deque<StoredRun> open;
+  private final boolean retries;
+  private final Consumer<String> warnings;
+  private final Semaphore events = new Semaphore(0);
 
   /** The commands are an {@link Engine}'s. */
   public Supervisor(List<List<String>> commands, List<StoredRun> runs) {
+    this(commands, runs, true, System.err::println);
+  }
+
+  /** Without {@code retries}, a run whose process died fails, and ends the work. */
+  public Supervisor(
+      List<List<String>> commands,
+      List<StoredRun> runs,
+      boolean retries,
+      Consumer<String> warnings) {
     this.slots = commands.stream().map(Slot::new).toList();
-    this.open = new ArrayList<>(runs.stream().filter(StoredRun::isOpen).toList());
-    this.all = runs.size();
-    this.wanted = open.size();
+    this.open = new ArrayDeque<>(runs);
+    this.retries = retries;
+    this.warnings = warnings;
   }
 
   /** Returns when no run is left, all commands are given up, or a stop is asked for. */
   public void run(StopSignal stop) throws IOException, InterruptedException {
-    while (!open.isEmpty() && !stop.isAsked()) {
-      if (!slots.stream().allMatch(Slot::isAlive) && hasUnclaimed() && !restart()) {
-        System.err.printf(
-            "warn: giving up: every process ended %d times without progress; %d runs are left, like %s%n",
-            STRIKES, open.size(), open.get(0).folder());
+    stop.whenAsked(events::release);
+    while (hasOpen() && !stop.isAsked()) {
+      if (!retries && failAbandoned()) {
         return;
       }
-      if (!stop.await(GLANCE_MILLIS) && open.removeIf(run -> !run.isOpen())) {
-        say();
+      if (!slots.stream().allMatch(Slot::isAlive)
+          && unclaimed(run -> true).isPresent()
+          && !restart()) {
+        warnings.accept(
+            "warn: giving up: every process ended %d times without progress; %d runs are left, like %s"
+                .formatted(STRIKES, open.size(), open.getFirst().folder()));
+        return;
+      }
+      if (events.tryAcquire(GLANCE_MILLIS, TimeUnit.MILLISECONDS)) {
+        events.drainPermits();
       }
     }
   }
 
+  private boolean hasOpen() {
+    while (!open.isEmpty() && !open.getFirst().isOpen()) {
+      open.removeFirst();
+    }
+    return !open.isEmpty();
+  }
+
   /** From the end, where workers look last: a look takes the claim for a moment. */
-  private boolean hasUnclaimed() throws IOException {
-    for (StoredRun run : Lists.reverse(open)) {
+  private Optional<StoredRun> unclaimed(Predicate<StoredRun> among) throws IOException {
+    open.removeIf(run -> !run.isOpen());
+    for (StoredRun run : Lists.reverse(open.stream().filter(among).toList())) {
       Optional<FolderLock> claim = run.claim();
       if (claim.isPresent()) {
         claim.get().close();
-        if (run.isOpen()) {
+        if (run.isStillOpen()) {
+          return Optional.of(run);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Fails a run whose process died; returns whether there was one. */
+  private boolean failAbandoned() throws IOException {
+    for (Slot slot : slots) {
+      if (slot.process != null && !slot.isAlive() && slot.process.exitValue() != 0) {
+        Optional<StoredRun> begun =
+            unclaimed(run -> Files.exists(run.folder().resolve(StoredRun.LOG)));
+        if (begun.isPresent()) {
+          begun.get().fail("the process that made it " + death(slot.process.exitValue()), "");
           return true;
         }
       }
     }
     return false;
+  }
+
+  private static String death(int status) {
+    if (status == KILLED) {
+      return "was killed (signal 9); if memory ran out, lower --processes";
+    }
+    return status > SIGNALLED
+        ? "ended by signal " + (status - SIGNALLED)
+        : "ended with status " + status;
   }
 
   /** Returns whether any command is left. */
@@ -105,9 +157,9 @@ public final class Supervisor implements AutoCloseable {
                 : 0;
         slot.progress = progress;
         if (slot.process != null && slot.process.exitValue() != 0) {
-          System.err.printf(
-              "warn: a process ended with status %d; its run resumes in another%n",
-              slot.process.exitValue());
+          warnings.accept(
+              "warn: a process ended with status %d; its run resumes in another"
+                  .formatted(slot.process.exitValue()));
         }
         if (slot.strikes < STRIKES) {
           slot.started = System.nanoTime();
@@ -116,6 +168,7 @@ public final class Supervisor implements AutoCloseable {
                   .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                   .redirectError(ProcessBuilder.Redirect.INHERIT)
                   .start();
+          var unused = slot.process.onExit().thenRun(events::release);
         }
       }
       any |= slot.strikes < STRIKES;
@@ -128,29 +181,6 @@ public final class Supervisor implements AutoCloseable {
     return slot.process == null
         || slot.process.exitValue() != UNREACHABLE
         || System.nanoTime() - slot.started > OUTAGE.toNanos();
-  }
-
-  private void say() {
-    double seconds = (System.nanoTime() - start) / 1e9;
-    if (open.isEmpty() || seconds - said >= SECONDS_BETWEEN_LINES) {
-      said = seconds;
-      System.err.printf(
-          "%d of %d runs after %s%s%n",
-          all - open.size(),
-          all,
-          Html.duration(seconds),
-          open.isEmpty()
-              ? ""
-              : ", about "
-                  + Html.duration(secondsLeft(seconds, wanted - open.size(), wanted, slots.size()))
-                  + " left");
-    }
-  }
-
-  /** One process has just ended a run. Those of the others count as half done. */
-  static double secondsLeft(double spent, int done, int wanted, int processes) {
-    double progress = done + Math.min(processes - 1, wanted - done) / 2.0;
-    return spent / progress * (wanted - progress);
   }
 
   /** Has the processes save and end, and waits for that. */

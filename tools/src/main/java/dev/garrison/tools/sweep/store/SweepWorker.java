@@ -2,14 +2,17 @@ package dev.garrison.tools.sweep.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Maps;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginBlame;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.provenance.Provenance;
@@ -21,7 +24,6 @@ import dev.garrison.runner.training.Training;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,6 +31,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToIntBiFunction;
 
 /**
  * Makes the runs of a list that nobody else makes, one after the other. It talks to others only
@@ -36,6 +40,7 @@ import java.util.Optional;
  */
 public final class SweepWorker {
   private final StopSignal stop;
+  private final ToIntBiFunction<StopSignal, List<String>> programs;
 
   /** Another sweep may have ordered a shared run with other plugins. */
   private final Map<List<Path>, Manifests> byPlugins = new HashMap<>();
@@ -45,7 +50,17 @@ public final class SweepWorker {
 
   /** When asked to stop, it saves the run that it is making. */
   public SweepWorker(StopSignal stop) {
+    this(
+        stop,
+        (signal, words) -> {
+          throw new UserException("a list of commands needs garrison sweep work");
+        });
+  }
+
+  /** A worker that also takes commands, which {@code programs} runs to their exit status. */
+  public SweepWorker(StopSignal stop, ToIntBiFunction<StopSignal, List<String>> programs) {
     this.stop = stop;
+    this.programs = programs;
     stop.whenAsked(() -> current.ask());
   }
 
@@ -56,12 +71,12 @@ public final class SweepWorker {
    * @throws UserException if this machine has other code or data than the one that planned
    */
   public void work(Path list, int limit) throws IOException {
-    RunStore store = new RunStore(list.toAbsolutePath().getParent());
+
     // A run that kills its process must not keep the others waiting, so those that were tried come
     // last
     Map<StoredRun, Long> tried =
         Maps.toMap(
-            Files.readAllLines(list).stream().map(store::run).filter(StoredRun::isOpen).toList(),
+            RunStore.listed(list).stream().filter(StoredRun::isOpen).toList(),
             run -> run.folder().resolve(StoredRun.LOG).toFile().lastModified());
     try {
       int made = 0;
@@ -85,28 +100,42 @@ public final class SweepWorker {
       return false;
     }
     try {
-      if (!run.isOpen()) {
+      if (!run.isStillOpen()) {
         return false;
       }
-      Manifest planned = run.manifest();
-      OptionValues options = OptionValues.of(planned.options());
-      RunConfig config = Manifests.config(options, run.folder());
-      Manifests manifests =
-          byPlugins.computeIfAbsent(RunConfig.plugins(options), first -> new Manifests(options));
-      List<String> changes = planned.changes(manifests.of(options, config));
-      if (!changes.isEmpty()) {
-        throw new UserException(
-            "not as when the sweep was planned: %s; start it again, with the same files on all machines"
-                .formatted(String.join(", ", changes)));
-      }
-      logged(run, manifests.registry(), config);
+      make(run, run.manifest());
       return true;
     } finally {
       claim.get().close();
     }
   }
 
-  private void logged(StoredRun run, PluginRegistry registry, RunConfig config) throws IOException {
+  private void make(StoredRun run, Manifest planned) throws IOException {
+    OptionValues options = OptionValues.of(planned.options());
+    if (options.has(Manifest.COMMAND)) {
+      logged(run, () -> command(run, options.all(Manifest.COMMAND)));
+      return;
+    }
+    boolean files = !options.text("checkpoint-dir").equals(Optional.of("-"));
+    RunConfig config = files ? Manifests.config(options, run.folder()) : RunConfig.of(options);
+    Manifests manifests =
+        byPlugins.computeIfAbsent(RunConfig.plugins(options), first -> new Manifests(options));
+    List<String> changes =
+        planned.ingredients().isEmpty()
+            ? List.of()
+            : planned.changes(manifests.of(options, config));
+    if (!changes.isEmpty()) {
+      throw new UserException(
+          "not as when the sweep was planned: %s; start it again, with the same files on all machines"
+              .formatted(String.join(", ", changes)));
+    }
+    PluginRegistry registry = manifests.registry();
+    logged(
+        run,
+        files ? () -> trainInFolder(run, registry, config) : () -> score(run, registry, config));
+  }
+
+  private static void logged(StoredRun run, RunStore.Writing attempt) throws IOException {
     PrintStream out = System.out;
     PrintStream err = System.err;
     try (PrintStream log =
@@ -116,16 +145,61 @@ public final class SweepWorker {
             UTF_8)) {
       System.setOut(log);
       System.setErr(log);
-      log.println("info: attempt of " + Instant.now());
-      try {
-        train(run, registry, config);
-      } catch (RuntimeException | Error e) {
-        e.printStackTrace(log);
-        run.fail(PluginBlame.reason(e, registry));
-      }
+      log.println(StoredRun.ATTEMPT + Instant.now());
+      attempt.run();
     } finally {
       System.setOut(out);
       System.setErr(err);
+    }
+  }
+
+  private void command(StoredRun run, List<String> words) throws IOException {
+    long start = System.nanoTime();
+    double status = programs.applyAsInt(current, words);
+    finish(run, StoredRun.Result.since(start, 0, Map.of(StoredRun.Result.STATUS, status)));
+  }
+
+  /** Makes a run without checkpoints, records and figures. */
+  private void score(StoredRun run, PluginRegistry registry, RunConfig config) throws IOException {
+    try (Training training = Training.prepare(registry, config, current, 0)) {
+      finish(run, score(training));
+    } catch (UserException e) {
+      run.fail(e.getMessage());
+    } catch (RuntimeException | Error e) {
+      run.fail(Reason.of(e), Throwables.getStackTraceAsString(e));
+    }
+  }
+
+  private static StoredRun.Result score(Training training) {
+    long start = System.nanoTime();
+    try {
+      RunResult result = training.run();
+      Map<String, Double> scores =
+          new TreeMap<>(EvaluationLine.of(0, result.step(), result.evaluation()).metrics());
+      scores.values().removeIf(value -> !Double.isFinite(value));
+      result.bestAccuracy().ifPresent(best -> scores.put(StoredRun.Result.BEST, best));
+      scores.put(StoredRun.Result.SKIPPED, (double) result.skipped());
+      return StoredRun.Result.since(start, result.step(), scores);
+    } catch (DivergedException e) {
+      return StoredRun.Result.since(start, training.ending().orElseThrow().step(), Map.of());
+    }
+  }
+
+  /** A run that was stopped has no result. The log is complete on all machines before one shows. */
+  private void finish(StoredRun run, StoredRun.Result result) throws IOException {
+    if (!current.isAsked()) {
+      DurableFiles.force(run.folder().resolve(StoredRun.LOG));
+      run.finish(result);
+    }
+  }
+
+  private void trainInFolder(StoredRun run, PluginRegistry registry, RunConfig config)
+      throws IOException {
+    try {
+      train(run, registry, config);
+    } catch (RuntimeException | Error e) {
+      e.printStackTrace(System.err);
+      run.fail(PluginBlame.reason(e, registry));
     }
   }
 

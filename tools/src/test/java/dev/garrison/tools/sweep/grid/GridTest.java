@@ -145,4 +145,20 @@ class GridTest {
             .getMessage()
             .contains("1,000,000,000,000 cells"));
   }
+
+  @Test
+  void oneWorkerIsToldApartFromAllOfThem() throws IOException {
+    assertTrue(
+        grid("{participation: [0.5, 1.0, 1]}")
+            .notes()
+            .get(0)
+            .endsWith("1 is one worker and 1.0 is all"));
+    assertEquals(1, grid("{tune: {participation: [0.5, 1]}}").notes().size());
+    assertEquals(List.of(), grid("{participation: [0.5, 1.0]}").notes());
+    assertEquals(
+        List.of("--participation 1.0"),
+        commands("{participation: [1.0, 1], exclude: {participation: 1}}"));
+    List<Setting> one = grid("{participation: [1, 2]}").cells();
+    assertThrows(UserException.class, () -> Where.filter(one, List.of("participation=1.0")));
+  }
 }

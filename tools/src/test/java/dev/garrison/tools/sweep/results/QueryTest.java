@@ -42,7 +42,8 @@ class QueryTest {
       Files.writeString(run.resolve("run.json"), "{run: {evaluation: {delta: 1}}}");
       Files.writeString(
           run.resolve("result.json"),
-          "{step: 2, scores: {'top1-X-acc': %s, loss: 1}}".formatted(last + 0.02 * seed));
+          "{step: 2, scores: {'top1-X-acc': %s, loss: 1, 'validation-top1-X-acc': %s}}"
+              .formatted(last + 0.02 * seed, validation));
       Files.writeString(
           run.resolve("eval"),
           "0\t0\ttop1-X-acc:0.3\tvalidation-top1-X-acc:%s\n0\t1\ttop1-X-acc:0.99\tvalidation-top1-X-acc:0\n"
