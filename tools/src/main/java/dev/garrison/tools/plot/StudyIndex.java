@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,7 @@ final class StudyIndex {
    * @throws UserException if runs with several settings match
    */
   CurveRuns find(Method optimizer, int blind, int byzantine, List<String> missing) {
-    Map<Study, Runs> found = new TreeMap<>(StudyIndex::compare);
+    Map<Study, Runs> found = new TreeMap<>(Comparator.comparing(Study::folder));
     List<Path> unfinished = new ArrayList<>();
     runs.forEach(
         (folder, run) -> {
@@ -103,10 +104,6 @@ final class StudyIndex {
     return saved == 0
         ? Optional.empty()
         : Optional.of("%d of %d epochs".formatted(saved, run.study().epochs()));
-  }
-
-  private static int compare(Study a, Study b) {
-    return a.folder().compareTo(b.folder());
   }
 
   private boolean fits(Study study, Method optimizer, int blind, int byzantine) {

@@ -125,7 +125,7 @@ final class AttackTable {
     return text.length() <= width ? text : text.substring(0, width - 1) + "~";
   }
 
-  private static String decimals(double value) {
+  static String decimals(double value) {
     return String.format(Locale.ROOT, "%.4f", value);
   }
 }

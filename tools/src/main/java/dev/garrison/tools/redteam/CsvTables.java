@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.csv.CSVFormat;
 
 /** The red team's CSV tables, for other programs. Accuracies of runs have full precision. */
 final class CsvTables {
@@ -22,17 +23,14 @@ final class CsvTables {
 
   /** One run's line. */
   static String run(Trial trial) {
-    StringBuilder text = new StringBuilder();
-    line(
-        text,
-        quoted(trial.key().attack()),
+    return line(
+        trial.key().attack(),
         trial.key().seed(),
         trial.last(),
         trial.best(),
         trial.diverged() ? 1 : 0,
         trial.skipped(),
         seconds(trial.seconds()));
-    return text.toString();
   }
 
   /**
@@ -69,27 +67,24 @@ final class CsvTables {
     StringBuilder text =
         new StringBuilder("attack,seeds,mean,sd,worst,greatest,best,diverged,skipped,seconds\n");
     for (Row row : rows) {
-      line(
-          text,
-          quoted(row.attack()),
-          row.trials().size(),
-          decimals(row.mean()),
-          row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "",
-          row.worst().last(),
-          row.greatest(),
-          decimals(row.best()),
-          row.diverged(),
-          row.skipped(),
-          seconds(row.seconds()));
+      text.append(
+          line(
+              row.attack(),
+              row.trials().size(),
+              decimals(row.mean()),
+              row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "",
+              row.worst().last(),
+              row.greatest(),
+              decimals(row.best()),
+              row.diverged(),
+              row.skipped(),
+              seconds(row.seconds())));
     }
     return text.toString();
   }
 
-  private static void line(StringBuilder text, Object... cells) {
-    for (int i = 0; i < cells.length; i++) {
-      text.append(i == 0 ? "" : ",").append(cells[i]);
-    }
-    text.append('\n');
+  private static String line(Object... cells) {
+    return CSVFormat.RFC4180.format(cells) + "\n";
   }
 
   private static String decimals(double value) {
@@ -98,12 +93,6 @@ final class CsvTables {
 
   private static String seconds(double value) {
     return String.format(Locale.ROOT, "%.3f", value);
-  }
-
-  /** Quotes a cell by RFC 4180 if necessary: attacks with arguments contain commas. */
-  private static String quoted(String cell) {
-    boolean plain = cell.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
-    return plain ? cell : "\"" + cell.replace("\"", "\"\"") + "\"";
   }
 
   private static String unquoted(String cell) {

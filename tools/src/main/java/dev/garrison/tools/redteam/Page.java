@@ -1,5 +1,7 @@
 package dev.garrison.tools.redteam;
 
+import static dev.garrison.tools.redteam.AttackTable.decimals;
+
 import dev.garrison.runner.pages.Html;
 import java.util.List;
 import java.util.Locale;
@@ -78,9 +80,5 @@ final class Page {
               findings.below().map(list -> "below are " + list).orElse("all reach it")));
     }
     return text.toString();
-  }
-
-  private static String decimals(double value) {
-    return String.format(Locale.ROOT, "%.4f", value);
   }
 }

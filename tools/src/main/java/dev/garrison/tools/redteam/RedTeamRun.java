@@ -143,7 +143,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     } else {
       batch.makeOn(engine, TrialProcess.class, processes, !engine.isLocal(), end);
     }
-    if (end.isAsked() || trials.size() == plan.keys().size()) {
+    if (end.isAsked() || batch.isOver()) {
       delete(store);
     } else {
       failure =

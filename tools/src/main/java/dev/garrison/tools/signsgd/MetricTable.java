@@ -6,6 +6,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.NamedFileStream;
 import java.io.BufferedWriter;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.math.BigDecimal;
@@ -16,7 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.ToDoubleFunction;
 
 /** A CSV file with one metric after every epoch. One thread at a time. */
-final class MetricTable implements AutoCloseable {
+final class MetricTable implements Closeable {
   private static final MathContext DIGITS = new MathContext(7);
 
   private final BufferedWriter writer;

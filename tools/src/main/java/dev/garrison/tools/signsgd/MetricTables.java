@@ -1,5 +1,6 @@
 package dev.garrison.tools.signsgd;
 
+import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -134,16 +135,10 @@ final class MetricTables implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    IOException failed = null;
-    for (MetricTable table : all()) {
-      try {
-        table.close();
-      } catch (IOException e) {
-        failed = e;
-      }
-    }
-    if (failed != null) {
-      throw new UncheckedIOException(failed);
+    try (Closer closer = Closer.create()) {
+      all().forEach(closer::register);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

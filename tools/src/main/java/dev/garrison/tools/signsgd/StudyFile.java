@@ -32,7 +32,7 @@ public record StudyFile(Study study, Optional<Path> data, Optional<Scores> resul
     return result.isPresent();
   }
 
-  /** Writes the file into an existing folder. */
+  /** Writes the file into a folder, which it makes if necessary. */
   void write(Path folder) {
     JsonObject json = StoredFormat.STUDY.newObject();
     json.addProperty("nprocs", study.nprocs());

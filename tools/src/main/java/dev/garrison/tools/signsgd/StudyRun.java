@@ -184,13 +184,7 @@ final class StudyRun {
   }
 
   private void mark(Optional<Scores> result) {
-    Path folder = request.folder();
-    try {
-      Files.createDirectories(folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    new StudyFile(request.study(), request.data(), result).write(folder);
+    new StudyFile(request.study(), request.data(), result).write(request.folder());
   }
 
   /** Deletes an earlier run's files, except for the lock file that keeps other processes out. */

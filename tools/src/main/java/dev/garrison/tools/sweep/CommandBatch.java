@@ -3,12 +3,13 @@ package dev.garrison.tools.sweep;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Failure;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.trainers.StopSignal;
-import dev.garrison.tools.common.ScratchFolder;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
 import dev.garrison.tools.redteam.RedTeam;
@@ -70,15 +71,16 @@ final class CommandBatch implements Batch.Listener {
     int processes = arguments.integer("processes", engine.usualProcesses(), 1);
     List<Manifest> commands =
         lines.stream().map(words -> Manifest.ofCommand(words.subList(1, words.size()))).toList();
-    try (ScratchFolder store =
-        new ScratchFolder(
-            Files.createTempDirectory(file.toAbsolutePath().getParent(), ".batch-"))) {
-      Batch batch = Batch.of(store.path(), commands, progress, this);
-      if (engine.isLocal() && processes == 1) {
-        batch.makeHere(CommandBatch::worker, stop);
-      } else {
-        batch.makeOn(engine, Sweep.class, processes, true, stop);
-      }
+    Path store = Files.createTempDirectory(file.toAbsolutePath().getParent(), ".batch-");
+    Batch batch = Batch.of(store, commands, progress, this);
+    if (engine.isLocal() && processes == 1) {
+      batch.makeHere(CommandBatch::worker, stop);
+    } else {
+      batch.makeOn(engine, Sweep.class, processes, true, stop);
+    }
+    // Otherwise it may hold the scheduler's reasons
+    if (stop.isAsked() || batch.isOver()) {
+      MoreFiles.deleteRecursively(store, RecursiveDeleteOption.ALLOW_INSECURE);
     }
     results.forEach((index, result) -> System.out.println(name(index) + "\t" + result));
     if (results.size() == lines.size()) {

@@ -112,6 +112,11 @@ public final class Batch {
         });
   }
 
+  /** Whether every run has a result or a failure. */
+  public boolean isOver() {
+    return open.isEmpty();
+  }
+
   private void follow(StopSignal stop, StopSignal end, Callable<Void> work) throws IOException {
     stop.whenAsked(end::ask);
     FutureTask<Void> task = new FutureTask<>(work);
