@@ -16,17 +16,37 @@ spec:
             metadata:
               labels: {trainer.kubeflow.org/trainjob-ancestor-step: trainer}
             spec:
+              podFailurePolicy:
+                rules:
+                  - action: Ignore
+                    onPodConditions: [{type: DisruptionTarget, status: "True"}]
+                  # After these, the nodes have ended
+                  - action: FailJob
+                    onExitCodes: {operator: In, values: [2, 3]}
               template:
                 spec:
-                  restartPolicy: OnFailure
+                  restartPolicy: Never
+                  terminationGracePeriodSeconds: 70
                   automountServiceAccountToken: false
-                  securityContext: {runAsUser: 10001, fsGroup: 10001, fsGroupChangePolicy: OnRootMismatch}
+                  securityContext:
+                    runAsNonRoot: true
+                    runAsUser: 10001
+                    fsGroup: 10001
+                    fsGroupChangePolicy: OnRootMismatch
+                    seccompProfile: {type: RuntimeDefault}
                   containers:
                     - name: node
                       image: garrison
                       workingDir: /shared
+                      resources:
+                        requests: {cpu: "1", memory: 2Gi}
+                        limits: {memory: 4Gi}
+                      securityContext:
+                        allowPrivilegeEscalation: false
+                        capabilities: {drop: [ALL]}
                       env:
                         - {name: GARRISON_SIZE, value: "4"}
+                        - {name: XDG_CACHE_HOME, value: /shared/cache}
                         - name: GARRISON_RANK
                           valueFrom:
                             fieldRef: {fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']"}

@@ -14,4 +14,5 @@ run:
 env: []
 resources:
   requests: {cpu: "1", memory: 2Gi}
+  limits: {memory: 4Gi}
 storage: 10Gi

@@ -14,6 +14,13 @@ spec:
     metadata:
       labels: {garrison/cluster: "{{ $.Release.Name }}", garrison/role: node, garrison/slot: "{{ $slot }}"}
     spec:
+      # A machine that fails or lies does so for all of its nodes
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {garrison/cluster: "{{ $.Release.Name }}", garrison/role: node}
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -32,7 +39,9 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: credentials, mountPath: /etc/garrison, readOnly: true}
+            - {name: cache, mountPath: /cache}
       volumes:
         - name: credentials
           secret: {secretName: "{{ $slot }}", defaultMode: 288} # r--r-----
+        - {name: cache, emptyDir: {}}
 {{ end }}

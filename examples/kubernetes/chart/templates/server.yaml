@@ -4,6 +4,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: "{{ $.Release.Name }}-runs"
+  annotations: {helm.sh/resource-policy: keep}
 spec:
   accessModes: [ReadWriteOnce]
   resources:
@@ -12,14 +13,17 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: "{{ $slot }}"
+  # A Job cannot be changed, so an upgrade replaces it
+  name: "{{ $slot }}{{ if .Release.IsUpgrade }}-{{ .Release.Revision }}{{ end }}"
 spec:
   backoffLimit: 6
-  # A mistake in the options, or a model that diverged, would fail again
   podFailurePolicy:
     rules:
+      - action: Ignore
+        onPodConditions: [{type: DisruptionTarget, status: "True"}]
+      # A model that diverged would do so again. Status 2 is retried: it may be a failed download
       - action: FailJob
-        onExitCodes: {operator: In, values: [2, 3]}
+        onExitCodes: {operator: In, values: [3]}
   template:
     metadata:
       labels: {garrison/cluster: "{{ $.Release.Name }}", garrison/role: server, garrison/slot: "{{ $slot }}"}

@@ -3,6 +3,8 @@ package dev.garrison.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -19,8 +21,23 @@ public final class Waiting {
   private static final long FIRST = 10 * SECOND;
   private static final long LONGEST_PAUSE = 1800 * SECOND;
 
+  private static final Duration IN_A_JOB = Duration.ofMinutes(10);
+
+  /** An engine sets one of these variables. */
+  private static final List<String> JOB =
+      List.of(
+          "SLURM_JOB_ID",
+          "PBS_JOBID",
+          "LSB_JOBID",
+          "OAR_JOB_ID",
+          "OMPI_COMM_WORLD_RANK",
+          "PMI_RANK",
+          "GARRISON_RANK",
+          "TF_CONFIG");
+
   private final Optional<Duration> most;
   private final LongSupplier nanos;
+  private boolean jobsLimit;
   private long begin;
   private long next = FIRST;
 
@@ -40,6 +57,22 @@ public final class Waiting {
   }
 
   /**
+   * Starts the wait for a cluster's first contact. Nobody watches a scheduler's job, so there it
+   * ends after ten minutes unless {@code most} says otherwise.
+   */
+  public static Waiting forCluster(Optional<Duration> most) {
+    return forCluster(most, System.getenv(), System::nanoTime);
+  }
+
+  static Waiting forCluster(
+      Optional<Duration> most, Map<String, String> environment, LongSupplier nanos) {
+    boolean job = most.isEmpty() && JOB.stream().anyMatch(environment::containsKey);
+    Waiting waiting = new Waiting(job ? Optional.of(IN_A_JOB) : most, nanos);
+    waiting.jobsLimit = job;
+    return waiting;
+  }
+
+  /**
    * Starts another wait of the same kind. It is logged only if it becomes longer than those before.
    */
   public void beginAgain() {
@@ -56,11 +89,20 @@ public final class Waiting {
   public void look(Supplier<String> what) {
     long waited = nanos.getAsLong() - begin;
     if (most.isPresent() && waited > most.get().toNanos()) {
-      String given = "--max-wait: gave up after " + text(waited) + ", " + what.get();
+      String given =
+          (jobsLimit ? "the job's cluster is not reachable" : "--max-wait")
+              + ": gave up after "
+              + text(waited)
+              + ", "
+              + what.get();
       throw new UncheckedIOException(given, new IOException(given));
     }
     if (waited >= next) {
-      LOG.info("{} ({} so far)", what.get(), text(waited));
+      LOG.info(
+          "{} ({} so far{})",
+          what.get(),
+          text(waited),
+          jobsLimit ? "; a job gives up after " + text(IN_A_JOB.toNanos()) : "");
       next = waited + Math.min(waited, LONGEST_PAUSE);
     }
   }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -56,5 +57,21 @@ class WaitingTest {
         assertThrows(
             UncheckedIOException.class, () -> waiting.look(() -> "waiting for nodes: none"));
     assertEquals("--max-wait: gave up after 3 min, waiting for nodes: none", e.getMessage());
+  }
+
+  @Test
+  void onlyAJobWithoutALimitGivesItsClusterTenMinutes() {
+    Map<String, String> slurm = Map.of("SLURM_JOB_ID", "1");
+    Waiting job = Waiting.forCluster(Optional.empty(), slurm, clock::get);
+    Waiting patient = Waiting.forCluster(Optional.of(Duration.ofHours(1)), slurm, clock::get);
+    Waiting byHand = Waiting.forCluster(Optional.empty(), Map.of(), clock::get);
+    clock.addAndGet(Duration.ofMinutes(10).toNanos());
+    job.look(() -> "none");
+    clock.incrementAndGet();
+    patient.look(() -> "none");
+    byHand.look(() -> "none");
+    assertEquals(
+        "the job's cluster is not reachable: gave up after 10 min, none",
+        assertThrows(UncheckedIOException.class, () -> job.look(() -> "none")).getMessage());
   }
 }

@@ -87,7 +87,10 @@ record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path>
         "wrote "
             + to
             + (manifests.isPresent()
-                ? "; secrets.yaml there has private keys. Start it with: kubectl apply -k " + to
+                ? "; secrets.yaml there has private keys. Start it with: kubectl apply -k "
+                    + to
+                    + "\nTo remove a run but keep its checkpoints, also before you extend it: kubectl delete -l garrison/keep!=true -k "
+                    + to
                 : ""));
     return 0;
   }

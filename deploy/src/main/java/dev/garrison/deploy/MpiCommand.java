@@ -28,6 +28,8 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
   /** The runner gives itself a minute after the end of its input. Then mpirun is told to abort. */
   private static final int END_SECONDS = 75;
 
+  private static final int TERMINATED = 143;
+
   /**
    * @throws UserException for options that do not go with one MPI job
    */
@@ -77,9 +79,12 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
         job.endInput();
         job.awaitEnd(Duration.ofSeconds(END_SECONDS));
         int ended = job.stop();
-        return Files.exists(status)
-            ? Integer.parseInt(Files.readString(status).strip())
-            : Math.max(1, ended);
+        int server =
+            Files.exists(status)
+                ? Integer.parseInt(Files.readString(status).strip())
+                : Math.max(1, ended);
+        // As with every launcher, a deployer that was asked to stop has not failed
+        return server == TERMINATED && signals.asked().isDone() ? 0 : server;
       }
     }
   }

@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.TfConfig;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -78,7 +79,10 @@ record KubernetesObjects(List<HasMetadata> all) {
     return all;
   }
 
-  /** Fails unless each node is where its address says, and each pod has its own key alone. */
+  /**
+   * Fails unless each node is where its address says, and each pod has its own key alone, a memory
+   * limit and a cache.
+   */
   void assertFitTogether(int nodes) {
     assertEquals(nodes + 1, pods().size());
     Service service = Iterables.getOnlyElement(of(Service.class));
@@ -101,6 +105,13 @@ record KubernetesObjects(List<HasMetadata> all) {
     }
     for (PodTemplateSpec pod : pods()) {
       TfConfig own = TfConfig.read(variables(pod));
+      Container container = pod.getSpec().getContainers().get(0);
+      assertEquals("4Gi", container.getResources().getLimits().get("memory").toString());
+      assertTrue(
+          container.getVolumeMounts().stream()
+              .anyMatch(
+                  mount -> variables(pod).get("XDG_CACHE_HOME").startsWith(mount.getMountPath())));
+      assertEquals(own.job().equals("ps"), pod.getSpec().getTopologySpreadConstraints().isEmpty());
       assertEquals(
           Set.of(new TaskId(own.job(), own.index()).fileName("credentials")), secret(pod).keySet());
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.garrison.testing.Engines;
+import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
@@ -92,6 +93,15 @@ class MpiIT extends EngineSuite {
     job.terminate();
     assertEquals(0, job.status(), job::text);
     assertEndedInOrder("run");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--launcher mpirun", "--MPI"})
+  @Tag("long")
+  void openMpi5OnThePathGivesTheSameBits(String how) throws Exception {
+    variables.put("PATH", Engines.installed("openmpi-5/bin") + ":" + System.getenv("PATH"));
+    variables.put("OMPI_MCA_btl", "self,sm");
+    assertSameBits(deploy(FreePorts.take(1)) + how + " --runner '" + THIRTY + "'");
   }
 
   private void kill(int rank) {

@@ -9,12 +9,18 @@ import dev.garrison.testing.Engines;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A real Slurm of four nodes, whose names are loopback addresses. */
+/**
+ * A real Slurm of four nodes, whose names are no host names. Two device files stand in for GPUs.
+ */
 class SlurmIT extends EngineSuite {
   @BeforeEach
   void startSlurm() throws Exception {
@@ -25,6 +31,7 @@ class SlurmIT extends EngineSuite {
         new StringBuilder(
             """
     ClusterName=test
+    GresTypes=gpu
     SlurmctldHost=localhost(127.0.0.1)
     SlurmctldPort=%2$d
     AuthInfo=socket=%1$s/munge.socket,cred_expire=5
@@ -45,16 +52,18 @@ class SlurmIT extends EngineSuite {
                 .formatted(folder, ports[0]));
     for (int k = 1; k <= 4; k++) {
       conf.append(
-          "NodeName=127.0.0.%d NodeHostname=localhost NodeAddr=127.0.0.1 Port=%d CPUs=2%n"
+          "NodeName=n%d NodeHostname=localhost NodeAddr=127.0.0.1 Port=%d CPUs=2 Gres=gpu:2%n"
               .formatted(k, ports[k]));
     }
     variables.put("SLURM_CONF", Files.writeString(folder.resolve("slurm.conf"), conf).toString());
+    Files.writeString(
+        folder.resolve("gres.conf"), "Name=gpu File=/dev/null\nName=gpu File=/dev/zero\n");
     Files.writeString(folder.resolve("munge.key"), UUID.randomUUID().toString());
     run(
         "munged --force --socket=$PWD/munge.socket --key-file=$PWD/munge.key --pid-file=$PWD/munge.pid --log-file=$PWD/munge.log --seed-file=$PWD/munge.seed");
     run("slurmctld");
     for (int k = 1; k <= 4; k++) {
-      run("slurmd -N 127.0.0.%d".formatted(k));
+      run("slurmd -N n%d".formatted(k));
     }
   }
 
@@ -100,5 +109,23 @@ class SlurmIT extends EngineSuite {
     endless.terminate();
     assertEquals(130, endless.status(), endless::text);
     assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--gpus=3, 1", "--gpus=4 --ntasks-per-gpu=1, 2"})
+  @Tag("long")
+  void aStepSeesItsMachinesShareOfTheGpus(String request, int least) throws Exception {
+    // Each of the launcher's steps runs once more, with another command in place of the shell
+    Files.writeString(
+        folder.resolve("srun"),
+        "#!/bin/bash\nsrun \"${@:1:$#-2}\" printenv SLURM_GPUS_ON_NODE </dev/null >>gpus; exec srun \"$@\"");
+    run("chmod +x srun");
+    run(
+        "salloc -N 2 "
+            + request
+            + " BIN/deploy --doctor --cluster slurm:0 --launcher srun,command:./srun");
+    assertEquals(
+        Set.copyOf(List.of("" + least, "2")),
+        Set.copyOf(Files.readAllLines(folder.resolve("gpus"))));
   }
 }

@@ -96,7 +96,7 @@ class SparkIT extends EngineSuite {
         "run", () -> processes("CoarseGrainedExecutorBackend").get(0).destroyForcibly());
     assertNoSecretShows(job.text(), page("environment"), page("jobs"), page("stages"));
     job.terminate();
-    assertEquals(0, job.status(), job::text);
+    assertEquals(143, job.status(), job::text);
     assertEndedInOrder("run");
   }
 

@@ -3,6 +3,7 @@ package dev.garrison.cluster.dial;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.cluster.internal.slurm.SlurmJob;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
@@ -11,9 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the addresses of a host. If the system finds none, this looks up the host name that the SSH
- * client's configuration has for it. Nodes are started over SSH, so names that only {@code
- * ~/.ssh/config} defines must work here as well. Any thread.
+ * Finds the addresses of a host. Inside a Slurm job, Slurm's address for it counts. If the system
+ * finds none, this looks up the host name that the SSH client's configuration has for it. Nodes are
+ * started over SSH, so names that only {@code ~/.ssh/config} defines must work here as well. Any
+ * thread.
  */
 public final class HostLookup {
   private static final String HOST_NAME = "hostname ";
@@ -29,7 +31,7 @@ public final class HostLookup {
    * @throws UnknownHostException if there is none
    */
   public static ImmutableList<InetAddress> of(String host) throws UnknownHostException {
-    return of(host, List.of("ssh"));
+    return of(SlurmJob.current().address(host), List.of("ssh"));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.listen;
 
 import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.internal.slurm.SlurmJob;
 import dev.garrison.core.NodeAddresses;
 import java.net.InetSocketAddress;
 
@@ -13,7 +14,7 @@ public final class ListenAddress {
    * its own name differently than other hosts do.
    */
   public static InetSocketAddress of(HostAndPort address) {
-    return NodeAddresses.loopback(address)
+    return NodeAddresses.loopback(SlurmJob.current().address(address))
         .map(loopback -> new InetSocketAddress(loopback, address.getPort()))
         .orElseGet(() -> new InetSocketAddress(address.getPort()));
   }

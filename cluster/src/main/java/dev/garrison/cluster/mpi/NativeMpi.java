@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Rank;
@@ -22,7 +23,7 @@ final class NativeMpi implements Communicator {
   private static final String LIBRARY = "GARRISON_MPI_LIBRARY";
 
   /** RTLD_LAZY and RTLD_GLOBAL: Open MPI's own plugins look for its symbols. */
-  private static final int OPEN_FLAGS = 0x101;
+  private static final int OPEN_FLAGS = Platform.isMac() ? 0x9 : 0x101;
 
   private static final int THREAD_FUNNELED = 1;
   private static final int TAG = 0;
@@ -70,10 +71,9 @@ final class NativeMpi implements Communicator {
     List<String> names =
         environment.containsKey(LIBRARY)
             ? List.of(environment.get(LIBRARY))
-            : environment.containsKey("OMPI_COMM_WORLD_RANK")
-                    || environment.containsKey("PMIX_RANK")
-                ? List.of("libmpi.so.40", "libmpi.so")
-                : List.of("libmpich.so.12", "libmpi.so.12", "libmpi.so");
+            : MpiLibraries.candidates(
+                MpiLibraries.names(environment, Platform.isMac()),
+                environment.getOrDefault("PATH", ""));
     UserException missing =
         UserException.option(
             "MPI",

@@ -24,19 +24,21 @@ record CommonStart(Collection<PeerLink> links, News news, int wanted) {
   /** As {@link PeerNode#awaitAll}. */
   void await(Duration patience, boolean alone, BooleanSupplier stop) {
     long since = System.nanoTime();
+    Waiting contact = Waiting.forCluster(Optional.empty());
     Waiting waiting = new Waiting(Optional.empty());
     for (int radius = radius(); radius < wanted; radius = radius()) {
       if (stop.getAsBoolean() || Thread.currentThread().isInterrupted()) {
         return;
       }
-      if (!alone && links.stream().allMatch(link -> link.connections() == 0)) {
+      boolean isolated = !alone && links.stream().allMatch(link -> link.connections() == 0);
+      if (isolated) {
         since = System.nanoTime();
       } else if (System.nanoTime() - since >= patience.toNanos()) {
         LOG.warn("going on without {}", absent());
         break;
       }
       announce(radius);
-      waiting.look(() -> "waiting for " + absent());
+      (isolated ? contact : waiting).look(() -> "waiting for " + absent());
       news.await(SLICE);
     }
     announce(wanted);

@@ -49,7 +49,7 @@ final class Readiness {
    * @throws java.io.UncheckedIOException if there are not enough after the longest wait
    */
   void await(Duration patience, Optional<Duration> longest, BooleanSupplier stopAsked) {
-    Waiting waiting = new Waiting(longest);
+    Waiting waiting = Waiting.forCluster(longest);
     long enoughSince = 0;
     while (!links.isEmpty() && !stopAsked.getAsBoolean()) {
       if (links.stream().allMatch(link -> link.refusal().isPresent())) {

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.tensorflow;
 
 import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.internal.slurm.SlurmJob;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.UserException;
 import java.net.Inet6Address;
@@ -29,7 +30,7 @@ public final class OpenServers {
     }
     for (HostAndPort node : cluster.withFixedPorts("TensorFlow").nodes()) {
       try {
-        if (!Arrays.stream(InetAddress.getAllByName(node.getHost()))
+        if (!Arrays.stream(InetAddress.getAllByName(SlurmJob.current().address(node.getHost())))
             .allMatch(OpenServers::isPrivate)) {
           throw new UserException(
               node

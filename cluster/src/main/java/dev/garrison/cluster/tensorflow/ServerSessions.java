@@ -11,6 +11,7 @@ import dev.garrison.cluster.WorkerOutcome;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.internal.slurm.SlurmJob;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -97,7 +98,8 @@ final class ServerSessions implements Computing {
     }
     try (Socket socket = new Socket()) {
       socket.connect(
-          new InetSocketAddress(server.address().getHost(), server.address().getPort()),
+          new InetSocketAddress(
+              SlurmJob.current().address(server.address().getHost()), server.address().getPort()),
           PROBE_MILLIS);
       listening.add(server);
     } catch (IOException e) {
@@ -158,7 +160,7 @@ final class ServerSessions implements Computing {
   private Open open(NodeAddress server) {
     RemoteSession session =
         replica.on(
-            server.address(),
+            SlurmJob.current().address(server.address()),
             "/job:%s/task:%d".formatted(server.slot().job(), server.slot().index()),
             timeout);
     return new Open(

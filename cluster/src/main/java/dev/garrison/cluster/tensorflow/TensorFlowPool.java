@@ -91,7 +91,7 @@ public final class TensorFlowPool implements WorkerPool {
 
   @Override
   public void awaitReady(Duration most) {
-    Waiting waiting = new Waiting(patience.longest());
+    Waiting waiting = Waiting.forCluster(patience.longest());
     long start = System.nanoTime();
     while (!computing().allMatch(sessions::isListening) && !patience.stopAsked().getAsBoolean()) {
       boolean enough =

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
 import com.sun.security.auth.module.UnixSystem;
+import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
@@ -37,7 +39,25 @@ public record PrivateFolder(Path path, long owner) {
 
   /** A folder that the user of this process must own. */
   public PrivateFolder(Path path) {
-    this(path, POSIX ? new UnixSystem().getUid() : 0);
+    this(path, POSIX ? ownId() : 0);
+  }
+
+  private static long ownId() {
+    UnixSystem user = new UnixSystem();
+    if (user.getUsername() != null) {
+      return user.getUid();
+    }
+    // JDK 17 takes a user without a passwd entry for root (JDK-8274721)
+    try {
+      Path made = Files.createTempFile("garrison-", "");
+      try {
+        return Integer.toUnsignedLong((Integer) Files.getAttribute(made, "unix:uid"));
+      } finally {
+        Files.delete(made);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(Reason.withFile(e), e);
+    }
   }
 
   /** A lock that one process at a time can hold. */
@@ -95,11 +115,24 @@ public record PrivateFolder(Path path, long owner) {
   Optional<byte[]> read(String name) throws IOException {
     Path file = path.resolve(name);
     try {
+      if (!Files.exists(file)) {
+        revalidate(path.toAbsolutePath().getParent());
+        revalidate(path);
+      }
       check(path);
       check(file);
       return Optional.of(Files.readAllBytes(file));
     } catch (NoSuchFileException e) {
       return Optional.empty();
+    }
+  }
+
+  /**
+   * An NFS client remembers that a name was absent, until its folder is opened again; see nfs(5).
+   */
+  private static void revalidate(Path folder) throws IOException {
+    if (folder != null && Files.isDirectory(folder) && Files.isReadable(folder)) {
+      Files.newDirectoryStream(folder).close();
     }
   }
 

@@ -156,6 +156,8 @@ public record Manifests(
   /** What users wrote goes in as JSON, which YAML includes. */
   private String fill(String template, TaskId slot, Map<String, String> more) throws IOException {
     Map<String, String> variables = new LinkedHashMap<>(environment);
+    // On a volume, so that a restart does not download the data again
+    variables.putIfAbsent("XDG_CACHE_HOME", slot.equals(SERVER) ? "/runs/cache" : "/cache");
     variables.put(TfConfig.VARIABLE, tfConfig(slot));
     Map<String, String> values = new HashMap<>(more);
     values.put("name", name);

@@ -42,6 +42,9 @@ public final class MpirunLauncher extends EngineLauncher {
 
   @Override
   ImmutableList<String> on(TaskId task, String host) {
+    if (openMpi >= 5) {
+      return with("--bind-to", "none", "-np", "1", "--host", known(host));
+    }
     return openMpi > 0
         ? with("-q", "--bind-to", "none", "-np", "1", "--host", known(host))
         : with("-np", "1", "-hosts", known(host));

@@ -2,6 +2,7 @@ package dev.garrison.deploy.remote;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * Explains to the user why a connection ended, with OpenSSH's own message and what to do.
@@ -14,6 +15,7 @@ import java.util.Locale;
 record Diagnosis(String reason, String remedy, boolean passing) {
   private static final int SSH_FAILED = 255;
   private static final int SIGNALLED = 128;
+  private static final int LAST_SIGNAL = 64;
 
   private record Known(String words, String meaning, String remedy, boolean passing) {}
 
@@ -61,7 +63,7 @@ record Diagnosis(String reason, String remedy, boolean passing) {
    * @param byHand the command that the user can try
    */
   static Diagnosis of(int status, List<String> said, boolean started, String byHand) {
-    String last = said.isEmpty() ? "" : ": " + said.get(said.size() - 1).strip();
+    String last = said.isEmpty() ? "" : ": " + lastMessage(said);
     if (started && status == SSH_FAILED) {
       return new Diagnosis("killed, or the connection lost" + last, "", true);
     }
@@ -78,10 +80,22 @@ record Diagnosis(String reason, String remedy, boolean passing) {
       }
     }
     String end =
-        status > SIGNALLED && status < SSH_FAILED
+        status > SIGNALLED && status <= SIGNALLED + LAST_SIGNAL
             ? "signal " + (status - SIGNALLED)
             : "exit status " + status;
     return new Diagnosis(end + last, started ? "" : TRY + " " + byHand, false);
+  }
+
+  /** The last line, or the last paragraph that Open MPI has framed with dashes. */
+  private static String lastMessage(List<String> said) {
+    String last = said.get(said.size() - 1);
+    List<String> before = said.subList(0, said.size() - 1);
+    return last.matches("-{20,}")
+        ? before.stream()
+            .skip(before.lastIndexOf(last) + 1L)
+            .map(String::strip)
+            .collect(Collectors.joining(" "))
+        : last.strip();
   }
 
   /** A failure that the host itself explained, or for which a retry is useless. */

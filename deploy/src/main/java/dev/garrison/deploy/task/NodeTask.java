@@ -29,6 +29,9 @@ final class NodeTask {
   private static final int GLANCE_MILLIS = 100;
   private static final int LAST_SECONDS = 20;
 
+  /** NFS may miss a file repeatedly while it is replaced. */
+  private static final Duration ABSENCE = Duration.ofSeconds(2);
+
   /** Rank 0 may start so many leases later than a node. */
   private static final int FIRST_LEASES = 3;
 
@@ -36,7 +39,7 @@ final class NodeTask {
   private final StopSignal stop;
   private int stopping;
   private boolean served;
-  private int absent;
+  private long lastSeen;
 
   /** The words of the lease's file as it was last read; empty if there was none. */
   private List<String> heard = List.of();
@@ -56,14 +59,19 @@ final class NodeTask {
         serve(node, lease -> {});
       }
       // With 0, Kubeflow would take a job whose server never came for a success
-      return served || stop.isAsked() ? 0 : 1;
+      return stop.isAsked() ? ServerTask.TERMINATED : served ? 0 : 1;
     }
     PrivateFolder folder = new PrivateFolder(task.meeting().get());
     boolean again = true;
     while (again) {
       again = join(folder);
     }
-    return 0;
+    if (stop.isAsked()) {
+      // An engine replaces only a rank that failed; mpirun would end the whole job instead
+      return task.replaceable() ? ServerTask.TERMINATED : 0;
+    }
+    // A server that is done removes its lease
+    return heard.isEmpty() ? 0 : 1;
   }
 
   /** Serves one session of rank 0; returns whether another has taken its place. */
@@ -126,9 +134,12 @@ final class NodeTask {
     List<String> before = heard;
     try {
       Optional<String> text = folder.readText(Rendezvous.LEASE);
-      // NFS may miss a file once while it is replaced
-      absent = text.isPresent() ? 0 : absent + 1;
-      heard = text.map(Splitter.on(' ')::splitToList).orElse(absent > 1 ? List.of() : heard);
+      if (text.isPresent()) {
+        lastSeen = System.nanoTime();
+        heard = Splitter.on(' ').splitToList(text.get());
+      } else if (System.nanoTime() - lastSeen > ABSENCE.toNanos()) {
+        heard = List.of();
+      }
     } catch (IOException e) {
       // As NFS does when a file is replaced; if it lasts, the lease runs out
       LOG.debug("the lease cannot be read", e);

@@ -46,6 +46,7 @@ final class Rendezvous implements AutoCloseable {
   private final Map<TaskId, String> answered = new HashMap<>();
   private long beats;
   private boolean warned;
+  private boolean kept;
 
   /**
    * Makes the folder, or takes over one that a killed job has left.
@@ -122,11 +123,19 @@ final class Rendezvous implements AutoCloseable {
     return folder.path().resolve(slot.fileName("address"));
   }
 
-  /** Removes the folder, which ends the nodes. */
+  /** Leaves the folder to the next server, for which the nodes then wait. */
+  void keep() {
+    kept = true;
+  }
+
+  /** Removes the folder, which ends the nodes, unless it is kept. */
   @Override
   public void close() {
     try {
       lock.close();
+      if (kept) {
+        return;
+      }
       Files.deleteIfExists(folder.path().resolve(LEASE));
       MoreFiles.deleteRecursively(folder.path(), RecursiveDeleteOption.ALLOW_INSECURE);
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -20,24 +21,37 @@ record ServerTask(TaskRequest task, StopSignal stop) {
   private static final Duration GATHERING = Duration.ofSeconds(30);
 
   /** As a shell reports SIGTERM. */
-  private static final int TERMINATED = 143;
+  static final int TERMINATED = 143;
+
+  /** Done, a mistake, diverged: another server would end in the same way. */
+  private static final Set<Integer> FINAL = Set.of(0, 2, 3);
 
   /** Returns the exit status. */
   int run() throws IOException, InterruptedException {
     if (task.meeting().isEmpty()) {
-      int status = train(task.mountedCredentials(), Optional.empty());
-      // With 0, Kubernetes would take an evicted run for complete
-      return status == 0 && stop.isAsked() ? TERMINATED : status;
+      return reported(train(task.mountedCredentials(), Optional.empty()), stop);
     }
     try (Rendezvous meeting =
         new Rendezvous(task.meeting().get(), task.cluster().job(TaskRequest.WORKERS).size())) {
       gather(meeting);
-      return stop.isAsked()
-          ? 0
-          : train(
-              task.isInsecure() ? Optional.empty() : Optional.of(meeting.server()),
-              Optional.of(meeting));
+      int status =
+          stop.isAsked()
+              ? TERMINATED
+              : reported(
+                  train(
+                      task.isInsecure() ? Optional.empty() : Optional.of(meeting.server()),
+                      Optional.of(meeting)),
+                  stop);
+      if (task.replaceable() && !FINAL.contains(status)) {
+        meeting.keep();
+      }
+      return status;
     }
+  }
+
+  /** The status for the engine, which would take a stopped run's 0 for a complete job. */
+  static int reported(int status, StopSignal stop) {
+    return status == 0 && stop.isAsked() ? TERMINATED : status;
   }
 
   private void gather(Rendezvous meeting) throws InterruptedException {

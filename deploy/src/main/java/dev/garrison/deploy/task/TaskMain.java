@@ -14,7 +14,10 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
 
-/** The program that every rank of a job runs. Rank 0 ends with the runner's status. */
+/**
+ * The program that every rank of a job runs. Rank 0 ends with the runner's status, or with 143 if
+ * it was stopped.
+ */
 public final class TaskMain {
   private static final String HEADER =
       "Runs as one process of srun, mpirun or Kubernetes. Rank 0 is the parameter server,"
@@ -80,7 +83,8 @@ public final class TaskMain {
             stop.ask();
             world.close();
           });
-      return dev.garrison.runner.Main.run(stop, task.runner().toArray(String[]::new));
+      return ServerTask.reported(
+          dev.garrison.runner.Main.run(stop, task.runner().toArray(String[]::new)), stop);
     }
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, task.plugins())) {
       world.serve(registry);

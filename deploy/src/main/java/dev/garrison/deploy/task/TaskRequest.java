@@ -37,9 +37,15 @@ import java.util.Set;
  * @param run the runner's options as the user gave them
  * @param meeting folder in which the ranks meet; empty if they know each other
  * @param lease how long a node outlasts a silent server
+ * @param replaceable whether the engine may start a single rank again, as Kubernetes does
  */
 record TaskRequest(
-    TaskId slot, ClusterSpec cluster, OptionValues run, Optional<Path> meeting, Duration lease) {
+    TaskId slot,
+    ClusterSpec cluster,
+    OptionValues run,
+    Optional<Path> meeting,
+    Duration lease,
+    boolean replaceable) {
   static final TaskId SERVER = new TaskId("ps", 0);
   static final String WORKERS = "workers";
 
@@ -61,7 +67,7 @@ record TaskRequest(
     set.one(
         LEASE,
         "SECONDS",
-        "a node ends when the server is silent for so long; default 45, with TF_CONFIG 600");
+        "a node ends when the server is silent for so long; default 45, in Kubernetes 600");
     return set;
   }
 
@@ -95,7 +101,8 @@ record TaskRequest(
           config.cluster(),
           run,
           Optional.empty(),
-          Duration.ofSeconds(given.integer(LEASE, 600, 3)));
+          Duration.ofSeconds(given.integer(LEASE, 600, 3)),
+          true);
     }
     refuse(run, "where ranks make their own keys", CREDENTIALS);
     Rank rank =
@@ -118,7 +125,9 @@ record TaskRequest(
         cluster,
         run,
         mpi ? Optional.empty() : Optional.of(meeting(given, environment)),
-        Duration.ofSeconds(given.integer(LEASE, 45, 3)));
+        Duration.ofSeconds(
+            given.integer(LEASE, environment.containsKey("JOB_COMPLETION_INDEX") ? 600 : 45, 3)),
+        environment.containsKey("GARRISON_RANK"));
   }
 
   private static Path meeting(OptionValues given, Map<String, String> environment) {

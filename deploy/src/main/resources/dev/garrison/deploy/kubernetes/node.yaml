@@ -12,6 +12,13 @@ spec:
     metadata:
       labels: {garrison/cluster: "${name}", garrison/role: node, garrison/slot: "${slot}"}
     spec:
+      # A machine that fails or lies does so for all of its nodes
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {garrison/cluster: "${name}", garrison/role: node}
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -26,11 +33,14 @@ spec:
           env: ${env}
           resources:
             requests: {cpu: "1", memory: 2Gi}
+            limits: {memory: 4Gi}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: credentials, mountPath: /etc/garrison, readOnly: true}
+            - {name: cache, mountPath: /cache}
       volumes:
         - name: credentials
           secret: {secretName: "${slot}", defaultMode: 288} # r--r-----
+        - {name: cache, emptyDir: {}}

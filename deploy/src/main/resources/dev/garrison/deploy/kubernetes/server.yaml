@@ -3,6 +3,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: "${name}-runs"
+  labels: {garrison/keep: "true"}
 spec:
   accessModes: [ReadWriteOnce]
   resources:
@@ -14,11 +15,13 @@ metadata:
   name: "${slot}"
 spec:
   backoffLimit: 6
-  # A mistake in the options, or a model that diverged, would fail again
   podFailurePolicy:
     rules:
+      - action: Ignore
+        onPodConditions: [{type: DisruptionTarget, status: "True"}]
+      # A model that diverged would do so again. Status 2 is retried: it may be a failed download
       - action: FailJob
-        onExitCodes: {operator: In, values: [2, 3]}
+        onExitCodes: {operator: In, values: [3]}
   template:
     metadata:
       labels: {garrison/cluster: "${name}", garrison/role: server, garrison/slot: "${slot}"}
@@ -39,6 +42,7 @@ spec:
           env: ${env}
           resources:
             requests: {cpu: "1", memory: 2Gi}
+            limits: {memory: 4Gi}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

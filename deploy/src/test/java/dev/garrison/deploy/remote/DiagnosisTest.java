@@ -48,4 +48,13 @@ class DiagnosisTest {
         "exit status 1: srun: error: Invalid node name a",
         Diagnosis.of(1, said, true, "srun -w a").toString());
   }
+
+  @Test
+  void openMpisRefusalIsNoSignalAndShowsItsWords() {
+    String frame = "-".repeat(74);
+    assertEquals(
+        "exit status 213: Unknown: Option: -q",
+        Diagnosis.of(213, List.of("hello", frame, "Unknown:", "  Option: -q", frame), false, "")
+            .reason());
+  }
 }

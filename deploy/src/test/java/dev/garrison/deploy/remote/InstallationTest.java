@@ -238,4 +238,16 @@ class InstallationTest extends ScriptedHosts {
         + owner
         + "); chmod go-w it if it is yours, or choose another";
   }
+
+  @Test
+  void anOldGlibcIsNamedBeforeAnythingIsSent() throws Exception {
+    environment.put(
+        "PATH",
+        script("old/getconf", "#!/bin/sh\necho glibc 2.28\n").getParent()
+            + ":"
+            + System.getenv("PATH"));
+    assertFailed(
+        "this host has glibc 2.28, and TensorFlow needs glibc 2.34 or newer; run its node in a container");
+    assertEquals(0, count("sending"));
+  }
 }
