@@ -33,6 +33,14 @@ final class AmazonException extends RuntimeException implements ExitStatus {
           new Known("InvalidAMIID.*", "look at image_id; every region has its own", true),
           new Known("InvalidKeyPair.*", "look at key_name; every region has its own", true),
           new Known("Invalid(Security)?Group.*", "look at security_group", true),
+          new Known(
+              "VPCIdNotSpecified|InvalidSubnet.*",
+              "name a subnet of this region in subnet_id",
+              true),
+          new Known(
+              ".*ServiceLinkedRole.*",
+              "an administrator must create the role AWSServiceRoleForEC2Spot once",
+              false),
           new Known("SpotMaxPriceTooLow", "bid more with spot_price", true),
           new Known("Insufficient.*Capacity", "try later, or another type or zone", false),
           new Known("RequestLimitExceeded", "try again in a minute", false),

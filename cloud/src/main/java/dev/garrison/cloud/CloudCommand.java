@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import java.io.IOException;
 import java.util.List;
 import software.amazon.awssdk.regions.Region;
@@ -26,8 +27,9 @@ record CloudCommand(CloudRequest request, Consent consent, Watch watch) {
     Consent asked = request.consent() ? question -> true : consent;
     try (Ec2Machines machines =
         new Ec2Machines(Ec2Access.open(region, request.endpoint()), region, config)) {
+      Orders orders = new Orders(machines, UserPath.parse(config.file()));
       return switch (request.verb()) {
-        case LAUNCH -> new Launch(machines, config, watch).run(asked);
+        case LAUNCH -> new Launch(machines, orders, config, watch).run(asked);
         case LIST -> list(machines);
         case GET_HOSTS -> {
           Addresses kind = request.addresses().orElse(Addresses.PRIVATE);
@@ -41,7 +43,7 @@ record CloudCommand(CloudRequest request, Consent consent, Watch watch) {
                 machines,
                 SHELL,
                 Resources.toString(Resources.getResource(CloudCommand.class, "kill.sh"), UTF_8));
-        case SHUTDOWN -> new Shutdown(machines, watch).run(asked);
+        case SHUTDOWN -> new Shutdown(machines, orders, watch).run(asked);
       };
     }
   }

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  *     price
  * @param region empty where the environment says it
  * @param zone empty where Amazon may choose
+ * @param subnet its id; empty for the default VPC
  * @param masterType the master's type of machine
  * @param workerType the workers' type of machine
  * @param image what the machines start with
@@ -39,6 +40,7 @@ record CloudConfig(
     Optional<BigDecimal> spotPrice,
     Optional<String> region,
     Optional<String> zone,
+    Optional<String> subnet,
     String masterType,
     String workerType,
     String image,
@@ -60,7 +62,7 @@ record CloudConfig(
       ImmutableSet.<String>builder()
           .add("name", "key_name")
           .addAll(DEFAULTS.keySet())
-          .add(SPOT_PRICE, "region", "availability_zone", "image_id")
+          .add(SPOT_PRICE, "region", "availability_zone", "image_id", "subnet_id")
           .add("security_group", "path_to_keyfile")
           .build();
 
@@ -107,6 +109,12 @@ record CloudConfig(
     if (region.isPresent() && !REGION.matcher(region.get()).matches()) {
       throw values.expected("region", "one like \"us-west-2\"", "\"" + region.get() + "\"");
     }
+    Optional<String> named =
+        values.optional("security_group").filter(group -> !group.startsWith("sg-"));
+    if (named.isPresent() && values.optional("subnet_id").isPresent()) {
+      throw values.expected(
+          "security_group", "an id like \"sg-0123\" beside subnet_id", "\"" + named.get() + "\"");
+    }
     boolean spot = isSpot(values);
     return new CloudConfig(
         file,
@@ -117,6 +125,7 @@ record CloudConfig(
         spot ? price(values) : Optional.empty(),
         region,
         values.optional("availability_zone"),
+        values.optional("subnet_id"),
         values.text("master_type"),
         values.text("worker_type"),
         values.text("image_id"),

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
@@ -67,21 +68,28 @@ final class Ec2Machines implements AutoCloseable {
   /** Those of these running machines that Amazon has checked and found in order. */
   ImmutableSet<String> inOrder(List<String> ids) {
     return Lists.partition(ids, IDS_IN_A_CALL).stream()
-        .flatMap(some -> call(ec2 -> statuses(ec2, some)).stream())
+        .flatMap(
+            some ->
+                ifKnown(
+                    ec2 ->
+                        ec2.describeInstanceStatus(request -> request.instanceIds(some))
+                            .instanceStatuses())
+                    .stream())
         .filter(Ec2Machines::isInOrder)
         .map(InstanceStatus::instanceId)
         .collect(toImmutableSet());
   }
 
-  private static List<InstanceStatus> statuses(Ec2Client ec2, List<String> ids) {
+  private <T> List<T> ifKnown(Function<Ec2Client, List<T>> request) {
     try {
-      return ec2.describeInstanceStatus(request -> request.instanceIds(ids)).instanceStatuses();
-    } catch (Ec2Exception e) {
-      if (UNKNOWN.equals(e.awsErrorDetails().errorCode())) {
+      return request.apply(client);
+    } catch (SdkException e) {
+      if (e instanceof Ec2Exception refusal
+          && UNKNOWN.equals(refusal.awsErrorDetails().errorCode())) {
         // A new machine, of which one part of Amazon knows before another
         return List.of();
       }
-      throw e;
+      throw AmazonException.of(e);
     }
   }
 
@@ -94,9 +102,9 @@ final class Ec2Machines implements AutoCloseable {
    * Asks for machines: all of them or none. The SDK gives the request a token, so that one that is
    * sent again after a broken connection does not bring twice as many.
    *
-   * @return their ids
+   * @param zone empty where Amazon may choose
    */
-  ImmutableList<String> ask(Role role, int count) {
+  ImmutableList<Machine> ask(Role role, int count, Optional<String> zone) {
     RunInstancesRequest.Builder request =
         RunInstancesRequest.builder()
             .minCount(count)
@@ -105,7 +113,8 @@ final class Ec2Machines implements AutoCloseable {
             .instanceType(config.type(role))
             .keyName(config.keyName())
             .tagSpecifications(tags(role));
-    config.zone().ifPresent(zone -> request.placement(place -> place.availabilityZone(zone)));
+    zone.ifPresent(name -> request.placement(place -> place.availabilityZone(name)));
+    config.subnet().ifPresent(request::subnetId);
     config
         .securityGroup()
         .ifPresent(
@@ -120,7 +129,7 @@ final class Ec2Machines implements AutoCloseable {
       request.instanceMarketOptions(this::bid);
     }
     return call(ec2 -> ec2.runInstances(request.build())).instances().stream()
-        .map(instance -> instance.instanceId())
+        .map(Machine::of)
         .collect(toImmutableList());
   }
 
@@ -149,10 +158,18 @@ final class Ec2Machines implements AutoCloseable {
     return Tag.builder().key(key).value(value).build();
   }
 
-  /** Ends machines for good. */
-  void end(List<Machine> machines) {
-    List<String> ids = machines.stream().map(Machine::id).toList();
-    call(ec2 -> ec2.terminateInstances(request -> request.instanceIds(ids)));
+  /** Ends machines for good; returns those for which Amazon has accepted that. */
+  List<String> end(List<String> ids) {
+    return Lists.partition(ids, IDS_IN_A_CALL).stream()
+        .flatMap(
+            some ->
+                ifKnown(
+                    ec2 -> {
+                      ec2.terminateInstances(request -> request.instanceIds(some));
+                      return some;
+                    })
+                    .stream())
+        .toList();
   }
 
   private <T> T call(Function<Ec2Client, T> request) {

@@ -4,10 +4,12 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.Failure;
+import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,14 +18,16 @@ import java.util.Set;
  */
 final class Launch {
   private final Ec2Machines machines;
+  private final Orders orders;
   private final CloudConfig config;
   private final Watch watch;
   private final Set<String> wanted = new HashSet<>();
   private ImmutableList<Machine> lost = ImmutableList.of();
   private String said = "";
 
-  Launch(Ec2Machines machines, CloudConfig config, Watch watch) {
+  Launch(Ec2Machines machines, Orders orders, CloudConfig config, Watch watch) {
     this.machines = machines;
+    this.orders = orders;
     this.config = config;
     this.watch = watch;
   }
@@ -35,7 +39,7 @@ final class Launch {
    * @return exit status
    */
   int run(Consent consent) throws IOException, InterruptedException {
-    ImmutableList<Machine> there = machines.all();
+    ImmutableList<Machine> there = orders.all(watch);
     LaunchPlan plan = LaunchPlan.of(config, there);
     System.err.print(machines + "\n" + plan.text());
     if (plan.missing() > 0 && !consent.given("ask Amazon for that?")) {
@@ -46,13 +50,11 @@ final class Launch {
     boolean up = false;
     boolean unheard = false;
     try (AtSignal left = new AtSignal(this::sayWhatIsLeft)) {
-      // Workers first: if there is no room for so many, no master is left alone
-      for (Role role : ImmutableList.of(Role.WORKER, Role.MASTER)) {
-        if (plan.missing(role) > 0) {
-          wanted.addAll(machines.ask(role, plan.missing(role)));
-        }
-      }
+      order(plan, there);
       up = watch.until(this::isSettled) && lost.isEmpty();
+      if (up) {
+        orders.forget();
+      }
     } catch (UncheckedIOException e) {
       // Amazon may have heard the question, though the answer is lost
       unheard = true;
@@ -63,6 +65,34 @@ final class Launch {
       }
     }
     return up ? sayThatItIsUp() : sayWhatFailed();
+  }
+
+  /** Orders what is missing, all in one zone: traffic between zones is billed. */
+  private void order(LaunchPlan plan, List<Machine> there) {
+    Optional<String> zone = config.zone().or(() -> zoneOf(there));
+    int ordered = 0;
+    // Workers first: if there is no room for so many, no master is left alone
+    for (Role role : ImmutableList.of(Role.WORKER, Role.MASTER)) {
+      if (plan.missing(role) > 0) {
+        orders.expect(ordered + plan.missing(role));
+        try {
+          List<Machine> more = machines.ask(role, plan.missing(role), zone);
+          more.forEach(machine -> wanted.add(machine.id()));
+          ordered += more.size();
+          zone = zone.or(() -> zoneOf(more));
+        } catch (AmazonException | UserException refusal) {
+          orders.expect(ordered);
+          throw refusal;
+        }
+      }
+    }
+  }
+
+  private static Optional<String> zoneOf(List<Machine> some) {
+    return some.stream()
+        .filter(Machine::comes)
+        .flatMap(machine -> machine.zone().stream())
+        .findFirst();
   }
 
   /** Whether all machines are in order, or one will never be. */

@@ -48,6 +48,10 @@ record LaunchPlan(CloudConfig config, int masters, int workers) {
                 .formatted(role.count(missing(role)), config.type(role), terms()));
       }
     }
+    if (config.spot() && missing(Role.MASTER) > 0) {
+      text.append(
+          "warn: Amazon may end a spot master, with its checkpoints; copy them away, or take method reserved\n");
+    }
     if (!config.unused().isEmpty()) {
       text.append("without effect here: ").append(String.join(", ", config.unused())).append('\n');
     }

@@ -16,6 +16,7 @@ import software.amazon.awssdk.services.ec2.model.Tag;
  * @param id Amazon's, like i-0123456789abcdef0
  * @param role in the cluster
  * @param type like m5.2xlarge
+ * @param zone its availability zone; empty if Amazon gives none
  * @param state what it does
  * @param why the reason for its state; empty if Amazon gives none
  * @param privateAddress by which the cluster's machines reach it; empty before it runs
@@ -27,6 +28,7 @@ record Machine(
     String id,
     Role role,
     String type,
+    Optional<String> zone,
     InstanceStateName state,
     Optional<String> why,
     Optional<String> privateAddress,
@@ -52,6 +54,7 @@ record Machine(
         instance.instanceId(),
         Role.of(tags(instance).getOrDefault(ROLE_TAG, "")),
         instance.instanceTypeAsString(),
+        Optional.ofNullable(instance.placement()).map(place -> place.availabilityZone()),
         instance.state().name(),
         Optional.ofNullable(instance.stateReason()).map(reason -> reason.message()),
         Optional.ofNullable(instance.privateIpAddress()),

@@ -2,16 +2,25 @@ package dev.garrison.cloud;
 
 import dev.garrison.core.Failure;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Ends all machines of a cluster for good, and waits until they are gone. One thread. */
 final class Shutdown {
   private final Ec2Machines machines;
+  private final Orders orders;
   private final Watch watch;
   private int ending;
 
-  Shutdown(Ec2Machines machines, Watch watch) {
+  /** Machines that were seen alive, and those of them whose end Amazon has accepted. */
+  private final Set<String> seen = new HashSet<>();
+
+  private final Set<String> ended = new HashSet<>();
+
+  Shutdown(Ec2Machines machines, Orders orders, Watch watch) {
     this.machines = machines;
+    this.orders = orders;
     this.watch = watch;
   }
 
@@ -22,7 +31,7 @@ final class Shutdown {
    * @return exit status
    */
   int run(Consent consent) throws IOException, InterruptedException {
-    List<Machine> mine = machines.all().stream().filter(m -> !m.goes()).toList();
+    List<Machine> mine = orders.all(watch).stream().filter(m -> !m.goes()).toList();
     if (mine.isEmpty()) {
       System.out.println("no machine of " + machines);
       return 0;
@@ -32,19 +41,31 @@ final class Shutdown {
       System.err.println("nothing was ended");
       return Failure.STATUS;
     }
-    machines.end(mine);
+    end(mine);
     if (!watch.until(this::isOver)) {
       System.err.printf(
-          "error: %s still ending after %d min; Amazon goes on with it%n",
-          Machine.count(ending), watch.limit().toMinutes());
+          "error: %s still ending after %d min; %s%n",
+          Machine.count(ending),
+          watch.limit().toMinutes(),
+          ended.containsAll(seen) ? "Amazon goes on with it" : "run this again");
       return Failure.STATUS;
     }
-    System.out.println(Machine.count(mine.size()) + " ended");
+    System.out.println(Machine.count(seen.size()) + " ended");
     return 0;
   }
 
+  /** Also ends machines that Amazon lists late, or did not know at the last attempt. */
+  private void end(List<Machine> listed) {
+    listed.stream().filter(machine -> !machine.goes()).forEach(machine -> seen.add(machine.id()));
+    ended.addAll(machines.end(seen.stream().filter(id -> !ended.contains(id)).toList()));
+  }
+
   private boolean isOver() {
-    int now = (int) machines.all().stream().filter(m -> !m.isGone()).count();
+    List<Machine> listed = machines.all();
+    end(listed);
+    int now =
+        Math.max(
+            seen.size() - ended.size(), (int) listed.stream().filter(m -> !m.isGone()).count());
     if (now != ending && now > 0) {
       System.err.println(Machine.count(now) + " still ending");
     }

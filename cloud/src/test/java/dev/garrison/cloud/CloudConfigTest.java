@@ -48,6 +48,7 @@ class CloudConfigTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             "m5.2xlarge",
             "m5.2xlarge",
             "ami-1",

@@ -36,6 +36,7 @@ final class FakeEc2 implements AutoCloseable {
   private final Map<String, List<FakeMachine>> tokens = new TreeMap<>();
   private final Map<String, Integer> losses = new TreeMap<>();
   private int reservations;
+  private int blind;
   private boolean filters = true;
 
   private record Refusal(int status, String code, String message) {}
@@ -68,6 +69,11 @@ final class FakeEc2 implements AutoCloseable {
   /** Does what an action asks for, but loses the next answers, so many of them. */
   synchronized void loseAnswers(String action, int count) {
     losses.put(action, count);
+  }
+
+  /** Lists no machine in the next answers, so many of them. */
+  synchronized void listLate(int answers) {
+    blind = answers;
   }
 
   /** Has all machines shown to everybody, whatever filter is given. */
@@ -177,12 +183,19 @@ final class FakeEc2 implements AutoCloseable {
       asked.add(
           new FakeMachine(number, reservations, count - 1 - i, form.get("InstanceType"), tags));
     }
+    // Amazon may choose another zone each time
+    asked.forEach(
+        machine ->
+            machine.zone = form.getOrDefault("Placement.AvailabilityZone", "zone-" + reservations));
     machines.addAll(asked);
     reservations++;
     return asked;
   }
 
   private String describe(Map<String, String> form) {
+    if (blind-- > 0) {
+      return "<reservationSet/>";
+    }
     Optional<String> tag =
         Optional.ofNullable(form.get("Filter.1.Name")).map(name -> name.replaceFirst("^tag:", ""));
     List<FakeMachine> seen =

@@ -29,6 +29,8 @@ final class FakeMachine {
   /** Whether it has a public address. */
   boolean isPublic = true;
 
+  String zone = "us-west-2a";
+
   private final int number;
   private final int index;
   private int looks;
@@ -73,6 +75,7 @@ final class FakeMachine {
   String xml() {
     StringBuilder xml = new StringBuilder();
     xml.append(element("instanceId", id)).append(element("instanceType", type));
+    xml.append("<placement>").append(element("availabilityZone", zone)).append("</placement>");
     xml.append(element("amiLaunchIndex", index));
     xml.append(element("launchTime", FIRST.plusSeconds(reservation)));
     xml.append("<instanceState>").append(element("name", state)).append("</instanceState>");

@@ -1,5 +1,6 @@
 package dev.garrison.cloud;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LaunchTest {
   private static final String RUN = "RunInstances";
@@ -46,6 +49,7 @@ class LaunchTest {
             there: 0 masters, 0 workers
             to ask for: 1 master, m5.2xlarge, spot, up to $0.155 an hour each
             to ask for: 3 workers, m5.2xlarge, spot, up to $0.155 an hour each
+            warn: Amazon may end a spot master, with its checkpoints; copy them away, or take method reserved
             cost: up to $0.62 an hour; disks and traffic are extra
             0 of 4 machines run, Amazon has checked 0 of them
             4 of 4 machines run, Amazon has checked 0 of them
@@ -240,5 +244,45 @@ class LaunchTest {
             .endsWith(
                 "error: not all were in order after 0 min; the same command goes on waiting\n"),
         outcome.err());
+  }
+
+  @Test
+  void theMasterAndReplacementsFollowTheFirstMachinesZone() {
+    cloud.run("launch");
+    cloud.ec2.machines().get(0).state = FakeMachine.TERMINATED;
+    cloud.run("launch");
+    assertEquals(
+        5, cloud.ec2.machines().stream().filter(machine -> machine.zone.equals("zone-0")).count());
+  }
+
+  @Test
+  void aSubnetIsPassedOnAndNeedsTheGroupsId() throws IOException {
+    String subnet = "\"subnet_id\": \"subnet-1\"";
+    assertEquals(2, cloud.with(subnet, "\"security_group\": \"inside\"").run("launch").status());
+    assertEquals(0, cloud.with(subnet).run("launch").status());
+    assertEquals("subnet-1", cloud.ec2.requests(RUN).get(1).get("SubnetId"));
+  }
+
+  @Test
+  void aMissingSpotRoleIsNamedAndNothingIsWaitedFor() {
+    cloud.ec2.refuse(RUN, 403, "AuthFailure.ServiceLinkedRoleCreationNotPermitted", "no");
+    assertTrue(cloud.run("launch").err().contains("AWSServiceRoleForEC2Spot"));
+    cloud.hurry();
+    assertEquals(0, cloud.run("shutdown").status());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"launch, running", "shutdown, terminated"})
+  void theNextCommandWaitsForMachinesThatAreNotListedYet(String verb, String state) {
+    cloud.meanwhile =
+        () -> cloud.ec2.refuse("DescribeInstances", 403, "UnauthorizedOperation", "no");
+    assertEquals(1, cloud.run("launch").status());
+    cloud.ec2.permit("DescribeInstances");
+    cloud.ec2.listLate(3);
+    assertEquals(0, cloud.run(verb, "--yes").status());
+    assertEquals(
+        List.of(state, state, state, state),
+        cloud.ec2.machines().stream().map(machine -> machine.state).toList());
+    assertArrayEquals(new String[] {"cluster.json"}, folder.toFile().list());
   }
 }

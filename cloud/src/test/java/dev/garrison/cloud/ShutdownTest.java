@@ -87,4 +87,11 @@ class ShutdownTest {
             .endsWith("error: 4 machines still ending after 0 min; Amazon goes on with it\n"),
         outcome.err());
   }
+
+  @Test
+  void aMachineThatAppearsLateIsEndedToo() {
+    cloud.meanwhile = () -> cloud.ec2.add(Map.of("garrison:cluster", "demo"));
+    assertEquals("5 machines ended\n", cloud.run("shutdown").out());
+    assertOnlyOthersRun();
+  }
 }

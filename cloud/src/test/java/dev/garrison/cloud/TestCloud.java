@@ -26,6 +26,10 @@ final class TestCloud implements AutoCloseable {
   final List<String> questions = new ArrayList<>();
 
   boolean consent = true;
+
+  /** What happens while the user is asked. */
+  Runnable meanwhile = () -> {};
+
   private Duration patience = Duration.ofMinutes(5);
 
   /**
@@ -63,6 +67,7 @@ final class TestCloud implements AutoCloseable {
 
   private boolean answer(String question) {
     questions.add(question);
+    meanwhile.run();
     return consent;
   }
 

@@ -7,6 +7,8 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.spark.SparkEnv;
+import org.apache.spark.TaskContext;
 
 /**
  * A program of Garrison's distribution. It ends in order when its standard input does, which
@@ -29,6 +31,15 @@ final class Child implements AutoCloseable {
     builder.environment().remove("_SPARK_AUTH_SECRET");
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().putAll(variables);
+    if (TaskContext.get() != null) {
+      // The JVM reads this variable first, so the user's options win
+      ChildMemory.option(SparkEnv.get().conf())
+          .ifPresent(
+              option ->
+                  builder
+                      .environment()
+                      .merge("JAVA_TOOL_OPTIONS", option, (users, ours) -> ours + " " + users));
+    }
     process = builder.start();
     reader = new Thread(this::forward, "output of " + process.pid());
     reader.setDaemon(true);

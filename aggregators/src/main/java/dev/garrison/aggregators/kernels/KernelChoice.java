@@ -38,6 +38,8 @@ final class KernelChoice {
             MODULE);
       } else if (emulatesVectors()) {
         reason = "this JVM has no optimizing compiler";
+      } else if (System.getProperty(PROPERTY) == null && hasOtherCompiler()) {
+        reason = "this JVM may emulate vectors; " + PROPERTY + "=vector tries them";
       } else {
         try {
           kernels = vectorized();
@@ -58,6 +60,12 @@ final class KernelChoice {
   private static boolean emulatesVectors() {
     String mode = System.getProperty("java.vm.info", "");
     return mode.contains("emulated-client") || mode.contains("interpreted mode");
+  }
+
+  /** OpenJ9 and Graal compile only part of the vector API, depending on their version. */
+  private static boolean hasOtherCompiler() {
+    return System.getProperty("java.vm.name", "").contains("OpenJ9")
+        || System.getProperty("java.vm.version", "").contains("jvmci");
   }
 
   /** By name: the class must not be linked where the module is absent. */

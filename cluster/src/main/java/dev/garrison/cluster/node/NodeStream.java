@@ -24,6 +24,7 @@ import dev.garrison.cluster.wire.proto.Work;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.Version;
+import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Parameters;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -191,8 +192,15 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
         opening.run().experiment(),
         opening.run().hosted(),
         opening.run().workers().count());
-    Ready ready =
-        Ready.newBuilder().setVersion(Version.read()).setHost(NodeHost.describe()).build();
+    String machine = NodeHost.describe();
+    if (opening.run().replica().gpu()) {
+      boolean found = Devices.gpuCount(opening.run().replica().workerThreads()) > 0;
+      machine += found ? ", on a GPU" : ", no GPU";
+      if (!found) {
+        LOG.warn("--use-gpu: this node sees no GPU; computing on the CPU");
+      }
+    }
+    Ready ready = Ready.newBuilder().setVersion(Version.read()).setHost(machine).build();
     outbox.send(ToServer.newBuilder().setReady(ready).build());
     call.request(1);
   }

@@ -22,6 +22,9 @@ public enum StoredFormat {
   CREDENTIALS(3),
   /** A step's recorded proposals, marked by the last byte of the magic number. */
   PROPOSALS(1),
+  /** Machines that were ordered on EC2 and are not listed yet. */
+  ORDER(1),
+
   /** A schema's JSON. */
   SCHEMA(1),
   /** A federation's list of sites, an invitation, a site's home, and a run's {@code sites.json}. */

@@ -69,7 +69,8 @@ final class CompressedRecords {
 
   private static void unpack(Path file, Path copy) {
     try {
-      Path part = Files.createTempFile(Files.createDirectories(copy.getParent()), "", ".part");
+      Files.createDirectories(copy.getParent());
+      Path part = Download.createPart(copy);
       try (InputStream in = inflate(file);
           FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
         in.transferTo(Channels.newOutputStream(out));

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Reason;
+import dev.garrison.core.internal.HttpProxy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -14,6 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,16 +34,24 @@ final class Download {
   private static final Logger logger = LogManager.getLogger(Download.class);
 
   private final HttpClient client;
+  private final Proxies proxies;
   private final Duration patience;
 
   /**
    * @param patience how long to wait for a connection, and for the next byte
    */
   Download(Duration patience) {
+    this(patience, System.getenv());
+  }
+
+  Download(Duration patience, Map<String, String> environment) {
+    this.proxies = new Proxies(environment);
     this.patience = patience;
     this.client =
         HttpClient.newBuilder()
             .connectTimeout(patience)
+            .proxy(proxies)
+            .authenticator(proxies.authenticator())
             .followRedirects(HttpClient.Redirect.NORMAL)
             .build();
   }
@@ -52,13 +64,16 @@ final class Download {
    * @throws IOException if it did not come whole and right; then the target is as it was
    */
   void fetch(URI source, Path target, Checksum checksum) throws IOException {
-    Path part =
-        Files.createTempFile(
-            target.toAbsolutePath().getParent(), target.getFileName() + ".", ".part");
+    Optional<HttpProxy> proxy = proxies.of(source);
+    Path part = createPart(target);
     try {
       logger.info("downloading {}", source);
       try (OutputStream out = Files.newOutputStream(part)) {
         receive(source, new Received(source, out));
+      } catch (IOException e) {
+        throw proxy
+            .map(some -> new IOException("through the proxy " + some + ": " + Reason.of(e), e))
+            .orElse(e);
       }
       checksum.check(part);
       Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
@@ -66,6 +81,14 @@ final class Download {
     } finally {
       Files.deleteIfExists(part);
     }
+  }
+
+  /**
+   * A new file beside a target. Unlike the JDK's temporary files, it has the umask's permissions.
+   */
+  static Path createPart(Path target) throws IOException {
+    return Files.createFile(
+        target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + ".part"));
   }
 
   private void receive(URI source, Received received) throws IOException {

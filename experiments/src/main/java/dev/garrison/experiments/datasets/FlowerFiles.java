@@ -121,7 +121,7 @@ public final class FlowerFiles {
   }
 
   /** Unpacks beside the archive, in one go: nobody sees some of the photos. */
-  private static Path unpacked(Path folder) {
+  static Path unpacked(Path folder) {
     Path archive = folder.resolve(ARCHIVE);
     Path photos = folder.resolve(PHOTOS);
     try {
@@ -129,6 +129,11 @@ public final class FlowerFiles {
       try {
         TarArchive.unpack(archive, part);
         Files.move(part.resolve(PHOTOS), photos, StandardCopyOption.ATOMIC_MOVE);
+      } catch (IOException e) {
+        // Another node with the same home may have been faster
+        if (!photos(folder).equals(Optional.of(photos))) {
+          throw e;
+        }
       } finally {
         MoreFiles.deleteRecursively(part, RecursiveDeleteOption.ALLOW_INSECURE);
       }

@@ -36,7 +36,9 @@ enum MnistKind {
       ImmutableList.of("fashion-mnist", "FashionMNIST/raw"),
       // Debian's package dataset-fashion-mnist
       ImmutableList.of(Path.of("/usr/share/datasets/fashion-mnist")),
-      ImmutableList.of(URI.create("http://fashion-mnist.s3-website.eu-central-1.amazonaws.com/")),
+      ImmutableList.of(
+          URI.create("https://storage.googleapis.com/tensorflow/tf-keras-datasets/"),
+          URI.create("http://fashion-mnist.s3-website.eu-central-1.amazonaws.com/")),
       ImmutableMap.of(
           MnistFile.TRAIN_IMAGES,
           "c59f468a2f672dc815687fe0f83887768d799fd8a3f3276145d20f83aa44d888",

@@ -57,6 +57,9 @@ class DownloadTest {
     download.fetch(source(), target, CHECKSUM);
     assertArrayEquals(gzip, Files.readAllBytes(target));
     assertEquals(1, filesInFolder());
+    assertEquals(
+        Files.getPosixFilePermissions(Files.createFile(folder.resolve("usual"))),
+        Files.getPosixFilePermissions(target));
   }
 
   @Test

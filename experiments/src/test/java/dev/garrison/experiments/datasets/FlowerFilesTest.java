@@ -67,6 +67,16 @@ class FlowerFilesTest {
   }
 
   @Test
+  void theSlowerOfTwoNodesTakesTheOthersPhotosWhichHaveTheUsualPermissions() throws IOException {
+    Path own = Files.createDirectories(folder.resolve("own"));
+    Files.write(own.resolve("flower_photos.tgz"), archive());
+    Path photos = FlowerFiles.unpacked(own);
+    assertEquals(photos, FlowerFiles.unpacked(own));
+    assertEquals(2, own.toFile().list().length);
+    assertEquals(Files.getPosixFilePermissions(own), Files.getPosixFilePermissions(photos));
+  }
+
+  @Test
   void theArchiveIsDownloaded() throws IOException {
     byte[] archive = archive();
     HttpServer server =

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -30,6 +31,9 @@ public final class FolderLock implements AutoCloseable {
    */
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
+  /** A sweep locks thousands of folders; one warning of local locks is enough. */
+  private static final AtomicBoolean WARNED = new AtomicBoolean();
+
   private final Path folder;
   private final FileChannel channel;
 
@@ -47,6 +51,17 @@ public final class FolderLock implements AutoCloseable {
    */
   public static Optional<FolderLock> tryLock(Path folder) throws IOException {
     Path real = folder.toRealPath();
+    if (!WARNED.get()) {
+      LocalLocks.option(real)
+          .ifPresent(
+              option -> {
+                WARNED.set(true);
+                LOG.warn(
+                    "{}: is mounted with {}, so its locks hold on this machine only; let no other machine use it",
+                    folder,
+                    option);
+              });
+    }
     if (!HELD.add(real)) {
       return Optional.empty();
     }

@@ -181,6 +181,7 @@ public final class TrainerParts implements AutoCloseable {
   /** How the model is computed, here and elsewhere. */
   public ReplicaOptions options() {
     ReproducibilityOptions numerics = config.numerics();
+    EqualBits.check(config);
     return new ReplicaOptions(
         numerics.workerThreads(), config.behaviour().gpu(), numerics.l1(), numerics.l2());
   }

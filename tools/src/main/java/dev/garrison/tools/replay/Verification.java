@@ -73,6 +73,14 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
             .mapToObj(step -> difference(step, claimed.get(step), again.get(step)))
             .flatMap(Optional::stream)
             .findFirst();
+    if (difference.isPresent()
+        && (run.options().has("use-gpu") || run.options().has("reuse-gpu"))) {
+      throw UserException.option(
+              "verify",
+              stretch,
+              difference.get() + ", but the run had --use-gpu, and GPUs do not repeat their bits")
+          .withRemedy("train on the CPU what you want to verify");
+    }
     List<String> corrected = Corrections.since(run.format(), run.identity());
     if (difference.isPresent() && !corrected.isEmpty()) {
       throw UserException.option("verify", stretch, "since this run, " + corrected.get(0))

@@ -21,10 +21,13 @@ import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.HttpProxy;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.internal.sites.SiteRecipe;
 import io.grpc.CallOptions;
+import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ManagedChannel;
+import io.grpc.ProxiedSocketAddress;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -32,6 +35,9 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -253,11 +259,24 @@ public final class SiteClient {
                 .map(
                     some ->
                         NettyChannelBuilder.forAddress(address.getHost(), address.getPort())
-                            .proxyDetector(some::to)
+                            .proxyDetector(target -> through(some, target))
                             .overrideAuthority(TlsContexts.HOST_NAME)
                             .sslContext(tls))
                 .orElseGet(() -> new Destination(address, tls).channel()));
     current = Optional.of(channel);
     return stopped.getCount() == 0 ? channel.shutdownNow() : channel;
+  }
+
+  /** The way to a target, whose name the proxy looks up. */
+  private static ProxiedSocketAddress through(HttpProxy proxy, SocketAddress target)
+      throws IOException {
+    return HttpConnectProxiedSocketAddress.newBuilder()
+        .setProxyAddress(
+            new InetSocketAddress(
+                InetAddress.getByName(proxy.address().getHost()), proxy.address().getPort()))
+        .setTargetAddress((InetSocketAddress) target)
+        .setUsername(proxy.user().orElse(null))
+        .setPassword(proxy.password().orElse(null))
+        .build();
   }
 }

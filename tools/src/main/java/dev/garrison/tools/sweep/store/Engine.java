@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * @param submit the engine's program with its options, for a shell
  */
 public record Engine(String kind, List<String> hosts, String submit) {
+  /** The variable that tells a process on another machine that a sweep has started it. */
+  public static final String SUPERVISED = "GARRISON_SUPERVISED";
+
   private static final Map<String, String> PROGRAMS =
       Map.of(
           "local",
@@ -99,7 +102,7 @@ public record Engine(String kind, List<String> hosts, String submit) {
               List.of("work", list.toString(), "--end-with-stdin")));
     }
     Path home = Path.of(System.getProperty("garrison.home"));
-    List<String> words = new ArrayList<>(List.of("env"));
+    List<String> words = new ArrayList<>(List.of("env", SUPERVISED + "=1"));
     Stream.of("GARRISON_DATA_DIR", "GARRISON_JAVA_OPTS")
         .filter(System.getenv()::containsKey)
         .forEach(name -> words.add(name + "=" + System.getenv(name)));

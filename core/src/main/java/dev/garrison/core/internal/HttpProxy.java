@@ -1,4 +1,4 @@
-package dev.garrison.cluster.internal.site;
+package dev.garrison.core.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,12 +7,6 @@ import com.google.common.base.Preconditions;
 import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.UserException;
-import io.grpc.HttpConnectProxiedSocketAddress;
-import io.grpc.ProxiedSocketAddress;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.URLDecoder;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A proxy that tunnels with HTTP's CONNECT, and so sees only TLS. Immutable. */
+/** An HTTP proxy. It tunnels TLS with CONNECT, and so cannot read it. Immutable. */
 public final class HttpProxy {
   private static final Pattern FORM =
       Pattern.compile("(?:http://)?(?:([^:/]*):([^/]*)@)?([^/@]+)/?");
@@ -54,6 +48,11 @@ public final class HttpProxy {
 
   /** The proxy in {@code https_proxy}, unless {@code no_proxy} lists the host or its domain. */
   public static Optional<HttpProxy> of(Map<String, String> environment, String host) {
+    return of(environment, "https_proxy", host);
+  }
+
+  /** The same for the proxy in another variable. */
+  public static Optional<HttpProxy> of(Map<String, String> environment, String name, String host) {
     boolean exempt =
         Splitter.on(',')
             .trimResults()
@@ -66,7 +65,7 @@ public final class HttpProxy {
                             .endsWith(entry.replaceFirst("^\\*?\\.?", ".")));
     return exempt
         ? Optional.empty()
-        : variable(environment, "https_proxy").map(text -> new HttpProxy("https_proxy", text));
+        : variable(environment, name).map(text -> new HttpProxy(name, text));
   }
 
   private static Optional<String> variable(Map<String, String> environment, String name) {
@@ -76,15 +75,19 @@ public final class HttpProxy {
         .findFirst();
   }
 
-  /** The way to a target, whose name the proxy looks up. */
-  ProxiedSocketAddress to(SocketAddress target) throws IOException {
-    return HttpConnectProxiedSocketAddress.newBuilder()
-        .setProxyAddress(
-            new InetSocketAddress(InetAddress.getByName(address.getHost()), address.getPort()))
-        .setTargetAddress((InetSocketAddress) target)
-        .setUsername(user.orElse(null))
-        .setPassword(password.orElse(null))
-        .build();
+  /** Where it listens. */
+  public HostAndPort address() {
+    return address;
+  }
+
+  /** The user's name, if the proxy wants one. */
+  public Optional<String> user() {
+    return user;
+  }
+
+  /** That user's password. */
+  public Optional<String> password() {
+    return password;
   }
 
   @Override

@@ -1,0 +1,50 @@
+package dev.garrison.runner.trainers;
+
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Devices;
+import dev.garrison.runner.config.RunConfig;
+
+/** Keeps what compares gradients bit for bit off GPUs, whose kernels add in varying orders. */
+final class EqualBits {
+  private EqualBits() {}
+
+  /** Refuses such a run if a GPU may compute for it. */
+  static void check(RunConfig config) {
+    if (config.behaviour().gpu() && mayHaveGpu(config)) {
+      refuse(config);
+    }
+  }
+
+  /** Nodes get the server's library, and may have GPUs where the server has none. */
+  private static boolean mayHaveGpu(RunConfig config) {
+    return (config.cluster().isPresent()
+            && System.getProperty("java.class.path").contains("linux-x86_64-gpu"))
+        || Devices.gpuCount(config.numerics().workerThreads()) > 0;
+  }
+
+  /** Refuses a run that needs equal bits. */
+  static void refuse(RunConfig config) {
+    if (config.audit().isOn()) {
+      throw refusal("--audit", "leave out one of the two");
+    }
+    if (config.aggregator().name().equals("decode")) {
+      throw refusal("decode", "compute on the CPU");
+    }
+    if (config.preAggregators().stream().anyMatch(EqualBits::isExactVote)) {
+      throw refusal("vote", "give vote,tolerance:0.001, or compute on the CPU");
+    }
+  }
+
+  private static boolean isExactVote(PluginSpec spec) {
+    return spec.name().equals("vote")
+        && spec.args().getOrDefault("tolerance", "0").matches("[-+0.]+([eE].*)?");
+  }
+
+  private static UserException refusal(String feature, String remedy) {
+    return UserException.option(
+            "use-gpu",
+            "honest GPUs differ in their last bits, which " + feature + " would take for faults")
+        .withRemedy(remedy);
+  }
+}

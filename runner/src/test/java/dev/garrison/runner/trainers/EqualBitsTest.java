@@ -1,0 +1,46 @@
+package dev.garrison.runner.trainers;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Devices;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EqualBitsTest {
+  private static final String VOTE = "median --assignment groups,size:3 --pre-aggregator vote";
+
+  private static RunConfig config(String rule) {
+    return RunConfig.of(
+        Request.arguments(("--use-gpu --nb-workers 9 --aggregator " + rule).split(" ")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "median --audit 1",
+        "decode --assignment cyclic,s:1",
+        VOTE,
+        VOTE + ",tolerance:0.0"
+      })
+  void comparingBitsIsRefusedOnAGpuOnly(String rule) {
+    RunConfig config = config(rule);
+    assertEquals(
+        Optional.of("use-gpu"),
+        assertThrows(UserException.class, () -> EqualBits.refuse(config)).option());
+    assumeTrue(Devices.gpuCount(1) == 0, "this machine has a GPU");
+    assertDoesNotThrow(() -> EqualBits.check(config));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"median", VOTE + ",tolerance:0.001"})
+  void otherRunsMayUseOne(String rule) {
+    assertDoesNotThrow(() -> EqualBits.refuse(config(rule)));
+  }
+}

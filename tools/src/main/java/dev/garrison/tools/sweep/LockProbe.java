@@ -1,0 +1,49 @@
+package dev.garrison.tools.sweep;
+
+import dev.garrison.core.UserException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Tests whether file locks hold between machines. A sweep holds a shared lock; a process of it that
+ * can still lock the file exclusively sees none of the others' locks.
+ */
+final class LockProbe {
+  private LockProbe() {}
+
+  /** Locks the probe of a list of runs, until the channel is closed. */
+  static FileChannel hold(Path list) throws IOException {
+    FileChannel channel = open(list);
+    try {
+      channel.lock(0, Long.MAX_VALUE, true);
+      return channel;
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  /** Refuses to work on a list unless its sweep's lock is seen. */
+  static void check(Path list) throws IOException {
+    try (FileChannel channel = open(list)) {
+      // A byte of its own, or two processes of one machine could take each other for the sweep
+      if (channel.tryLock(ProcessHandle.current().pid(), 1, false) != null) {
+        throw new UserException(
+                list.getParent()
+                    + ": the sweep's file lock is not seen here, so it has ended, or locks do not hold across machines")
+            .withRemedy(
+                "mount Lustre with flock and NFS without nolock or local_lock, or sweep on one machine");
+      }
+    }
+  }
+
+  private static FileChannel open(Path list) throws IOException {
+    return FileChannel.open(
+        list.resolveSibling("." + list.getFileName() + ".lock"),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE);
+  }
+}

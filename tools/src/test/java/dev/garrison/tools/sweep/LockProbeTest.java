@@ -1,0 +1,26 @@
+package dev.garrison.tools.sweep;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.core.UserException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LockProbeTest {
+  @Test
+  void aProcessThatDoesNotSeeTheSweepsLockRefuses(@TempDir Path store) throws IOException {
+    Path list = store.resolve("list");
+    FileChannel held = LockProbe.hold(list);
+    try (held) {
+      // How a JVM sees a lock of its own
+      assertThrows(OverlappingFileLockException.class, () -> LockProbe.check(list));
+    }
+    String message = assertThrows(UserException.class, () -> LockProbe.check(list)).getMessage();
+    assertTrue(message.contains("locks do not hold across machines"), message);
+  }
+}
