@@ -2,6 +2,7 @@ package dev.garrison.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.garrison.testing.Engines;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ContainerIT extends EngineSuite {
   private RunningProgram rank(int rank, int steps) throws IOException {
     return start(
-        "env GARRISON_JOB=j GARRISON_SIZE=2 GARRISON_RANK=%d BIN/garrison-task --lease 200 --experiment blobs,model:jvm-logistic --aggregator average --nb-workers 2 --checkpoint-dir run --until-step %d"
+        "env GARRISON_JOB=j GARRISON_SIZE=2 GARRISON_RANK=%d BIN/garrison-task --lease 200 --use-gpu --experiment blobs,model:jvm-logistic --aggregator average --nb-workers 2 --checkpoint-dir run --until-step %d"
             .formatted(rank, steps));
   }
 
@@ -31,6 +32,7 @@ class ContainerIT extends EngineSuite {
     RunningProgram second = rank(0, last);
     assertEquals(0, second.status(), second::text);
     assertEquals(0, node.status(), node::text);
+    assertTrue(second.text().matches("(?s).*, (no|on a) GPU.*"), second::text);
     assertEquals(last, steps("run").size());
     assertEndedInOrder("run");
     assertFalse(Files.exists(folder.resolve(".garrison-j")));

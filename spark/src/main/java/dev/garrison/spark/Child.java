@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
 
@@ -32,8 +33,9 @@ final class Child implements AutoCloseable {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().putAll(variables);
     if (TaskContext.get() != null) {
+      SparkConf conf = SparkEnv.get().conf();
       // The JVM reads this variable first, so the user's options win
-      ChildMemory.option(SparkEnv.get().conf())
+      ChildMemory.option(conf::get, conf::getSizeAsMb)
           .ifPresent(
               option ->
                   builder

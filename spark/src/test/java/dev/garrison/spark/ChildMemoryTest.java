@@ -2,19 +2,27 @@ package dev.garrison.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Map;
 import java.util.Optional;
-import org.apache.spark.SparkConf;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChildMemoryTest {
-  @Test
-  void tasksShareTheOverheadOfAContainer() {
-    SparkConf conf =
-        new SparkConf(false)
-            .set("spark.executor.memoryOverhead", "6g")
-            .set("spark.executor.cores", "4")
-            .set("spark.task.cpus", "2");
-    assertEquals(Optional.empty(), ChildMemory.option(conf.setMaster("local")));
-    assertEquals(Optional.of("-XX:MaxRAM=3072m"), ChildMemory.option(conf.setMaster("yarn")));
+  @ParameterizedTest
+  @CsvSource({"local,", "yarn, -XX:MaxRAM=3072m"})
+  void tasksShareTheOverheadOfAContainer(String master, String option) {
+    Map<String, String> conf =
+        Map.of(
+            "spark.master",
+            master,
+            "spark.executor.memoryOverhead",
+            "6144",
+            "spark.executor.cores",
+            "4",
+            "spark.task.cpus",
+            "2");
+    assertEquals(
+        Optional.ofNullable(option),
+        ChildMemory.option(conf::getOrDefault, key -> Long.parseLong(conf.get(key))));
   }
 }

@@ -14,8 +14,10 @@ import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.batch.LockProbe;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.results.SqlIndex;
+import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
@@ -68,6 +70,9 @@ public final class Sweep {
               arguments,
               Files.isDirectory(file) ? file : SweepOptions.folder(arguments, file, false));
       case "work" -> {
+        if (System.getenv(Engine.SUPERVISED) != null) {
+          LockProbe.check(file);
+        }
         if (arguments.has("end-with-stdin")) {
           EndOfInput.watch(stop::ask);
         }

@@ -108,6 +108,14 @@ class ReplayTest {
   }
 
   @Test
+  void aDifferenceAccusesNoRunOnAGpu() throws IOException {
+    train("--model jvm-logistic --max-step 1 --use-gpu");
+    Path file = folder.resolve("metrics.csv");
+    Files.writeString(file, Files.readString(file).replaceFirst("(\n1,.*,)\\w+", "$1bad"));
+    assertTrue(replay(2, "--verify ..").err().contains("GPUs do not repeat their bits"));
+  }
+
+  @Test
   void namesThePreAggregatorThatNeedsTheModel() {
     train("--model jvm-logistic --max-step 1 --record-proposals 1 --pre-aggregators kardam");
     String said = replay(2, "--aggregator average").err();

@@ -239,7 +239,7 @@ public final class HostFlags {
       DEVICES.flag("use-gpu", "use TensorFlow's GPU devices if there are any").in(Scope.RESOLVED);
   public static final RunOption<Boolean> REUSE_GPU =
       DEVICES
-          .flag("reuse-gpu", "let several entities share a GPU, implies --use-gpu")
+          .flag("reuse-gpu", "the same as --use-gpu: a process's workers share its first GPU")
           .in(Scope.RESOLVED);
   public static final RunOption<Boolean> NO_WAIT =
       DEVICES

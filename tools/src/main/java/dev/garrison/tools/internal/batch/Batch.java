@@ -14,6 +14,7 @@ import dev.garrison.tools.sweep.store.Supervisor;
 import dev.garrison.tools.sweep.store.SweepWorker;
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -105,7 +106,9 @@ public final class Batch {
         stop,
         end,
         () -> {
-          try (Supervisor supervisor = new Supervisor(commands, runs, retries, progress::println)) {
+          FileChannel probe = engine.isLocal() ? null : LockProbe.hold(list);
+          try (probe;
+              Supervisor supervisor = new Supervisor(commands, runs, retries, progress::println)) {
             supervisor.run(end);
           }
           return null;

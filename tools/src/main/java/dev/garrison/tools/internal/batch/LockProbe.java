@@ -1,4 +1,4 @@
-package dev.garrison.tools.sweep;
+package dev.garrison.tools.internal.batch;
 
 import dev.garrison.core.UserException;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
  * Tests whether file locks hold between machines. A sweep holds a shared lock; a process of it that
  * can still lock the file exclusively sees none of the others' locks.
  */
-final class LockProbe {
+public final class LockProbe {
   private LockProbe() {}
 
   /** Locks the probe of a list of runs, until the channel is closed. */
@@ -26,7 +26,7 @@ final class LockProbe {
   }
 
   /** Refuses to work on a list unless its sweep's lock is seen. */
-  static void check(Path list) throws IOException {
+  public static void check(Path list) throws IOException {
     try (FileChannel channel = open(list)) {
       // A byte of its own, or two processes of one machine could take each other for the sweep
       if (channel.tryLock(ProcessHandle.current().pid(), 1, false) != null) {

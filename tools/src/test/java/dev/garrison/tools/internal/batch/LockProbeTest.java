@@ -1,4 +1,4 @@
-package dev.garrison.tools.sweep;
+package dev.garrison.tools.internal.batch;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
