@@ -1,5 +1,6 @@
 package dev.garrison.core;
 
+import dev.garrison.core.internal.KerasFiles;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import java.io.IOException;
@@ -315,6 +316,9 @@ public final class PluginRegistry implements AutoCloseable {
     try {
       type = Class.forName(name, false, loader);
     } catch (ClassNotFoundException | LinkageError e) {
+      if (KerasFiles.matches(name)) {
+        throw new UserException(name + ": a Keras file is no " + kind.name(), e).withRemedy(KerasFiles.REMEDY);
+      }
       throw new UserException(
           kind.name() + " class \"" + name + "\" cannot be loaded; is its jar in --plugins?", e);
     }

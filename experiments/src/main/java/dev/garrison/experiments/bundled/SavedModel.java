@@ -1,5 +1,7 @@
 package dev.garrison.experiments.bundled;
 
+import org.apache.logging.log4j.Logger;
+import org.apache.logging.log4j.LogManager;
 import com.google.common.io.ByteSource;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Bindings;
@@ -28,6 +30,8 @@ import java.util.Optional;
     name = "saved-model",
     summary = "a SavedModel with its own gradient, on the data of another experiment")
 public final class SavedModel implements Experiment {
+  private static final Logger LOG = LogManager.getLogger();
+
   private final Experiment source;
   private final ImportedModel model;
 
@@ -63,7 +67,10 @@ public final class SavedModel implements Experiment {
                 .with(PluginRegistry.class, registry)
                 .with(Seed.class, seed)
                 .with(ModelFile.class, file));
-    model = ImportedModel.load(file, path, trusted, source.train().shape());
+    model = ImportedModel.load(file, path, trusted, source.train().shape(), source.schema().inputs());
+    if (data.args().containsKey("objective")) {
+      LOG.warn("saved-model: objective in data is ignored, as the file brings its own loss; compile the Keras model with that loss");
+    }
   }
 
   @Override

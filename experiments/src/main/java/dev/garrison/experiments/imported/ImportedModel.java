@@ -1,5 +1,8 @@
 package dev.garrison.experiments.imported;
 
+import dev.garrison.core.internal.KerasFiles;
+import dev.garrison.experiments.schema.ArrayInputs;
+import dev.garrison.experiments.schema.Inputs;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.ByteSource;
@@ -43,11 +46,12 @@ import org.tensorflow.types.TInt64;
  *       begin with draws from a normal distribution of mean 0 and standard deviation 0.05.
  * </ul>
  *
+ * <p>A model that scales its inputs itself calls them {@code raw_inputs}.
+ *
  * <p>Immutable, any thread.
  */
 public final class ImportedModel implements ModelWithGradient {
   private static final String PARAMETERS = "parameters";
-  private static final String INPUTS = "inputs";
   private static final String TARGETS = "targets";
   private static final String STATE = "state";
   private static final String SEED = "seed";
@@ -68,12 +72,17 @@ public final class ImportedModel implements ModelWithGradient {
   private final ImportedFunction gradient;
   private final ImportedFunction evaluate;
   private final Optional<ImportedFunction> initial;
+  private final InputAdapter gradientInputs;
+  private final InputAdapter evaluateInputs;
   private final int dimension;
   private final int stateSize;
 
-  private ImportedModel(SavedModelFile file, boolean trusted, DataShape data) {
+  private ImportedModel(SavedModelFile file, boolean trusted, DataShape data, Inputs inputs) {
     this.file = file;
     this.data = data;
+    if (file.graph().containsSignatureDef("serving_default") && !file.graph().containsSignatureDef("gradient")) {
+      throw new UserException("only predicts, and has no signature gradient").withRemedy(KerasFiles.REMEDY);
+    }
     gradient = ImportedFunction.of(file.graph(), "gradient", trusted);
     evaluate = ImportedFunction.of(file.graph(), "evaluate", trusted);
     initial =
@@ -82,7 +91,9 @@ public final class ImportedModel implements ModelWithGradient {
             : Optional.empty();
     dimension = gradient.input(PARAMETERS).length();
     stateSize = gradient.gives(STATE) ? gradient.output(STATE).length() : 0;
+    gradientInputs = new InputAdapter(gradient, data.input(), inputs);
     checkGradient();
+    evaluateInputs = new InputAdapter(evaluate, data.input(), inputs);
     checkEvaluate();
     checkInitial();
   }
@@ -97,16 +108,21 @@ public final class ImportedModel implements ModelWithGradient {
    * @throws UserException if a signature is missing, has another form, or may do more
    */
   public static ImportedModel load(ModelFile from, Path dir, boolean trusted, DataShape data) {
+    return load(from, dir, trusted, data, new ArrayInputs(data.input()));
+  }
+
+  /** The same for inputs that were scaled, which is undone for a model with {@code raw_inputs}. */
+  public static ImportedModel load(ModelFile from, Path dir, boolean trusted, DataShape data, Inputs inputs) {
     try {
-      return new ImportedModel(SavedModelFile.read(from, dir), trusted, data);
+      return new ImportedModel(SavedModelFile.read(from, dir), trusted, data, inputs);
     } catch (UserException e) {
       throw new UserException("saved-model %s: %s".formatted(dir, e.getMessage()), e);
     }
   }
 
   private void checkGradient() {
-    gradient.checkInputs(ImmutableSet.of(PARAMETERS, INPUTS, TARGETS, SEED));
-    checkExamples(gradient);
+    gradient.checkInputs(ImmutableSet.of(PARAMETERS, InputAdapter.key(gradient), TARGETS, SEED));
+    checkTargets(gradient);
     if (gradient.takes(SEED)) {
       gradient.input(SEED).check(List.of(DataType.DT_INT64), SCALAR);
     }
@@ -117,15 +133,18 @@ public final class ImportedModel implements ModelWithGradient {
   private void checkEvaluate() {
     evaluate.checkInputs(
         stateSize == 0
-            ? ImmutableSet.of(PARAMETERS, INPUTS, TARGETS)
-            : ImmutableSet.of(PARAMETERS, INPUTS, TARGETS, STATE));
+            ? ImmutableSet.of(PARAMETERS, InputAdapter.key(evaluate), TARGETS)
+            : ImmutableSet.of(PARAMETERS, InputAdapter.key(evaluate), TARGETS, STATE));
     evaluate.input(PARAMETERS).check(FLOAT, Shape.of(dimension));
-    checkExamples(evaluate);
+    checkTargets(evaluate);
     if (evaluate.takes(STATE)) {
       evaluate.input(STATE).check(FLOAT, Shape.of(stateSize));
     }
     evaluate.output(LOSS).check(FLOAT, SCALAR);
     if (data.isClassification()) {
+      if (!evaluate.gives(CORRECT)) {
+        throw new UserException("signature evaluate: no output correct").withRemedy("the data have classes, so export the model with a loss for classes");
+      }
       evaluate.output(CORRECT).check(NUMBER, SCALAR);
     }
     if (hasOutputs()) {
@@ -147,8 +166,7 @@ public final class ImportedModel implements ModelWithGradient {
     }
   }
 
-  private void checkExamples(ImportedFunction function) {
-    function.input(INPUTS).check(FLOAT, withBatch(data.input())).checkAnyNumber();
+  private void checkTargets(ImportedFunction function) {
     DeclaredTensor targets = function.input(TARGETS).checkAnyNumber();
     boolean flat = targets.shape().numDimensions() == 1 && data.targets() == 1;
     targets.check(
@@ -209,7 +227,7 @@ public final class ImportedModel implements ModelWithGradient {
     Ops tf = pass.tf();
     Map<String, Operand<?>> arguments = new HashMap<>();
     arguments.put(PARAMETERS, pass.weight());
-    arguments.put(INPUTS, inputs);
+    gradientInputs.put(tf, inputs, arguments);
     arguments.put(TARGETS, targets(tf, gradient, targets));
     if (gradient.takes(SEED)) {
       arguments.put(SEED, tf.gather(pass.seed(0), tf.constant(0), tf.constant(0)));
@@ -252,7 +270,7 @@ public final class ImportedModel implements ModelWithGradient {
       Pass pass, Operand<TFloat32> inputs, Operand<TFloat32> targets) {
     Map<String, Operand<?>> arguments = new HashMap<>();
     arguments.put(PARAMETERS, pass.weight());
-    arguments.put(INPUTS, inputs);
+    evaluateInputs.put(pass.tf(), inputs, arguments);
     arguments.put(TARGETS, targets(pass.tf(), evaluate, targets));
     if (evaluate.takes(STATE)) {
       arguments.put(STATE, pass.state());

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.imported;
 
+import dev.garrison.core.internal.KerasFiles;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteSource;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -37,6 +38,9 @@ record SavedModelFile(MetaGraphDef graph, ByteSource bytes, String hash) {
     } catch (InvalidProtocolBufferException e) {
       throw new UserException(NAME + ": not a SavedModel", e);
     } catch (IOException e) {
+      if (KerasFiles.matches(dir.toString())) {
+        throw new UserException("a Keras file is no SavedModel", e).withRemedy(KerasFiles.REMEDY);
+      }
       throw new UserException(NAME + ": cannot be read: " + Reason.of(e), e);
     }
   }

@@ -1,0 +1,22 @@
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+
+class GarrisonError(Exception):
+    """Something that the user can correct. The message is one line with cause and remedy."""
+
+
+class NotEnoughRows(GarrisonError):
+    """Too few usable rows came for the rule. It can be called again with others."""
+
+
+@contextmanager
+def extra(name: str) -> Iterator[None]:
+    """Around imports: tells which extra brings a missing library."""
+    try:
+        yield
+    except ModuleNotFoundError as error:
+        raise ModuleNotFoundError(
+            f'{error.name} is missing; run: pip install "$GARRISON_HOME/python[{name}]"',
+            name=error.name,
+        ) from None

@@ -1,0 +1,118 @@
+"""Aggregates the models that Flower's clients return, whatever bytes they send."""
+
+import io
+import logging
+from collections.abc import Hashable, Iterable, Mapping
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from garrison._errors import NotEnoughRows
+from garrison._rule import Rule
+
+Model = dict[str, NDArray[Any]]
+_Row = NDArray[np.float32]
+
+LOG = logging.getLogger("flwr")
+
+
+class Replies:
+    """A rule sees the clients' updates, not their models, as clipping and momentum need."""
+
+    def __init__(self, rule: Rule) -> None:
+        self._rule = rule
+        self._median = Rule("median", rule.n, 0)
+        self._workers: dict[Hashable, int] = {}
+
+    def aggregate(
+        self, sent: Model, replies: Mapping[Any, Mapping[str, bytes]]
+    ) -> tuple[Model | None, list[Any]]:
+        """The next model, if the round gives one, and the clients that were left out.
+
+        `replies` has each client's arrays in NumPy's file format.
+        """
+        state = [name for name, array in sent.items() if _is_state(name, array)]
+        weights = [name for name in sent if name not in state]
+        updates, reports, faulty = {}, [], []
+        for client in sorted(replies):
+            worker = self._workers.setdefault(client, len(self._workers))
+            try:
+                change = _change(sent, replies[client])
+            except ValueError as error:
+                LOG.warning("client %s loses its vote: %s", client, error)
+                faulty.append(worker)
+            else:
+                updates[worker] = _join(change[name] for name in weights)
+                reports.append(_join(change[name] for name in state))
+        model: Model | None = None
+        try:
+            moved = _moved(sent, weights, self._combine(updates, faulty))
+            if reports[0].size:
+                moved |= _moved(sent, state, self._median(reports))
+            if all(np.isfinite(array).all() for array in moved.values()):
+                model = sent | moved
+            else:
+                LOG.warning("the model stays as it was: %s gave no finite one", self._rule.spec)
+        except NotEnoughRows as error:
+            LOG.warning("the model stays as it was: %s", error)
+        out = {*faulty, *self._rule.excluded}
+        return model, [client for client in sorted(replies) if self._workers[client] in out]
+
+    def _combine(self, updates: dict[int, _Row], faulty: list[int]) -> Any:
+        rows = list(updates.values())
+        try:
+            return self._rule(rows, list(updates))
+        except NotEnoughRows:
+            if not rows or not faulty:
+                raise
+        # A robust rule counts a row of NaN as one of its f, and then needs fewer others
+        rows += [np.full_like(rows[0], np.nan)] * len(faulty)
+        return self._rule(rows, [*updates, *faulty])
+
+
+def _is_state(name: str, array: NDArray[Any]) -> bool:
+    """Counters and running statistics are no gradients, and would dominate all distances."""
+    return array.dtype.kind != "f" or name.endswith(("running_mean", "running_var"))
+
+
+def _change(sent: Model, reply: Mapping[str, bytes]) -> Model:
+    if reply.keys() != sent.keys():
+        raise ValueError("its arrays are not those of the model")
+    change = {}
+    for name, array in sent.items():
+        with np.errstate(all="ignore"):
+            theirs = _decode(name, reply[name], array.shape)
+            change[name] = np.subtract(array, theirs, dtype=np.float64).astype(np.float32)
+        if not np.isfinite(change[name]).all():
+            raise ValueError(f"array {name} is not finite")
+    return change
+
+
+def _decode(name: str, data: bytes, expected: tuple[int, ...]) -> NDArray[Any]:
+    """Unlike np.load, this checks the shape that the header claims before it allocates."""
+    file = io.BytesIO(data)
+    try:
+        np.lib.format.read_magic(file)
+        shape, fortran, dtype = np.lib.format.read_array_header_1_0(file)
+    except Exception as error:  # Python's parser reads the header, and raises many kinds
+        raise ValueError(f"array {name} is not in NumPy's format") from error
+    if shape != expected or dtype.kind not in "biuf" or dtype.itemsize > 8:
+        raise ValueError(f"array {name}: expected numbers {expected}, got {dtype.name} {shape}")
+    values = np.frombuffer(data, dtype, offset=file.tell())
+    return values.reshape(expected, order="F" if fortran else "C")
+
+
+def _join(arrays: Iterable[NDArray[Any]]) -> _Row:
+    return np.concatenate([np.empty(0, np.float32), *(array.ravel() for array in arrays)])
+
+
+def _moved(sent: Model, names: list[str], update: _Row) -> Model:
+    moved, start = {}, 0
+    for name in names:
+        old = sent[name]
+        with np.errstate(all="ignore"):
+            new = old - update[start : start + old.size].reshape(old.shape)
+            moved[name] = np.asarray(new if old.dtype.kind == "f" else np.rint(new), old.dtype)
+        start += old.size
+    return moved

@@ -1,0 +1,120 @@
+"""The Java rules on arrays."""
+
+import ctypes
+import sys
+import threading
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from garrison._errors import GarrisonError, NotEnoughRows
+from garrison._jvm import java
+
+_RULES = "dev.garrison.aggregators."
+
+
+class Rule:
+    """An aggregation rule for n workers, of which up to f are Byzantine.
+
+    `spec` names it as the command line does, behind any pre-aggregators: "nnm trimmed-mean",
+    "multi-krum,m:5". Each call is one step, and rules with memory keep it between calls.
+    """
+
+    excluded: tuple[int, ...]
+    """The workers whose rows the last call left out whole."""
+
+    def __init__(self, spec: str, n: int, f: int, *, seed: int = 0) -> None:
+        self.spec, self.n, self.f = spec, n, f
+        self.excluded = ()
+        with _java_errors() as jvm:
+            self._rule = jvm.JClass(_RULES + "Rules").of(spec, n, f, seed)
+        self._step = 0
+        self._buffers: list[Any] = []
+        self._lock = threading.Lock()
+
+    def __repr__(self) -> str:
+        return f"Rule({self.spec!r}, n={self.n}, f={self.f})"
+
+    def __call__(self, rows: Iterable[Any], workers: Sequence[int] | None = None) -> Any:
+        """The aggregate of up to n rows of one shape, in float32. The rows are not modified.
+
+        PyTorch's tensors give a tensor on their device, and anything else a NumPy array.
+        `workers` numbers the rows' senders, which rules with memory need when some are absent.
+        """
+        given = list(rows)
+        ids = list(range(len(given)) if workers is None else map(int, workers))
+        arrays = [_floats(row) for row in given]
+        with self._lock, _java_errors() as jvm:
+            self.excluded = ()
+            self._check(arrays, ids)
+            result = np.empty(arrays[0].shape, np.float32)
+            if not self._buffers or len(self._buffers[0]) != result.size:
+                self._buffers = [jvm.JFloat[result.size] for _ in range(self.n + 1)]
+            out, *copies = self._buffers[: len(arrays) + 1]
+            for copy, k in zip(copies, np.argsort(ids), strict=True):
+                _view(jvm, arrays[k]).get(copy)
+            proposals = jvm.JClass(_RULES + "Proposals")(self._step, sorted(ids), copies)
+            self._step += 1
+            self._rule.aggregate(proposals, out)
+            _view(jvm, result).put(out)
+            self.excluded = tuple(map(int, proposals.excludedWorkers()))
+        if _is_tensor(given[0]):
+            return sys.modules["torch"].from_numpy(result).to(given[0].device)
+        return result
+
+    def _check(self, rows: list[NDArray[np.float32]], ids: list[int]) -> None:
+        if not rows:
+            raise NotEnoughRows(f"{self.spec}: got no rows")
+        if len(rows) > self.n:
+            raise GarrisonError(f"{self.spec}: expected at most n={self.n} rows, got {len(rows)}")
+        if not len(ids) == len(set(ids)) == len(rows) or min(ids) < 0 or max(ids) >= 2**31:
+            raise GarrisonError(
+                f"workers: expected {len(rows)} different numbers from 0 to 2^31 - 1, got {ids}"
+            )
+        for k, row in enumerate(rows):
+            if row.shape != rows[0].shape:
+                raise GarrisonError(f"rows[{k}]: expected shape {rows[0].shape}, got {row.shape}")
+        if not 0 < rows[0].nbytes < 2**31:
+            raise GarrisonError(f"rows: expected 1 to 2^29 - 1 values each, got {rows[0].size}")
+
+
+def _is_tensor(row: Any) -> bool:
+    return "torch" in sys.modules and isinstance(row, sys.modules["torch"].Tensor)
+
+
+def _floats(row: Any) -> NDArray[np.float32]:
+    if _is_tensor(row):
+        row = (row.float() if row.is_floating_point() else row).numpy(force=True)
+    array = np.asarray(row)
+    if not np.can_cast(array.dtype, np.float32, "same_kind"):
+        raise GarrisonError(f"rows: expected real numbers, got {array.dtype}")
+    # What overflows becomes infinite, which the rules expect.
+    with np.errstate(over="ignore"):
+        return np.require(array, np.float32, ["C", "A"])
+
+
+def _view(jvm: Any, array: NDArray[np.float32]) -> Any:
+    """The array's own memory as a FloatBuffer, whose bulk copies are faster than JPype's."""
+    order = jvm.JClass("java.nio.ByteOrder").nativeOrder()
+    # By address: a buffer of the array itself would keep it alive until Java collects garbage
+    memory = (ctypes.c_byte * array.nbytes).from_address(array.ctypes.data)
+    return jvm.nio.convertToDirectBuffer(memory).order(order).asFloatBuffer()
+
+
+@contextmanager
+def _java_errors() -> Iterator[Any]:
+    jvm = java()
+    try:
+        yield jvm
+    except jvm.JClass(_RULES + "NotEnoughProposalsException") as error:
+        raise NotEnoughRows(str(error.getMessage())) from None
+    except (
+        jvm.JClass("dev.garrison.core.UserException"),
+        jvm.JClass("java.lang.IllegalArgumentException"),
+    ) as error:
+        raise GarrisonError(str(error.getMessage())) from None
+    except jvm.JClass("java.lang.OutOfMemoryError"):
+        raise MemoryError("the JVM's heap is full; set -Xmx in GARRISON_JAVA_OPTS") from None

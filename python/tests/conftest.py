@@ -1,0 +1,41 @@
+import os
+import socket
+import subprocess
+from pathlib import Path
+
+import pytest
+
+os.environ.update(FLWR_TELEMETRY_ENABLED="0", FLWR_DISABLE_UPDATE_CHECK="1", TF_CPP_MIN_LOG_LEVEL="3")
+
+HOME = Path(__file__).parents[2]
+
+
+def free_port():
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return listener.getsockname()[1]
+
+
+def result(output):
+    """The fields of a run's result line."""
+    (line,) = (line for line in output.splitlines() if line.startswith("result: "))
+    return dict(field.split("=") for field in line.split() if "=" in field)
+
+
+@pytest.fixture
+def start():
+    """Starts processes that do not outlive the test."""
+    started = []
+
+    def start(*command, **options):
+        options = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, **options}
+        started.append(subprocess.Popen(list(map(str, command)), text=True, **options))
+        return started[-1]
+
+    yield start
+    for process in started:
+        process.terminate()
+    for process in started:
+        try:
+            process.wait(20)
+        except subprocess.TimeoutExpired:
+            process.kill()

@@ -1,0 +1,208 @@
+import runpy
+import struct
+import subprocess
+
+import keras
+import numpy as np
+import pytest
+import tensorflow as tf
+from conftest import HOME, result
+from keras import layers as L
+from keras_models import MODELS, build, compiled, seq
+
+from garrison import GarrisonError
+from garrison.keras import export, load_weights
+from garrison.keras.__main__ import main
+
+# Their draws depend on the run's seed, so only the export's own check can compare their step
+RANDOM = {"conv_dropout", "lstm_dropout", "random_flip", "random_rotation"}
+RAW = {"rescaling", "normalized_table"}
+ONE_STEP = "--aggregator average --nb-workers 1 --learning-rate 0.1 --max-step 1"
+
+
+@pytest.fixture(scope="module")
+def train():
+    java = ["java", "-XX:TieredStopAtLevel=1", "-cp", HOME / "runner/target/garrison/lib/*"]
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    with subprocess.Popen([*java, HOME / "python/tests/Runs.java"], text=True, **pipes) as jvm:
+
+        def train(model, data, folder, status=0):
+            outputs = f"--checkpoint-dir {folder}/run --export-dir {folder}/out"
+            experiment = f"--experiment saved-model,path:{model},data:({data})"
+            print(experiment, ONE_STEP, outputs, file=jvm.stdin, flush=True)
+            output = ""
+            for line in jvm.stdout:
+                output += line
+                if line.startswith("status "):
+                    break
+            assert output.endswith(f"status {status}\n"), output
+            return output
+
+        yield train
+
+
+def examples(kind, folder):
+    """One batch, for training and tests: its experiment, raw and scaled inputs, and targets."""
+    random = np.random.default_rng(5)
+    if kind == "images":
+        x, y = random.integers(0, 256, (32, 28, 28, 1), "u1"), np.arange(32, dtype="u1") % 10
+        for part in "train", "t10k":
+            images, labels = struct.pack(">4i", 2051, 32, 28, 28), struct.pack(">2i", 2049, 32)
+            (folder / f"{part}-images-idx3-ubyte").write_bytes(images + x.tobytes())
+            (folder / f"{part}-labels-idx1-ubyte").write_bytes(labels + y.tobytes())
+        return f"mnist,data-dir:{folder}", x, x / 255, y.astype(int)
+    ids = random.integers(0, 256, (32, 8)) * (random.random((32, 8)) < 0.8)
+    if kind == "text":
+        y = np.roll(ids, 1, 1)
+        np.savez(folder / "data.npz", x_train=ids, y_train=y, x_test=ids, y_test=y)
+        return f"npz,file:{folder}/data.npz,classes:256", ids, ids, y
+    x = ids if kind == "tokens" else random.normal(50, 10, (32, 4))
+    y = x @ [1, 2, 0, 1] if kind == "values" else (x[:, 0] > x[:, 1]).astype(int)
+    np.savetxt(folder / "data.csv", np.c_[x, y], "%.9g", ",")
+    return (
+        f"csv,file:{folder}/data.csv,test-file:{folder}/data.csv,label:last",
+        x,
+        x if kind == "tokens" else (x - x.mean(0)) / x.std(0),
+        (y - y.mean()) / y.std() if kind == "values" else y,
+    )
+
+
+def flat(variables):
+    return np.concatenate([v.numpy().ravel() for v in variables])
+
+
+@pytest.mark.filterwarnings("ignore:the model was trained on standardized")
+@pytest.mark.parametrize("name", [name for name in MODELS if name != "constraint"])
+def test_a_step_equals_that_of_keras_and_scores_the_same_there(name, train, tmp_path):
+    """The MobileNets take half a minute, for their 150 layers."""
+    model = build(name)
+    data, raw, scaled, y = examples(MODELS[name][0], tmp_path)
+    x = (raw if name in RAW else scaled).astype("float32")
+    if name in ("no_channel", "flat"):
+        x = x.reshape(32, *model.input_shape[1:])
+    everything, before = flat(model.variables), flat(model.trainable_variables)
+    export(model, tmp_path / "model")
+    assert np.array_equal(flat(model.variables), everything)
+    scores = result(train(tmp_path / "model", data, tmp_path))
+
+    sparse = keras.losses.SparseCategoricalCrossentropy(name not in ("softmax", "normalized_table"))
+    loss = model.loss or {"sigmoid": "binary_crossentropy", "regression": "mse"}.get(name, sparse)
+    targets = np.eye(10)[y] if name == "one_hot" else y
+    model.compile(keras.optimizers.SGD(0.1), loss, run_eagerly=True)
+    model.train_on_batch(x, targets)
+    theirs = flat(model.trainable_variables) - before
+    load_weights(model, tmp_path / "run")
+    if name not in RANDOM:
+        ours = flat(model.trainable_variables) - before
+        error = np.linalg.norm(ours - theirs) / np.linalg.norm(theirs)
+        print(f"{name}: the updates differ by {error:.1e}")
+        # Rounding, which 52 normalizations over few values amplify
+        assert error < (0.05 if name == "mobilenet" else 1e-4)
+
+    trained = flat(model.weights)
+    model.trainable_variables[0].assign(model.trainable_variables[0] * 0)
+    load_weights(model, tmp_path / "out")
+    assert np.array_equal(flat(model.weights), trained)
+    outputs = model(x, training=False)
+    value = model.compute_loss(x, tf.constant(targets), outputs) - sum(model.losses)
+    # The result line has four decimals
+    assert float(scores["loss"]) == pytest.approx(float(value), rel=1e-3, abs=1e-4)
+    if MODELS[name][0] != "values":
+        threshold = {"sigmoid": 0.5, "logit": 0}.get(name)
+        said = np.argmax(outputs, -1) if threshold is None else outputs.numpy()[:, 0] > threshold
+        assert float(scores["top1-X-acc"]) == pytest.approx(np.mean(said == y), abs=1e-4)
+
+
+def test_statistics_are_the_batchs_whatever_the_momentum(train, tmp_path):
+    data, _, x, _ = examples("images", tmp_path)
+    first, second = L.BatchNormalization(momentum=0.6), L.BatchNormalization(momentum=0.9997)
+    model = seq((784,), first, second, L.Dense(10))
+    export(model, tmp_path / "model")
+    train(tmp_path / "model", data, tmp_path)
+    load_weights(model, tmp_path / "run")
+    variance = x.var(0).ravel()
+    np.testing.assert_allclose(first.moving_variance.numpy(), variance, 1e-4)
+    np.testing.assert_allclose(second.moving_variance.numpy(), variance / (variance + 1e-3), 1e-4)
+
+
+def test_only_the_exported_model_takes_the_weights(train, tmp_path):
+    def net(width):
+        return seq((4,), L.Dense(width, trainable=False), L.Dense(1))
+
+    model = net(3)
+    export(model, tmp_path / "model")
+    train(tmp_path / "model", examples("values", tmp_path)[0], tmp_path)
+    for folder in "run", "out":
+        for other, cause in (net(3), "other frozen"), (net(5), "other trainable"):
+            with pytest.raises(GarrisonError, match=cause):
+                load_weights(other, tmp_path / folder)
+        with pytest.raises(GarrisonError, match="already holds"):
+            export(model, tmp_path / folder)
+    with pytest.warns(match="standardized values of its (label|columns)") as warned:
+        load_weights(model, tmp_path / "run")
+    assert len(warned) == 2
+    (tmp_path / "out/variables/variables.data-00000-of-00001").write_bytes(b"x")
+    for folder, cause in ("model", "no trained"), ("none", "no checkpoint"), ("out", "damaged"):
+        with pytest.raises(GarrisonError, match=cause):
+            load_weights(model, tmp_path / folder)
+
+
+def functional(body, inputs=1):
+    x = [keras.Input((4,)) for _ in range(inputs)]
+    return keras.Model(x if inputs > 1 else x[0], body(*x))
+
+
+def twice(x):
+    layer = L.BatchNormalization()
+    return layer(layer(x))
+
+
+def dense(*more):
+    return seq((4,), L.Dense(3), *more)
+
+
+REFUSED = {
+    "constraint NonNeg": lambda: build("constraint"),
+    "2 inputs": lambda: functional(lambda a, b: L.Dense(2)(a + b), 2),
+    "one output": lambda: functional(lambda x: [L.Dense(2)(x), L.Dense(2)(x)]),
+    "once per step": lambda: functional(twice),
+    "changes when": lambda: dense(L.SpectralNormalization(L.Dense(2))),
+    "mixed_float16": lambda: dense(L.Dense(2, dtype="mixed_float16")),
+    "from_logits=True": lambda: compiled(dense(), "sparse_categorical_crossentropy"),
+    "one class or one value": lambda: compiled(dense(), "mse"),
+    "loss_weights": lambda: compiled(dense(L.Dense(1)), "mse", loss_weights=[2.0]),
+    "reduction": lambda: compiled(dense(L.Dense(1)), keras.losses.Huber(reduction="sum")),
+    "without a seed": lambda: dense(L.Lambda(lambda x: x + tf.random.normal([3]), (3,))),
+    "SeedGenerator": lambda: dense(L.Lambda(lambda x: x + keras.random.normal([3]), (3,))),
+    "as a graph": lambda: dense(L.Lambda(lambda x: x + x.numpy(), (3,))),
+    "no trainable": lambda: keras.Sequential([L.Dense(2)]),
+}
+
+
+@pytest.mark.parametrize("cause", REFUSED)
+def test_refuses_by_name_and_writes_nothing(cause, tmp_path):
+    with pytest.raises(GarrisonError, match=cause) as refusal:
+        export(REFUSED[cause](), tmp_path / "model")
+    assert "\n" not in str(refusal.value)
+    assert not list(tmp_path.iterdir())
+
+
+def test_the_runner_names_the_command_that_exports(train, tmp_path, capsys):
+    model, data = build("one_hot"), examples("images", tmp_path)[0]
+    model.save(tmp_path / "net.keras")
+    model.export(str(tmp_path / "plain"))
+    for wrong in "net.keras", "plain":
+        assert "python -m garrison.keras" in train(tmp_path / wrong, data, tmp_path, status=2)
+    assert main([f"{tmp_path}/net.keras", f"{tmp_path}/model"]) == 0
+    assert "loss categorical_crossentropy" in capsys.readouterr().out
+    assert "is ignored" in train(tmp_path / "model", data + ",objective:hinge", tmp_path)
+    (tmp_path / "net.keras").write_text("text")
+    assert main([f"{tmp_path}/net.keras", f"{tmp_path}/model"]) == 2
+    assert capsys.readouterr().err.count("\n") == 1
+
+
+def test_the_example_trains(train, tmp_path, monkeypatch):
+    monkeypatch.setattr("sys.argv", ["export.py", f"{tmp_path}/model"])
+    runpy.run_path(str(HOME / "examples/keras/export.py"), run_name="__main__")
+    output = train(tmp_path / "model", examples("images", tmp_path)[0], tmp_path)
+    assert result(output)["step"] == "1"
