@@ -17,6 +17,10 @@
         <include>bin/**</include>
         <include>docs/**</include>
         <include>examples/**</include>
+        <include>python/hatch_build.py</include>
+        <include>python/pyproject.toml</include>
+        <include>python/src/**/*.py</include>
+        <include>python/src/**/py.typed</include>
         <include>*.md</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>

@@ -7,6 +7,8 @@ import pytest
 
 os.environ.update(FLWR_TELEMETRY_ENABLED="0", FLWR_DISABLE_UPDATE_CHECK="1", TF_CPP_MIN_LOG_LEVEL="3")
 
+os.environ.update(no_proxy="127.0.0.1", OMP_NUM_THREADS="1")
+
 HOME = Path(__file__).parents[2]
 
 
@@ -39,3 +41,12 @@ def start():
             process.wait(20)
         except subprocess.TimeoutExpired:
             process.kill()
+
+
+def read_until(process, text):
+    output = ""
+    for line in process.stdout:
+        output += line
+        if text in line:
+            return output
+    raise AssertionError(f"no {text!r} in: {output}")

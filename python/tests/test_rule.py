@@ -40,7 +40,7 @@ def test_a_pipeline_follows_its_definition():
 
 
 def test_names_the_workers_that_were_left_out():
-    x, rule = rows(), Rule("multi-krum,m:5", 7, 2)
+    x, rule = rows(), Rule("cge", 7, 2)
     x[1], x[4, 0] = 1e6, np.nan
     assert np.isfinite(rule(x)).all()
     assert rule.excluded == (1, 4)

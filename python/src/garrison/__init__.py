@@ -1,6 +1,20 @@
 """Garrison from Python. The modules keras, torch and flower each need the extra of their name."""
 
-from garrison._errors import GarrisonError, NotEnoughRows
+from typing import TYPE_CHECKING
+
+from garrison._errors import GarrisonError, NotEnoughRows, extra
 from garrison._rule import Rule
 
-__all__ = ["GarrisonError", "NotEnoughRows", "Rule"]
+__all__ = ["GarrisonError", "NotEnoughRows", "Round", "Rule", "Site"]
+
+if TYPE_CHECKING:
+    from garrison._site import Round, Site
+else:
+
+    def __getattr__(name: str) -> type:
+        """Imports gRPC only for those who use it."""
+        if name not in ("Round", "Site"):
+            raise AttributeError(f"module 'garrison' has no attribute {name!r}")
+        with extra("site"):
+            from garrison import _site
+        return getattr(_site, name)

@@ -76,7 +76,7 @@ class Objective:
         function = getattr(self.loss, "fn", type(self.loss))
         self.name = getattr(function, "__name__", self.loss.name)
         if "crossentropy" in self.name and function.__module__.startswith("keras."):
-            self._probabilities |= not getattr(self.loss, "from_logits", False)
+            self._probabilities |= not self.loss.get_config().get("from_logits")
             if self._probabilities and not bounded:
                 raise GarrisonError(
                     f"loss {self.name} expects probabilities, which the model does not give;"

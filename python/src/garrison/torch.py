@@ -1,0 +1,39 @@
+"""Moves a PyTorch module's state_dict to and from a server and a Site."""
+
+import json
+import os
+from collections.abc import Mapping
+from typing import Any
+
+from numpy.typing import NDArray
+
+from garrison._errors import GarrisonError, extra
+
+with extra("torch"):
+    import torch
+    from safetensors.numpy import save_file
+
+__all__ = ["get_tensors", "save", "set_tensors"]
+
+
+def get_tensors(model: torch.nn.Module) -> dict[str, NDArray[Any]]:
+    """A copy of the state_dict in NumPy, with all floats as float32."""
+    arrays = {}
+    for name, tensor in model.state_dict().items():
+        if not isinstance(tensor, torch.Tensor) or tensor.is_complex() or tensor.is_quantized:
+            raise GarrisonError(f"{name} is no tensor of real numbers; drop it from the state_dict")
+        tensor = tensor.float() if tensor.is_floating_point() else tensor
+        arrays[name] = tensor.numpy(force=True).copy()
+    return arrays
+
+
+def set_tensors(model: torch.nn.Module, tensors: Mapping[str, NDArray[Any]]) -> None:
+    """Loads a round's tensors in place, so the model keeps its types, device and optimizer."""
+    model.load_state_dict({name: torch.tensor(array) for name, array in tensors.items()})
+
+
+def save(model: torch.nn.Module, file: str | os.PathLike[str]) -> None:
+    """Writes the file for `--experiment tensors`. Buffers and frozen weights count as state."""
+    tensors = get_tensors(model)
+    state = [name for name, t in model.state_dict(keep_vars=True).items() if not t.requires_grad]
+    save_file(tensors, os.fspath(file), {"format": "pt", "garrison.state": json.dumps(state)})
