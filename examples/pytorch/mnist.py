@@ -56,7 +56,9 @@ def train(invitation: str, home: str, data: str, k: str, lie: str = "") -> None:
             optimizer.step()
         trained = get_tensors(model)  # +
         if lie:
-            trained = {name: old - 10 * (trained[name] - old) for name, old in round.tensors.items()}
+            trained = {
+                name: old - 10 * (trained[name] - old) for name, old in round.tensors.items()
+            }
         round.send(trained, loss.item())  # +
 
 

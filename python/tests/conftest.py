@@ -5,7 +5,9 @@ from pathlib import Path
 
 import pytest
 
-os.environ.update(FLWR_TELEMETRY_ENABLED="0", FLWR_DISABLE_UPDATE_CHECK="1", TF_CPP_MIN_LOG_LEVEL="3")
+os.environ.update(
+    FLWR_TELEMETRY_ENABLED="0", FLWR_DISABLE_UPDATE_CHECK="1", TF_CPP_MIN_LOG_LEVEL="3"
+)
 
 os.environ.update(no_proxy="127.0.0.1", OMP_NUM_THREADS="1")
 
@@ -50,3 +52,37 @@ def read_until(process, text):
         if text in line:
             return output
     raise AssertionError(f"no {text!r} in: {output}")
+
+
+class Federation:
+    """The server's side, through bin/garrison."""
+
+    def __init__(self, folder, start):
+        self.folder, self.start, self.address = folder, start, f"127.0.0.1:{free_port()}"
+
+    def garrison(self, words):
+        brief = {**os.environ, "GARRISON_JAVA_OPTS": "-XX:TieredStopAtLevel=1"}
+        return self.start(HOME / "bin/garrison", *words.split(), cwd=self.folder, env=brief)
+
+    def invite(self, name, federation="fed"):
+        where = f"--federation {federation} --address {self.address} --out {name}.invite"
+        finish(self.garrison(f"site invite {name} {where}"))
+        return self.folder / f"{name}.invite", self.folder / name
+
+    def revoke(self, name):
+        finish(self.garrison(f"site revoke {name} --federation fed"))
+
+    def train(self, options):
+        experiment = "--experiment tensors,file:initial.safetensors --lr 1"
+        return self.garrison(f"train --sites fed --listen {self.address} {experiment} {options}")
+
+
+@pytest.fixture
+def federation(tmp_path, start):
+    return Federation(tmp_path, start)
+
+
+def finish(process, status=0):
+    output = process.stdout.read()
+    assert process.wait() == status, output
+    return output

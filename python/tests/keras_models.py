@@ -1,4 +1,5 @@
 """Tiny ordinary Keras 3 models by name: build(NAME). MODELS[NAME] is (kind of data, builder)."""
+
 import keras
 import numpy as np
 from keras import layers as L
@@ -70,7 +71,10 @@ def subclass():
 
 MODELS = {
     "mlp": ("images", small),
-    "conv_dropout": ("images", lambda: front(L.Conv2D(4, 3, activation="relu"), L.MaxPooling2D(), L.Dropout(0.3))),
+    "conv_dropout": (
+        "images",
+        lambda: front(L.Conv2D(4, 3, activation="relu"), L.MaxPooling2D(), L.Dropout(0.3)),
+    ),
     "batchnorm": ("images", lambda: small(L.BatchNormalization())),
     "batchnorm_0.9": ("images", lambda: small(L.BatchNormalization(momentum=0.9))),
     "batchnorm_0.999": ("images", lambda: small(L.BatchNormalization(momentum=0.999))),
@@ -79,9 +83,20 @@ MODELS = {
     "bigru": ("images", lambda: rows(L.Bidirectional(L.GRU(8)))),
     "lstm_dropout": ("images", lambda: rows(L.LSTM(8, dropout=0.2, recurrent_dropout=0.2))),
     "attention": ("images", attention),
-    "frozen_dense": ("images", lambda: seq(IMAGE, L.Flatten(), L.Dense(64, activation="relu", trainable=False), L.Dense(10))),
-    "kernel_l2": ("images", lambda: small(L.Dense(16, kernel_regularizer=keras.regularizers.L2(0.01)))),
-    "activity_l2": ("images", lambda: small(L.Dense(16, activity_regularizer=keras.regularizers.L2(0.01)))),
+    "frozen_dense": (
+        "images",
+        lambda: seq(
+            IMAGE, L.Flatten(), L.Dense(64, activation="relu", trainable=False), L.Dense(10)
+        ),
+    ),
+    "kernel_l2": (
+        "images",
+        lambda: small(L.Dense(16, kernel_regularizer=keras.regularizers.L2(0.01))),
+    ),
+    "activity_l2": (
+        "images",
+        lambda: small(L.Dense(16, activity_regularizer=keras.regularizers.L2(0.01))),
+    ),
     "constraint": ("images", lambda: small(L.Dense(16, kernel_constraint="non_neg"))),
     "normalization": ("images", normalization),
     "rescaling": ("images", lambda: front(L.Rescaling(1 / 255))),
@@ -89,16 +104,33 @@ MODELS = {
     "random_rotation": ("images", lambda: front(L.RandomRotation(0.05), L.RandomZoom(0.1))),
     "softmax": ("images", lambda: small(last="softmax")),
     "no_channel": ("images", lambda: seq((28, 28), L.Flatten(), L.Dense(10))),
-    "sigmoid": ("binary", lambda: seq((4,), L.Dense(8, activation="relu"), L.Dense(1, activation="sigmoid"))),
+    "sigmoid": (
+        "binary",
+        lambda: seq((4,), L.Dense(8, activation="relu"), L.Dense(1, activation="sigmoid")),
+    ),
     "regression": ("values", lambda: seq((4,), L.Dense(8, activation="relu"), L.Dense(1))),
     "embedding_lstm": ("tokens", lambda: tokens(L.LSTM(8), L.Dense(2))),
     "embedding_gru_text": ("text", lambda: tokens(L.GRU(8, return_sequences=True), L.Dense(256))),
     "one_hot": ("images", lambda: compiled(small(last="softmax"), "categorical_crossentropy")),
     "huber": ("values", lambda: compiled(seq((4,), L.Dense(1)), keras.losses.Huber(0.3))),
-    "logit": ("binary", lambda: compiled(seq((4,), L.Dense(1)), keras.losses.BinaryCrossentropy(True, 0.1))),
-    "normalized_table": ("binary", lambda: seq((4,), L.Normalization(mean=50, variance=100), L.Dense(2), L.Softmax())),
-    "masked": ("tokens", lambda: seq((None,), L.Embedding(256, 4, mask_zero=True), L.GlobalAveragePooling1D(), L.Dense(2))),
-    "flat": ("images", lambda: seq((784,), L.Dense(8, "gelu"), L.GroupNormalization(2), L.Dense(10))),
+    "logit": (
+        "binary",
+        lambda: compiled(seq((4,), L.Dense(1)), keras.losses.BinaryCrossentropy(True, 0.1)),
+    ),
+    "normalized_table": (
+        "binary",
+        lambda: seq((4,), L.Normalization(mean=50, variance=100), L.Dense(2), L.Softmax()),
+    ),
+    "masked": (
+        "tokens",
+        lambda: seq(
+            (None,), L.Embedding(256, 4, mask_zero=True), L.GlobalAveragePooling1D(), L.Dense(2)
+        ),
+    ),
+    "flat": (
+        "images",
+        lambda: seq((784,), L.Dense(8, "gelu"), L.GroupNormalization(2), L.Dense(10)),
+    ),
     "subclass": ("binary", subclass),
     "mobilenet_frozen": ("images", lambda: mobilenet(False)),
     "mobilenet": ("images", lambda: mobilenet(True)),

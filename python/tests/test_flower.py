@@ -9,9 +9,9 @@ import numpy as np
 import pytest
 from conftest import free_port, read_until, result
 from flwr.app import ArrayRecord, Message, MetricRecord, RecordDict
+from flwr.client import NumPyClient
 from flwr.common import ndarrays_to_parameters, parameters_to_ndarrays
 from flwr.server import Server, SimpleClientManager
-from flwr.client import NumPyClient
 from flwr.supercore.task_identity import TaskIdentity
 
 from garrison import Rule

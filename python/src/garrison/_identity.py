@@ -40,7 +40,9 @@ class Identity:
                 private.mkdir(0o700, parents=True, exist_ok=True)
             if not file.exists():
                 key, plain = ec.generate_private_key(ec.SECP256R1()), forms.NoEncryption()
-                _write(file, key.private_bytes(forms.Encoding.PEM, forms.PrivateFormat.PKCS8, plain))
+                _write(
+                    file, key.private_bytes(forms.Encoding.PEM, forms.PrivateFormat.PKCS8, plain)
+                )
             self._key = file.read_bytes()
             self._public = forms.load_pem_private_key(self._key, None).public_key()
         except OSError as error:

@@ -132,7 +132,10 @@ class Session:
             _compare(shapes_of(trained), self._shapes)
             state = _join(self._state, trained)
             proposal = self._proposal(parameters - _join(self._weights, trained))
-            for frame in (*wire.vector(1 + seat, step, proposal), *wire.averages(seat, step, state)):
+            for frame in (
+                *wire.vector(1 + seat, step, proposal),
+                *wire.averages(seat, step, state),
+            ):
                 self._send(frame)
             self._send(wire.control("answered", worker=seat, step=step, sent=True, loss=loss))
 

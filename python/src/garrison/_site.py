@@ -19,7 +19,13 @@ from garrison._session import Evaluate, Round, Session, Tensors, shapes_of
 __all__ = ["Round", "Site"]
 
 LOG = logging.getLogger("garrison")
-_FINAL = ("UNAUTHENTICATED", "PERMISSION_DENIED", "FAILED_PRECONDITION", "INVALID_ARGUMENT", "ABORTED")
+_FINAL = (
+    "UNAUTHENTICATED",
+    "PERMISSION_DENIED",
+    "FAILED_PRECONDITION",
+    "INVALID_ARGUMENT",
+    "ABORTED",
+)
 _FIRST_WAIT, _LONGEST_WAIT = 0.1, 10.0
 
 

@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.experiments.internal.tensors.NamedTensors;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -136,6 +137,10 @@ public final class ModelExport {
   private static void write(
       Path dir, Model model, DataShape data, Optional<Schema> schema, float[] values)
       throws IOException {
+    if (model instanceof NamedTensors tensors) {
+      tensors.write(dir, values);
+      return;
+    }
     try (Graph graph = Graphs.empty()) {
       ExportGraph export = new ExportGraph(graph, model, data);
       if (schema.isPresent()) {

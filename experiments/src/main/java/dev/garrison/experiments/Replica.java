@@ -1,5 +1,7 @@
 package dev.garrison.experiments;
 
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.tensors.NamedTensors;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
@@ -21,7 +23,12 @@ import org.tensorflow.types.TInt32;
 public final class Replica implements AutoCloseable, LaneSource {
   private final Model model;
   private final DataShape data;
+  private final int dimension;
+  private final int stateSize;
+
+  /** Null, like the session, if only sites have the model's code. */
   private final ModelGraph graph;
+
   private final Session session;
   private final ReplicaOptions options;
 
@@ -40,8 +47,17 @@ public final class Replica implements AutoCloseable, LaneSource {
     this.model = model;
     this.data = data;
     this.options = options;
-    graph = new ModelGraph(model, data, options.l1(), options.l2());
-    session = new Session(graph.graph(), InOrderExecutor.config(graph.graph(), options));
+    graph = model instanceof NamedTensors ? null : new ModelGraph(model, data, options.l1(), options.l2());
+    session = graph == null ? null : new Session(graph.graph(), InOrderExecutor.config(graph.graph(), options));
+    dimension = model.weights(data).stream().mapToInt(Weight::size).sum();
+    stateSize = model.state(data).stream().mapToInt(Weight::size).sum();
+  }
+
+  private ModelGraph graph() {
+    if (graph == null) {
+      throw new UserException(NamedTensors.NO_GRAPH);
+    }
+    return graph;
   }
 
   /** Gets the model's outputs for every batch of an evaluation. */
@@ -58,12 +74,12 @@ public final class Replica implements AutoCloseable, LaneSource {
 
   /** Number of parameters d. */
   public int dimension() {
-    return graph.dimension();
+    return dimension;
   }
 
   /** Number s of the running averages that evaluations use; 0 for most models. */
   public int stateSize() {
-    return graph.stateSize();
+    return stateSize;
   }
 
   /** The first running averages, length s. */
@@ -90,12 +106,12 @@ public final class Replica implements AutoCloseable, LaneSource {
 
   /** Values that the graph computes for each example of an evaluation, in single precision. */
   public long forwardValues() {
-    return graph.forwardValues();
+    return graph == null ? 0 : graph.forwardValues();
   }
 
   /** Values that it computes for each example of a gradient. */
   public long gradientValues() {
-    return graph.values();
+    return graph == null ? 0 : graph.values();
   }
 
   /**
@@ -116,7 +132,7 @@ public final class Replica implements AutoCloseable, LaneSource {
   @Override
   public GradientComputer lane(int batchSize) {
     return new GradientComputer(
-        graph,
+        graph(),
         model instanceof JvmModel
             ? new SoftmaxGradients(data, batchSize, options)
             : new GraphGradients(graph, session, new BatchTensors(data, batchSize)));
@@ -133,7 +149,7 @@ public final class Replica implements AutoCloseable, LaneSource {
    */
   public RemoteSession on(HostAndPort server, String device, Duration timeout) {
     return new RemoteSession(
-        graph,
+        graph(),
         data,
         "grpc://" + server,
         options.sessionConfig().toBuilder()
@@ -214,7 +230,7 @@ public final class Replica implements AutoCloseable, LaneSource {
   }
 
   private void checkOutputs() {
-    if (graph.outputs() == null) {
+    if (graph().outputs() == null) {
       throw new IllegalStateException("model: it computes losses alone");
     }
   }
@@ -241,8 +257,8 @@ public final class Replica implements AutoCloseable, LaneSource {
 
   @Override
   public void close() {
-    session.close();
-    graph.close();
+    if (graph != null) {session.close();
+    graph.close();}
   }
 
   private record Sums(double loss, long correct) {

@@ -1,5 +1,8 @@
 package dev.garrison.experiments.imported;
 
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.core.internal.KerasFiles;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -160,6 +163,39 @@ class ImportedModelTest {
   void refusesAModelForOtherData() {
     write(new SoftmaxFunctions(6, 3)::gradient, SOFTMAX::evaluate);
     assertRefused("signature gradient: input inputs: expected float [?, 5], got float [?, 6]");
+  }
+
+  @Test
+  void tellsHowToExportFromKeras() throws IOException {
+    write(SOFTMAX::evaluate);
+    SavedModels.change(dir, file -> file.putSignatureDef("serving_default", file.getSignatureDefOrThrow("evaluate")));
+    assertRefused("only predicts, and has no signature gradient; " + KerasFiles.REMEDY);
+    dir = Files.createFile(folder.resolve("net.keras"));
+    assertRefused("a Keras file is no SavedModel; " + KerasFiles.REMEDY);
+  }
+
+  @Test
+  void rawInputsAreFlatPixelsFrom0To255() throws IOException {
+    write(SOFTMAX::gradient, SOFTMAX::evaluate);
+    ImportedModel plain = load();
+    SavedModels.change(dir, file -> {
+          var signature = file.getSignatureDefOrThrow("gradient").toBuilder();
+          signature.putInputs("raw_inputs", signature.getInputsOrThrow("inputs")).removeInputs("inputs");
+          return file.putSignatureDef("gradient", signature.build());
+        });
+    ImageInputs images = new ImageInputs(1, 5, ImmutableList.of(new Scaling(2 / 255.0, 4 / 255.0)), ImageInputs.Resize.NONE, false);
+    DataShape shape = new DataShape(images.shape(), 3);
+    Batch pixels = new Batch(DATA, 1);
+    Batch scaled = new Batch(shape, 1);
+    for (int i = 0; i < 5; i++) {
+      pixels.inputs()[i] = i;
+      scaled.inputs()[i] = (i - 2) / 4f;
+    }
+    try (Replica expected = new Replica(plain, DATA, ReplicaOptions.defaults());
+        Replica raw = new Replica(ImportedModel.load(ModelFile.HERE, dir, false, shape, images), shape, ReplicaOptions.defaults());
+        Parameters parameters = Parameters.copyOf(expected.initialParameters(SEED))) {
+      assertArrayEquals(gradient(expected, parameters, pixels), gradient(raw, parameters, scaled));
+    }
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.experiments.internal.tensors.NamedTensors;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
@@ -65,6 +67,7 @@ final class ModelFiles {
 
   /** Writes them into a run's folder. */
   static void write(Path dir, Experiment experiment) {
+    if (experiment instanceof Tensors) {return;}
     try {
       if (hasOutputs(experiment)) {
         DurableFiles.write(dir.resolve(StoredModel.GRAPH), graph(experiment));
@@ -85,6 +88,7 @@ final class ModelFiles {
 
   /** Why an experiment's model cannot predict; empty if it can. */
   static Optional<String> obstacle(Experiment experiment) {
+ if (experiment instanceof Tensors) {return Optional.of(NamedTensors.NO_GRAPH);}
     if (!hasOutputs(experiment)) {
       return Optional.of(NO_OUTPUTS);
     }
@@ -134,6 +138,7 @@ final class ModelFiles {
 
   /** A run of version 0.1 has neither file, but its experiment can be built again from its data. */
   private static TrainedModel rebuild(SavedRun run, float[] values, boolean trusted) {
+    if (RunConfig.experiment(run.options()).name().equals(Tensors.NAME)) {throw new UserException(NamedTensors.NO_GRAPH);}
     List<Path> plugins = RunConfig.plugins(run.options());
     if (!trusted
         && (!plugins.isEmpty()

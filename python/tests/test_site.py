@@ -1,0 +1,52 @@
+import numpy as np
+import pytest
+from conftest import finish, result
+from safetensors.numpy import load_file, save_file
+
+from garrison import GarrisonError, Site
+
+# Each vector takes two frames
+TENSORS = {
+    "w": np.arange(70_000, dtype="f4").reshape(7, -1),
+    "n.running_mean": np.arange(40_000, dtype="f4"),
+    "count": np.array(0),
+}
+
+
+def test_trains_with_a_real_server_after_three_refusals(federation, tmp_path):
+    save_file(TENSORS, tmp_path / "initial.safetensors")
+    invitation, home = federation.invite("zurich")
+    server = federation.train(
+        "--aggregator median --nb-workers 1 --max-step 3 --checkpoint-dir run --export-dir out"
+    )
+    with pytest.raises(GarrisonError, match="not the server of this invitation"):
+        list(Site(*federation.invite("bern", "foreign")))
+    with pytest.raises(GarrisonError, match=r"'w' is \[1\] at the site"):
+        list(Site(invitation, home, {**TENSORS, "w": [0]}))
+    with pytest.raises(GarrisonError, match="used"):
+        list(Site(invitation, tmp_path / "other"))
+
+    site = Site(invitation, home, TENSORS, evaluate=lambda tensors: (tensors["count"], 0.75))
+    for round in site:
+        round.send({name: tensor + 1 for name, tensor in round.tensors.items()})
+    output = finish(server)
+    print(output)
+    assert "'w' is [1] at the site" in output
+    assert [float(result(output)[key]) for key in ("loss", "top1-X-acc")] == [3, 0.75]
+    trained = load_file(tmp_path / "out/model.safetensors")
+    for name, tensor in TENSORS.items():
+        np.testing.assert_array_equal(trained[name], tensor + 3, strict=True)
+        np.testing.assert_array_equal(site.tensors[name], tensor + 3)
+    assert not any(path.stat().st_mode & 0o077 for path in [home, *home.rglob("*")])
+    assert "only the sites" in finish(federation.garrison("predict run --input zurich.invite"), 2)
+
+
+@pytest.mark.parametrize(
+    "text, cause",
+    [("", "damaged"), ("[]", "damaged"), ('{"format": 1}', "damaged"), ('{"format": 2}', "newer")],
+)
+def test_refuses_what_is_no_invitation(text, cause, tmp_path):
+    (tmp_path / "invite").write_text(text)
+    with pytest.raises(GarrisonError, match=cause):
+        Site(tmp_path / "invite", tmp_path / "home")
+    assert not (tmp_path / "home").exists()

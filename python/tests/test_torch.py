@@ -1,0 +1,94 @@
+import json
+import os
+import runpy
+import sys
+from pathlib import Path
+
+import pytest
+import torch
+from conftest import HOME, finish, read_until, result
+from safetensors import safe_open
+from safetensors.torch import load_file
+from torch import nn
+
+from garrison import Rule
+from garrison.torch import get_tensors, save, set_tensors
+
+EXAMPLE = HOME / "examples/pytorch/mnist.py"
+MNIST = Path(os.environ.get("GARRISON_DATA_DIR", ""), "mnist")
+
+
+@pytest.mark.parametrize("dtype", [torch.float32, torch.bfloat16])
+def test_a_rule_takes_and_gives_tensors(dtype):
+    rows = torch.arange(60.0).sin().reshape(12, 5).T.to(dtype).requires_grad_()
+    assert torch.equal(Rule("median", 5, 1)(rows), rows.median(0).values.float())
+
+
+def test_buffers_and_frozen_weights_are_state_and_all_loads_back(tmp_path):
+    def net():
+        model = nn.Sequential(nn.Linear(2, 2), nn.BatchNorm1d(2), nn.Linear(2, 2)).bfloat16()
+        model[2].weight = model[0].weight
+        model[0].bias.requires_grad_(False)
+        return model
+
+    model, other, file = net(), net(), tmp_path / "initial"
+    model(torch.eye(2).bfloat16())
+    save(model, file)
+    state = json.loads(safe_open(file, "pt").metadata()["garrison.state"])
+    assert state == ["0.bias", "1.running_mean", "1.running_var", "1.num_batches_tracked"]
+    set_tensors(other, {name: array.astype("f4") for name, array in get_tensors(model).items()})
+    torch.testing.assert_close(other.state_dict(), model.state_dict(), rtol=0, atol=0)
+    torch.testing.assert_close(load_file(file), model.float().state_dict(), rtol=0, atol=0)
+
+
+@pytest.fixture
+def sites(federation, start):
+    """Five processes of the example, which take a minute. The last one lies."""
+    if not (MNIST / "train-images-idx3-ubyte.gz").exists():
+        pytest.skip("needs MNIST in GARRISON_DATA_DIR")
+    torch.manual_seed(0)
+    save(runpy.run_path(EXAMPLE)["net"](), federation.folder / "initial.safetensors")
+    return [
+        start(sys.executable, EXAMPLE, *federation.invite(f"s{k}"), MNIST, k, *["lie"] * (k == 4))
+        for k in range(5)
+    ]
+
+
+def accuracy(export):
+    example = runpy.run_path(EXAMPLE)
+    model = example["net"]()
+    model.load_state_dict(load_file(export / "model.safetensors"))
+    value = example["test"](model, *example["read"](MNIST, "t10k", slice(None)))[1]
+    print("accuracy", value)
+    return value
+
+
+def test_sites_survive_a_liar_a_killed_server_and_a_revocation(federation, sites, tmp_path):
+    options = (
+        "--nb-workers 5 --f 1 --pre-aggregators nnm --aggregator trimmed-mean --until-step 60"
+        " --worker-momentum 0.5 --evaluation-delta 10 --checkpoint-delta 10 --checkpoint-dir run"
+        " --export-dir out"
+    )
+    server = federation.train(options)
+    print(read_until(server, "step 30"))
+    server.kill()
+    server.wait()
+    federation.revoke("s0")
+    server = federation.train(options)
+    assert "revoked" in finish(sites[0], 1)
+    output = finish(server)
+    print(output)
+    assert "resum" in output
+    for site in sites[1:]:
+        finish(site)
+    assert float(result(output)["top1-X-acc"]) > 0.9
+    assert accuracy(tmp_path / "out") > 0.9
+
+
+def test_the_average_fails(federation, sites, tmp_path):
+    print(
+        finish(
+            federation.train("--nb-workers 5 --aggregator average --max-step 60 --export-dir out")
+        )
+    )
+    assert accuracy(tmp_path / "out") < 0.5
