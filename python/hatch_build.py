@@ -1,5 +1,5 @@
 # mypy: allow-subclassing-any
-"""Puts the rules' jars into the wheel: those of a tarball or of a current build, or else Maven's."""
+"""Puts the rules' jars into the wheel: those of a tarball or a current build, or else Maven's."""
 
 import shutil
 import subprocess

@@ -46,6 +46,12 @@ def of_flower(rows, f):
     }
 
 
+def of_garrison(rows, f):
+    from garrison import Rule
+
+    return {name: partial(Rule(name, len(rows), f), rows) for name in RULES if name != "nnm"}
+
+
 def of_torch(rows, f):
     import torch
 
@@ -71,6 +77,7 @@ LIBRARIES = {
     "byzfl": [of_byzfl, partial(of_byzfl, as_tensor=True)],
     "byzpy": [of_byzpy],
     "flwr": [of_flower],
+    "garrison": [of_garrison],
     "torch": [of_torch],
 }
 
@@ -78,6 +85,7 @@ NOTES = {
     "byzfl": "its Multi-Krum averages n - f rows, two more than Garrison's.",
     "byzpy": "direct calls. Its pools of actors are not timed, and can be faster on many cores.",
     "flwr": "flwr.server.strategy. The newer flwr.serverapp is not timed, and can be faster.",
+    "garrison": "Rule from Python, with the copies into and out of the JVM. It always has all cores.",
     "torch": "plain matrix products, with no check for NaN or cancellation.",
 }
 

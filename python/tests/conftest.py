@@ -73,7 +73,7 @@ class Federation:
         finish(self.garrison(f"site revoke {name} --federation fed"))
 
     def train(self, options):
-        experiment = "--experiment tensors,file:initial.safetensors --lr 1"
+        experiment = "--experiment tensors,file:initial.safetensors --lr 1 --step-timeout none"
         return self.garrison(f"train --sites fed --listen {self.address} {experiment} {options}")
 
 

@@ -92,7 +92,8 @@ def test_a_deployed_app_trains_against_a_liar(start, tmp_path, monkeypatch):
     monkeypatch.setenv("FLWR_DISABLE_RUNTIME_DEPENDENCY_INSTALLATION", "1")
     port = free_port()
     (tmp_path / "config.toml").write_text(
-        f'[superlink]\ndefault = "here"\n[superlink.here]\naddress = "127.0.0.1:{port}"\ninsecure = true\n'
+        '[superlink]\ndefault = "here"\n'
+        f'[superlink.here]\naddress = "127.0.0.1:{port}"\ninsecure = true\n'
     )
     local = ["--insecure", "--host", "127.0.0.1", "--port"]
     # These two would otherwise be on all interfaces

@@ -62,6 +62,22 @@ def test_draws_depend_on_the_seed_and_the_call():
     assert not np.array_equal(first, one(rows(12)))
 
 
+def test_every_bundled_rule_runs_on_the_wheels_jars_or_is_refused():
+    with pytest.raises(GarrisonError) as unknown:
+        Rule("?", 11, 2)
+    refused = set()
+    for name in str(unknown.value).split("available: ")[1].split(", "):
+        try:
+            rule = Rule(name, 11, 1)
+        except GarrisonError:
+            refused.add(name)
+            continue
+        # Flower's clients come and go, so their numbers outgrow n
+        for first in 0, 5, 40:
+            assert np.isfinite(rule(rows(11, 2000), range(first, first + 11))).all(), name
+    assert refused == {"decode", "fldetector", "fltrust", "monna"}
+
+
 def test_keeps_no_array_alive():
     x = rows()
     references = [weakref.ref(x), weakref.ref(Rule("median", 7, 2)(x))]
@@ -73,6 +89,7 @@ def test_keeps_no_array_alive():
     "call, message",
     [
         (lambda: Rule("krm", 7, 1), 'did you mean "krum"'),
+        (lambda: Rule("fltrust", 7, 1), "garrison train has that"),
         (lambda: Rule("krum", 4, 1), "n >= 2f + 3"),
         (lambda: Rule("median", 3, -1), "-1"),
         (lambda: Rule("median", 3, 1)(rows(4)), "at most n=3"),

@@ -40,7 +40,8 @@ def test_answers_the_recorded_server_with_the_recorded_frames():
 
 
 def test_every_field_is_that_of_the_proto_files():
-    protos = "".join(file.read_text() for file in HOME.glob("cluster/src/main/protobuf/*.proto"))
+    folder = HOME / "cluster/src/main/protobuf"
+    protos = (folder / "sites.proto").read_text() + (folder / "wire.proto").read_text()
     protos = protos.replace("dev.garrison.cluster.sites.", "")
     for name, fields in wire.FIELDS.items():
         body = re.search(rf"message {name} {{([^}}]*)}}", protos)[1]

@@ -28,9 +28,8 @@ def test_trains_with_a_real_server_after_three_refusals(federation, tmp_path):
 
     site = Site(invitation, home, TENSORS, evaluate=lambda tensors: (tensors["count"], 0.75))
     for round in site:
-        round.send({name: tensor + 1 for name, tensor in round.tensors.items()})
+        round.send({name: tensor + 1 for name, tensor in round.tensors.items()}, 0.5)
     output = finish(server)
-    print(output)
     assert "'w' is [1] at the site" in output
     assert [float(result(output)[key]) for key in ("loss", "top1-X-acc")] == [3, 0.75]
     trained = load_file(tmp_path / "out/model.safetensors")

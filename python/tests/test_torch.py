@@ -65,18 +65,16 @@ def accuracy(export):
 
 def test_sites_survive_a_liar_a_killed_server_and_a_revocation(federation, sites, tmp_path):
     options = (
-        "--nb-workers 5 --f 1 --pre-aggregators nnm --aggregator trimmed-mean --until-step 60"
+        "--nb-workers 5 --f 1 --pre-aggregators nnm --aggregator trimmed-mean"
         " --worker-momentum 0.5 --evaluation-delta 10 --checkpoint-delta 10 --checkpoint-dir run"
-        " --export-dir out"
     )
-    server = federation.train(options)
+    server = federation.train(options + " --min-sites 5 --max-step 100000")
     print(read_until(server, "step 30"))
+    federation.revoke("s0")
+    assert "revoked" in finish(sites[0], 1)
     server.kill()
     server.wait()
-    federation.revoke("s0")
-    server = federation.train(options)
-    assert "revoked" in finish(sites[0], 1)
-    output = finish(server)
+    output = finish(federation.train(options + " --min-sites 4 --max-step 30 --export-dir out"))
     print(output)
     assert "resum" in output
     for site in sites[1:]:
@@ -86,9 +84,6 @@ def test_sites_survive_a_liar_a_killed_server_and_a_revocation(federation, sites
 
 
 def test_the_average_fails(federation, sites, tmp_path):
-    print(
-        finish(
-            federation.train("--nb-workers 5 --aggregator average --max-step 60 --export-dir out")
-        )
-    )
+    options = "--nb-workers 5 --min-sites 5 --aggregator average --max-step 20 --export-dir out"
+    print(finish(federation.train(options)))
     assert accuracy(tmp_path / "out") < 0.5

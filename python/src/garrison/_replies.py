@@ -3,7 +3,7 @@
 import io
 import logging
 from collections.abc import Hashable, Iterable, Mapping
-from typing import Any
+from typing import Any, TypeAlias
 
 import numpy as np
 from numpy.typing import NDArray
@@ -12,7 +12,7 @@ from garrison._errors import NotEnoughRows
 from garrison._rule import Rule
 
 Model = dict[str, NDArray[Any]]
-_Row = NDArray[np.float32]
+_Row: TypeAlias = NDArray[np.float32]
 
 LOG = logging.getLogger("flwr")
 

@@ -1,6 +1,7 @@
 """The Java rules on arrays."""
 
 import ctypes
+import re
 import sys
 import threading
 from collections.abc import Iterable, Iterator, Sequence
@@ -115,6 +116,7 @@ def _java_errors() -> Iterator[Any]:
         jvm.JClass("dev.garrison.core.UserException"),
         jvm.JClass("java.lang.IllegalArgumentException"),
     ) as error:
-        raise GarrisonError(str(error.getMessage())) from None
+        message = re.sub("pass a RuleContext.*", "garrison train has that", str(error.getMessage()))
+        raise GarrisonError(message) from None
     except jvm.JClass("java.lang.OutOfMemoryError"):
         raise MemoryError("the JVM's heap is full; set -Xmx in GARRISON_JAVA_OPTS") from None

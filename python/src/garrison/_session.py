@@ -2,7 +2,7 @@
 
 import math
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any
+from typing import Any, TypeAlias
 
 import numpy as np
 from numpy.typing import NDArray
@@ -13,7 +13,7 @@ from garrison._errors import GarrisonError
 Tensors = dict[str, NDArray[np.float32]]
 Shapes = dict[str, tuple[int, ...]]
 Evaluate = Callable[[Tensors], tuple[float, float | None]]
-_Vector = NDArray[np.float32]
+_Vector: TypeAlias = NDArray[np.float32]
 
 # For a site that does not say which tensors it expects
 _MOST_VALUES = 2**28
@@ -48,8 +48,8 @@ class Round:
         self._answer = answer
         self._open = True
 
-    def send(self, trained: Mapping[str, Any], loss: float = math.nan) -> None:
-        """Sends how the trained tensors differ from the round's, and their running statistics."""
+    def send(self, trained: Mapping[str, Any], loss: float) -> None:
+        """Sends the weights' change, the running statistics, and the training loss."""
         if not self._open:
             raise GarrisonError(f"step {self.step} is over; send once, before the next round")
         self._answer(trained, float(loss))

@@ -6,7 +6,8 @@ from flwr.clientapp import ClientApp
 from flwr.serverapp import ServerApp
 
 TRUTH = np.array([1.0, -2.0, 3.0])
-client, server = ClientApp(), ServerApp()
+client = ClientApp()
+server = ServerApp()
 
 
 @client.train()

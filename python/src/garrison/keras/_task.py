@@ -130,7 +130,7 @@ class _Mean(keras.losses.Loss):
     """A loss function, reduced and masked as compile has it."""
 
     def __init__(self, function: Any) -> None:
-        super().__init__()
+        super().__init__(name="loss")
         self.fn = function
 
     def call(self, y_true: Any, y_pred: Any) -> Any:

@@ -1,5 +1,6 @@
 package dev.garrison.core;
 
+import dev.garrison.core.internal.KerasFiles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -158,6 +159,7 @@ class PluginRegistryTest {
 
   @Test
   void aClassNameMustBeAPluginOfTheKind() {
+ assertUnknown("net.keras", "net.keras: a Keras file is no greeting; " + KerasFiles.REMEDY);
     assertUnknown(
         "org.example.Nothing",
         "greeting class \"org.example.Nothing\" cannot be loaded; is its jar in --plugins?");

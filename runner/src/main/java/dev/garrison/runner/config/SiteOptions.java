@@ -1,5 +1,6 @@
 package dev.garrison.runner.config;
 
+import dev.garrison.experiments.internal.tensors.Tensors;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import dev.garrison.core.OptionValues;
@@ -63,6 +64,12 @@ final class SiteOptions {
   static void check(RunConfig config) {
     OptionValues options = config.options();
     boolean real = HostFlags.SITES.isGiven(options);
+    if (config.experiment().name().equals(Tensors.NAME)) {
+      if (!real) {
+        throw HostFlags.SITES.refusal("missing; only sites have the code that trains these tensors");
+      }
+      Flags.LEARNING_RATE.required(options, "sites send model deltas, which this rate multiplies, so 1 is usual");
+    }
     if (!real && !config.experiment().name().equals(EXPERIMENT)) {
       return;
     }
