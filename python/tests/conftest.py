@@ -1,4 +1,5 @@
 import os
+import re
 import socket
 import subprocess
 from pathlib import Path
@@ -45,13 +46,13 @@ def start():
             process.kill()
 
 
-def read_until(process, text):
+def read_until(process, pattern):
     output = ""
     for line in process.stdout:
         output += line
-        if text in line:
+        if re.search(pattern, line):
             return output
-    raise AssertionError(f"no {text!r} in: {output}")
+    raise AssertionError(f"no {pattern!r} in: {output}")
 
 
 class Federation:

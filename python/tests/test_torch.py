@@ -69,7 +69,7 @@ def test_sites_survive_a_liar_a_killed_server_and_a_revocation(federation, sites
         " --worker-momentum 0.5 --evaluation-delta 10 --checkpoint-delta 10 --checkpoint-dir run"
     )
     server = federation.train(options + " --min-sites 5 --max-step 100000")
-    print(read_until(server, "step 30"))
+    read_until(server, r"at step ([2-9]\d|\d{3})")
     federation.revoke("s0")
     assert "revoked" in finish(sites[0], 1)
     server.kill()

@@ -1,8 +1,8 @@
 package dev.garrison.core;
 
-import dev.garrison.core.internal.KerasFiles;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.internal.KerasFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -317,7 +317,8 @@ public final class PluginRegistry implements AutoCloseable {
       type = Class.forName(name, false, loader);
     } catch (ClassNotFoundException | LinkageError e) {
       if (KerasFiles.matches(name)) {
-        throw new UserException(name + ": a Keras file is no " + kind.name(), e).withRemedy(KerasFiles.REMEDY);
+        throw new UserException(name + ": a Keras file is no " + kind.name(), e)
+            .withRemedy(KerasFiles.REMEDY);
       }
       throw new UserException(
           kind.name() + " class \"" + name + "\" cannot be loaded; is its jar in --plugins?", e);

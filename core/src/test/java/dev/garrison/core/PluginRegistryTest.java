@@ -1,6 +1,5 @@
 package dev.garrison.core;
 
-import dev.garrison.core.internal.KerasFiles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.KerasFiles;
 import dev.garrison.core.samples.Bare;
 import dev.garrison.core.samples.Everything;
 import dev.garrison.core.samples.Farewell;
@@ -159,7 +159,7 @@ class PluginRegistryTest {
 
   @Test
   void aClassNameMustBeAPluginOfTheKind() {
- assertUnknown("net.keras", "net.keras: a Keras file is no greeting; " + KerasFiles.REMEDY);
+    assertUnknown("net.keras", "net.keras: a Keras file is no greeting; " + KerasFiles.REMEDY);
     assertUnknown(
         "org.example.Nothing",
         "greeting class \"org.example.Nothing\" cannot be loaded; is its jar in --plugins?");

@@ -1,6 +1,5 @@
 package dev.garrison.experiments;
 
-import dev.garrison.experiments.internal.tensors.NamedTensors;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -8,6 +7,7 @@ import com.google.common.primitives.Floats;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
@@ -137,7 +137,7 @@ public final class ModelExport {
   private static void write(
       Path dir, Model model, DataShape data, Optional<Schema> schema, float[] values)
       throws IOException {
-    if (model instanceof NamedTensors tensors) {
+    if (model instanceof Graphless tensors) {
       tensors.write(dir, values);
       return;
     }

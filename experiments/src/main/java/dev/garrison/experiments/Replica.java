@@ -1,11 +1,11 @@
 package dev.garrison.experiments;
 
-import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.tensors.NamedTensors;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.Graphless;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -47,15 +47,19 @@ public final class Replica implements AutoCloseable, LaneSource {
     this.model = model;
     this.data = data;
     this.options = options;
-    graph = model instanceof NamedTensors ? null : new ModelGraph(model, data, options.l1(), options.l2());
-    session = graph == null ? null : new Session(graph.graph(), InOrderExecutor.config(graph.graph(), options));
+    graph =
+        model instanceof Graphless ? null : new ModelGraph(model, data, options.l1(), options.l2());
+    session =
+        graph == null
+            ? null
+            : new Session(graph.graph(), InOrderExecutor.config(graph.graph(), options));
     dimension = model.weights(data).stream().mapToInt(Weight::size).sum();
     stateSize = model.state(data).stream().mapToInt(Weight::size).sum();
   }
 
   private ModelGraph graph() {
     if (graph == null) {
-      throw new UserException(NamedTensors.NO_GRAPH);
+      throw new UserException(Graphless.NO_GRAPH);
     }
     return graph;
   }
@@ -257,8 +261,10 @@ public final class Replica implements AutoCloseable, LaneSource {
 
   @Override
   public void close() {
-    if (graph != null) {session.close();
-    graph.close();}
+    if (graph != null) {
+      session.close();
+      graph.close();
+    }
   }
 
   private record Sums(double loss, long correct) {

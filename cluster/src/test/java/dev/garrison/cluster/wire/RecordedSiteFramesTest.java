@@ -39,7 +39,8 @@ class RecordedSiteFramesTest {
     }
   }
 
-  private static <M extends Message> void check(Parser<M> parser, Class<M> type, byte[] bytes, String meaning) throws IOException {
+  private static <M extends Message> void check(
+      Parser<M> parser, Class<M> type, byte[] bytes, String meaning) throws IOException {
     FrameMarshaller<M> marshaller = new FrameMarshaller<>(parser);
     Frame<M> frame = marshaller.parse(new ByteArrayInputStream(bytes));
     if (meaning.startsWith("channel")) {
@@ -47,7 +48,11 @@ class RecordedSiteFramesTest {
       PieceHeader header = piece.header();
       float[] values = new float[header.count()];
       piece.readInto(values, 0);
-      assertEquals(meaning, "channel %d step %d from %d %s".formatted(header.channel(), header.step(), header.offset(), Arrays.toString(values)));
+      assertEquals(
+          meaning,
+          "channel %d step %d from %d %s"
+              .formatted(
+                  header.channel(), header.step(), header.offset(), Arrays.toString(values)));
       assertArrayEquals(Arrays.copyOf(bytes, PieceHeader.SIZE), header.toBytes());
     } else {
       Frame<M> expected = new Frame.Control<>(TextFormat.parse(meaning, type));

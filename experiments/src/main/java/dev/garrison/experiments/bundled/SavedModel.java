@@ -1,7 +1,5 @@
 package dev.garrison.experiments.bundled;
 
-import org.apache.logging.log4j.Logger;
-import org.apache.logging.log4j.LogManager;
 import com.google.common.io.ByteSource;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Bindings;
@@ -21,6 +19,8 @@ import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * A model from elsewhere, see {@link ImportedModel}, on the data of another experiment. Immutable,
@@ -67,9 +67,11 @@ public final class SavedModel implements Experiment {
                 .with(PluginRegistry.class, registry)
                 .with(Seed.class, seed)
                 .with(ModelFile.class, file));
-    model = ImportedModel.load(file, path, trusted, source.train().shape(), source.schema().inputs());
+    model =
+        ImportedModel.load(file, path, trusted, source.train().shape(), source.schema().inputs());
     if (data.args().containsKey("objective")) {
-      LOG.warn("saved-model: objective in data is ignored, as the file brings its own loss; compile the Keras model with that loss");
+      LOG.warn(
+          "saved-model: objective in data is ignored, as the file brings its own loss; compile the Keras model with that loss");
     }
   }
 

@@ -1,19 +1,19 @@
 package dev.garrison.experiments.imported;
 
-import dev.garrison.core.internal.KerasFiles;
-import dev.garrison.experiments.schema.ArrayInputs;
-import dev.garrison.experiments.schema.Inputs;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.ByteSource;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.KerasFiles;
 import dev.garrison.experiments.Initializer;
 import dev.garrison.experiments.Initializers;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.schema.ArrayInputs;
+import dev.garrison.experiments.schema.Inputs;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -80,8 +80,10 @@ public final class ImportedModel implements ModelWithGradient {
   private ImportedModel(SavedModelFile file, boolean trusted, DataShape data, Inputs inputs) {
     this.file = file;
     this.data = data;
-    if (file.graph().containsSignatureDef("serving_default") && !file.graph().containsSignatureDef("gradient")) {
-      throw new UserException("only predicts, and has no signature gradient").withRemedy(KerasFiles.REMEDY);
+    if (file.graph().containsSignatureDef("serving_default")
+        && !file.graph().containsSignatureDef("gradient")) {
+      throw new UserException("only predicts, and has no signature gradient")
+          .withRemedy(KerasFiles.REMEDY);
     }
     gradient = ImportedFunction.of(file.graph(), "gradient", trusted);
     evaluate = ImportedFunction.of(file.graph(), "evaluate", trusted);
@@ -112,7 +114,8 @@ public final class ImportedModel implements ModelWithGradient {
   }
 
   /** The same for inputs that were scaled, which is undone for a model with {@code raw_inputs}. */
-  public static ImportedModel load(ModelFile from, Path dir, boolean trusted, DataShape data, Inputs inputs) {
+  public static ImportedModel load(
+      ModelFile from, Path dir, boolean trusted, DataShape data, Inputs inputs) {
     try {
       return new ImportedModel(SavedModelFile.read(from, dir), trusted, data, inputs);
     } catch (UserException e) {
@@ -143,7 +146,8 @@ public final class ImportedModel implements ModelWithGradient {
     evaluate.output(LOSS).check(FLOAT, SCALAR);
     if (data.isClassification()) {
       if (!evaluate.gives(CORRECT)) {
-        throw new UserException("signature evaluate: no output correct").withRemedy("the data have classes, so export the model with a loss for classes");
+        throw new UserException("signature evaluate: no output correct")
+            .withRemedy("the data have classes, so export the model with a loss for classes");
       }
       evaluate.output(CORRECT).check(NUMBER, SCALAR);
     }

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.imported;
 
-import java.util.Map;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
@@ -11,6 +10,7 @@ import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.tensorflow.Operand;
@@ -21,7 +21,8 @@ import org.tensorflow.types.TFloat32;
 
 /**
  * Brings a batch into the form that a signature takes. An input named {@code raw_inputs} gets the
- * values as they were before scaling. A shape may lack or add axes of size 1, or be flat. Immutable.
+ * values as they were before scaling. A shape may lack or add axes of size 1, or be flat.
+ * Immutable.
  */
 final class InputAdapter {
   private static final String RAW = "raw_inputs";

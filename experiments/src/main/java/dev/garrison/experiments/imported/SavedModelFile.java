@@ -1,11 +1,11 @@
 package dev.garrison.experiments.imported;
 
-import dev.garrison.core.internal.KerasFiles;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteSource;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.KerasFiles;
 import dev.garrison.experiments.ModelFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,5 @@
 package dev.garrison.experiments.imported;
 
-import dev.garrison.experiments.schema.Scaling;
-import dev.garrison.experiments.schema.ImageInputs;
-import dev.garrison.core.internal.KerasFiles;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,6 +11,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.KerasFiles;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Model;
@@ -24,6 +22,8 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Samples;
 import dev.garrison.experiments.models.Logistic;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Scaling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,7 +168,9 @@ class ImportedModelTest {
   @Test
   void tellsHowToExportFromKeras() throws IOException {
     write(SOFTMAX::evaluate);
-    SavedModels.change(dir, file -> file.putSignatureDef("serving_default", file.getSignatureDefOrThrow("evaluate")));
+    SavedModels.change(
+        dir,
+        file -> file.putSignatureDef("serving_default", file.getSignatureDefOrThrow("evaluate")));
     assertRefused("only predicts, and has no signature gradient; " + KerasFiles.REMEDY);
     dir = Files.createFile(folder.resolve("net.keras"));
     assertRefused("a Keras file is no SavedModel; " + KerasFiles.REMEDY);
@@ -178,12 +180,22 @@ class ImportedModelTest {
   void rawInputsAreFlatPixelsFrom0To255() throws IOException {
     write(SOFTMAX::gradient, SOFTMAX::evaluate);
     ImportedModel plain = load();
-    SavedModels.change(dir, file -> {
+    SavedModels.change(
+        dir,
+        file -> {
           var signature = file.getSignatureDefOrThrow("gradient").toBuilder();
-          signature.putInputs("raw_inputs", signature.getInputsOrThrow("inputs")).removeInputs("inputs");
+          signature
+              .putInputs("raw_inputs", signature.getInputsOrThrow("inputs"))
+              .removeInputs("inputs");
           return file.putSignatureDef("gradient", signature.build());
         });
-    ImageInputs images = new ImageInputs(1, 5, ImmutableList.of(new Scaling(2 / 255.0, 4 / 255.0)), ImageInputs.Resize.NONE, false);
+    ImageInputs images =
+        new ImageInputs(
+            1,
+            5,
+            ImmutableList.of(new Scaling(2 / 255.0, 4 / 255.0)),
+            ImageInputs.Resize.NONE,
+            false);
     DataShape shape = new DataShape(images.shape(), 3);
     Batch pixels = new Batch(DATA, 1);
     Batch scaled = new Batch(shape, 1);
@@ -192,7 +204,11 @@ class ImportedModelTest {
       scaled.inputs()[i] = (i - 2) / 4f;
     }
     try (Replica expected = new Replica(plain, DATA, ReplicaOptions.defaults());
-        Replica raw = new Replica(ImportedModel.load(ModelFile.HERE, dir, false, shape, images), shape, ReplicaOptions.defaults());
+        Replica raw =
+            new Replica(
+                ImportedModel.load(ModelFile.HERE, dir, false, shape, images),
+                shape,
+                ReplicaOptions.defaults());
         Parameters parameters = Parameters.copyOf(expected.initialParameters(SEED))) {
       assertArrayEquals(gradient(expected, parameters, pixels), gradient(raw, parameters, scaled));
     }

@@ -1,10 +1,10 @@
 package dev.garrison.runner.config;
 
-import dev.garrison.experiments.internal.tensors.Tensors;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -66,9 +66,11 @@ final class SiteOptions {
     boolean real = HostFlags.SITES.isGiven(options);
     if (config.experiment().name().equals(Tensors.NAME)) {
       if (!real) {
-        throw HostFlags.SITES.refusal("missing; only sites have the code that trains these tensors");
+        throw HostFlags.SITES.refusal(
+            "missing; only sites have the code that trains these tensors");
       }
-      Flags.LEARNING_RATE.required(options, "sites send model deltas, which this rate multiplies, so 1 is usual");
+      Flags.LEARNING_RATE.required(
+          options, "sites send model deltas, which this rate multiplies, so 1 is usual");
     }
     if (!real && !config.experiment().name().equals(EXPERIMENT)) {
       return;

@@ -1,7 +1,5 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.experiments.internal.tensors.Tensors;
-import dev.garrison.experiments.internal.tensors.NamedTensors;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
@@ -12,6 +10,8 @@ import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.inference.internal.InferenceSession;
+import dev.garrison.experiments.internal.Graphless;
+import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
@@ -67,7 +67,9 @@ final class ModelFiles {
 
   /** Writes them into a run's folder. */
   static void write(Path dir, Experiment experiment) {
-    if (experiment instanceof Tensors) {return;}
+    if (experiment instanceof Tensors) {
+      return;
+    }
     try {
       if (hasOutputs(experiment)) {
         DurableFiles.write(dir.resolve(StoredModel.GRAPH), graph(experiment));
@@ -88,7 +90,9 @@ final class ModelFiles {
 
   /** Why an experiment's model cannot predict; empty if it can. */
   static Optional<String> obstacle(Experiment experiment) {
- if (experiment instanceof Tensors) {return Optional.of(NamedTensors.NO_GRAPH);}
+    if (experiment instanceof Tensors) {
+      return Optional.of(Graphless.NO_GRAPH);
+    }
     if (!hasOutputs(experiment)) {
       return Optional.of(NO_OUTPUTS);
     }
@@ -138,7 +142,9 @@ final class ModelFiles {
 
   /** A run of version 0.1 has neither file, but its experiment can be built again from its data. */
   private static TrainedModel rebuild(SavedRun run, float[] values, boolean trusted) {
-    if (RunConfig.experiment(run.options()).name().equals(Tensors.NAME)) {throw new UserException(NamedTensors.NO_GRAPH);}
+    if (RunConfig.experiment(run.options()).name().equals(Tensors.NAME)) {
+      throw new UserException(Graphless.NO_GRAPH);
+    }
     List<Path> plugins = RunConfig.plugins(run.options());
     if (!trusted
         && (!plugins.isEmpty()

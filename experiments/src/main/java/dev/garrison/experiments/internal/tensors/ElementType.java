@@ -38,7 +38,8 @@ enum ElementType {
       case F64 -> to.putDouble(value);
       case I64 -> to.putLong(Math.round((double) value));
       case I32 -> to.putInt(Math.round(value));
-      case U8, BOOL -> to.put((byte) Math.max(0, Math.min(this == U8 ? 255 : 1, Math.round(value))));
+      case U8, BOOL ->
+          to.put((byte) Math.max(0, Math.min(this == U8 ? 255 : 1, Math.round(value))));
     }
   }
 }

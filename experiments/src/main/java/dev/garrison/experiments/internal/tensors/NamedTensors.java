@@ -11,6 +11,7 @@ import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.tensors.Safetensors.Tensor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,11 +23,7 @@ import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
 /** A model without a graph: the tensors of a safetensors file. Immutable, any thread. */
-public final class NamedTensors implements Model {
-  /** Why nothing can be computed with it here. */
-  public static final String NO_GRAPH =
-      "only the sites have this model's code; write its tensors with --export-dir, and load them there";
-
+public final class NamedTensors implements Model, Graphless {
   private static final String STATE = "garrison.state";
 
   private final Safetensors file;
@@ -65,7 +62,9 @@ public final class NamedTensors implements Model {
     for (int i = 0; i < tensor.size(); i++) {
       double value = tensor.type().get(values);
       if (!(Math.abs(value) <= most)) {
-        throw new UserException("%s: expected finite floats, or integers up to 2^24, got %s".formatted(Escape.excerpt(tensor.name()), value))
+        throw new UserException(
+                "%s: expected finite floats, or integers up to 2^24, got %s"
+                    .formatted(Escape.excerpt(tensor.name()), value))
             .withRemedy("leave such constants out of the file");
       }
     }
@@ -109,12 +108,10 @@ public final class NamedTensors implements Model {
     throw new UserException(NO_GRAPH);
   }
 
-  /**
-   * Writes {@code model.safetensors}, with the names, types and metadata of the initial file.
-   *
-   * @param values the parameters, then the state
-   */
+  /** Writes {@code model.safetensors}, with the names, types and metadata of the initial file. */
+  @Override
   public void write(Path dir, float[] values) throws IOException {
-    Files.write(dir.resolve("model.safetensors"), file.with(Iterables.concat(parameters, state), values));
+    Files.write(
+        dir.resolve("model.safetensors"), file.with(Iterables.concat(parameters, state), values));
   }
 }

@@ -41,7 +41,8 @@ final class Safetensors {
    */
   Safetensors(byte[] bytes) {
     this.bytes = bytes;
-    long length = bytes.length > Long.BYTES && bytes[Long.BYTES] == '{' ? at(bytes, 0).getLong() : 0;
+    long length =
+        bytes.length > Long.BYTES && bytes[Long.BYTES] == '{' ? at(bytes, 0).getLong() : 0;
     if (length < 1 || length > bytes.length - Long.BYTES) {
       throw new UserException("not a whole safetensors file")
           .withRemedy("write one with garrison.torch.save(model, FILE)");
@@ -55,7 +56,8 @@ final class Safetensors {
             .map(member -> tensor(member.getKey(), member.getValue()))
             .collect(toImmutableList());
     if (!isFilled()) {
-      throw new UserException("its tensors do not fill it exactly").withRemedy("copy or write it again");
+      throw new UserException("its tensors do not fill it exactly")
+          .withRemedy("copy or write it again");
     }
   }
 
@@ -64,10 +66,15 @@ final class Safetensors {
     ElementType type =
         Enums.getIfPresent(ElementType.class, dtype.text())
             .toJavaUtil()
-            .orElseThrow(() -> dtype.expected("one of " + List.of(ElementType.values())).withRemedy("save it as float32"));
+            .orElseThrow(
+                () ->
+                    dtype
+                        .expected("one of " + List.of(ElementType.values()))
+                        .withRemedy("save it as float32"));
     ImmutableList<Integer> shape = sizes(json.get("shape"));
     ImmutableList<Integer> offsets = sizes(json.get("data_offsets"));
-    long length = shape.stream().mapToLong(size -> size).reduce(type.bytes, LongMath::saturatedMultiply);
+    long length =
+        shape.stream().mapToLong(size -> size).reduce(type.bytes, LongMath::saturatedMultiply);
     if (offsets.size() != 2 || offsets.get(1) - offsets.get(0) != length) {
       throw json.get("data_offsets").expected("two offsets, " + length + " bytes apart");
     }
@@ -75,7 +82,8 @@ final class Safetensors {
   }
 
   private static ImmutableList<Integer> sizes(UserJson list) {
-    ImmutableList<Integer> sizes = list.items().stream().map(UserJson::integer).collect(toImmutableList());
+    ImmutableList<Integer> sizes =
+        list.items().stream().map(UserJson::integer).collect(toImmutableList());
     if (sizes.stream().anyMatch(size -> size < 0)) {
       throw list.expected("no negative number");
     }
@@ -84,7 +92,9 @@ final class Safetensors {
 
   private boolean isFilled() {
     int end = 0;
-    for (Tensor tensor : ImmutableList.sortedCopyOf(Comparator.comparingInt(Tensor::from).thenComparingInt(Tensor::to), tensors)) {
+    for (Tensor tensor :
+        ImmutableList.sortedCopyOf(
+            Comparator.comparingInt(Tensor::from).thenComparingInt(Tensor::to), tensors)) {
       if (tensor.from() != end) {
         return false;
       }

@@ -20,19 +20,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Sites bring the data and the code; the server has only the tensors. Immutable, any thread. */
-@Plugin(name = Tensors.NAME, summary = "named tensors, for --sites that bring their own code, as in PyTorch")
+@Plugin(
+    name = Tensors.NAME,
+    summary = "named tensors, for --sites that bring their own code, as in PyTorch")
 public final class Tensors implements Federated {
   /** The experiment's name. */
   public static final String NAME = "tensors";
 
   /** The examples' shape is unknown here, and nothing depends on it. */
-  private static final Dataset ABSENT = new AbsentExamples(Schema.of(new DataShape(ImmutableList.of(1), 2)));
+  private static final Dataset ABSENT =
+      new AbsentExamples(Schema.of(new DataShape(ImmutableList.of(1), 2)));
 
   private final NamedTensors model;
   private final String hash;
 
   /** Reads the file. */
-  public Tensors(@Arg(name = "file", help = "safetensors file with the initial tensors") Path file) {
+  public Tensors(
+      @Arg(name = "file", help = "safetensors file with the initial tensors") Path file) {
     try {
       byte[] bytes = ModelFile.HERE.read(file).read();
       model = new NamedTensors(new Safetensors(bytes));

@@ -41,8 +41,17 @@ class TensorsTest {
 
   private static byte[] file(String header, float w, long count) {
     byte[] json = header.getBytes(UTF_8);
-    return ByteBuffer.allocate(8 + json.length + 29).order(ByteOrder.LITTLE_ENDIAN).putLong(json.length).put(json)
-        .putFloat(w).putFloat(2).putDouble(3).putFloat(4).putLong(count).put((byte) 1).array();
+    return ByteBuffer.allocate(8 + json.length + 29)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putLong(json.length)
+        .put(json)
+        .putFloat(w)
+        .putFloat(2)
+        .putDouble(3)
+        .putFloat(4)
+        .putLong(count)
+        .put((byte) 1)
+        .array();
   }
 
   private Tensors read(byte[] bytes) throws IOException {
@@ -52,36 +61,48 @@ class TensorsTest {
   @Test
   void startsFromTheFileWithoutAGraph() throws IOException {
     Tensors tensors = read(file(HEADER, 1, 5));
-    try (Replica replica = new Replica(tensors.model(), tensors.train().shape(), ReplicaOptions.defaults())) {
+    try (Replica replica =
+        new Replica(tensors.model(), tensors.train().shape(), ReplicaOptions.defaults())) {
       assertArrayEquals(new float[] {3, 1, 2}, replica.initialParameters(new Seed(1)));
       assertArrayEquals(new float[] {5, 1, 4}, replica.initialState());
       assertEquals(List.of(3, 3), List.of(replica.dimension(), replica.stateSize()));
-      assertEquals(NamedTensors.NO_GRAPH, assertThrows(UserException.class, () -> replica.lane(1)).getMessage());
+      assertEquals(
+          NamedTensors.NO_GRAPH,
+          assertThrows(UserException.class, () -> replica.lane(1)).getMessage());
     }
     assertNotEquals(tensors.fingerprint(), read(file(HEADER, 0, 5)).fingerprint());
   }
 
   @Test
   void exportsTheSameFormWithTheNearestValues() throws IOException {
-    try (Parameters trained = Parameters.copyOf(new float[] {3, -7, 2}).withState(Parameters.copyOf(new float[] {8.6f, 3, 4}))) {
+    try (Parameters trained =
+        Parameters.copyOf(new float[] {3, -7, 2})
+            .withState(Parameters.copyOf(new float[] {8.6f, 3, 4}))) {
       ModelExport.savedModel(folder.resolve("out"), read(file(HEADER, 1, 5)), trained);
     }
-    assertArrayEquals(file(HEADER, -7, 9), Files.readAllBytes(folder.resolve("out/model.safetensors")));
+    assertArrayEquals(
+        file(HEADER, -7, 9), Files.readAllBytes(folder.resolve("out/model.safetensors")));
   }
 
   @Test
   void theMetadataSayWhichFloatsAreState() throws IOException {
-    Tensors tensors = read(file(HEADER.replace("format", "garrison.state").replace("pt", "[\\\"b\\\"]"), 1, 5));
-    assertEquals(List.of("b", "count", "mask"), tensors.model().state(tensors.train().shape()).stream().map(Weight::name).toList());
+    Tensors tensors =
+        read(file(HEADER.replace("format", "garrison.state").replace("pt", "[\\\"b\\\"]"), 1, 5));
+    assertEquals(
+        List.of("b", "count", "mask"),
+        tensors.model().state(tensors.train().shape()).stream().map(Weight::name).toList());
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {
-    "F64 | BF16 | save it as float32",
-    "[1,2] | [-1,-2] | no negative number",
-    "[1,2] | [2000000000,2000000000,9] | bytes apart",
-    "[8,16] | [0,8] | do not fill it",
-    "format\":\"pt | garrison.state\":\"[\\\"x\\\"] | s name"})
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "F64 | BF16 | save it as float32",
+        "[1,2] | [-1,-2] | no negative number",
+        "[1,2] | [2000000000,2000000000,9] | bytes apart",
+        "[8,16] | [0,8] | do not fill it",
+        "format\":\"pt | garrison.state\":\"[\\\"x\\\"] | s name"
+      })
   void refusesAWrongHeader(String right, String wrong, String cause) {
     assertRefused(file(HEADER.replace(right, wrong), 1, 5), cause);
   }
