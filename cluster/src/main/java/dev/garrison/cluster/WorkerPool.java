@@ -41,6 +41,11 @@ public interface WorkerPool extends Stateful, AutoCloseable {
     return false;
   }
 
+  /** Steps since the parameters at which a worker computed its answer in the latest step. */
+  default long staleness(int worker) {
+    return 0;
+  }
+
   /** The machine on which a worker computes, in words for people. */
   default String place(int worker) {
     return "this process";

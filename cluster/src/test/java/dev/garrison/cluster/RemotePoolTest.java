@@ -266,6 +266,9 @@ class RemotePoolTest extends WorkerPoolContract {
         step++;
       }
       assertTrue(Collections.max(stale) >= 5, stale.toString());
+      assertEquals(step, pool.staleness(1));
+      // To be busy is not to be missing
+      assertEquals(0, pool.counts().stream().mapToLong(WorkerCounts::missing).sum());
     }
   }
 

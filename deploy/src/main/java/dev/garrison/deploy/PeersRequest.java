@@ -19,6 +19,8 @@ import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -51,8 +53,7 @@ record PeersRequest(
     boolean restarts,
     ImmutableList<Path> plugins)
     implements Command {
-  private static final ImmutableList<String> OTHERS =
-      ImmutableList.of("id", "omit", "ps-job-name", "UDP", "MPI", "transport", "require");
+
   private static final String TRAINER = "trainer";
   private static final String TRAINER_ARGS = "trainer-args";
   private static final String FOLDER = "checkpoint-dir";
@@ -67,12 +68,21 @@ record PeersRequest(
    * @throws UserException with a message that names the option, its value and what is expected
    */
   static PeersRequest read(Arguments arguments, Map<String, String> environment, Closer resources) {
-    for (String option : OTHERS) {
-      if (arguments.has(option)) {
-        throw UserException.option(
-            option, "is about a parameter server, and with --graph there is none; leave it out");
-      }
-    }
+    Command.refuseOthers(
+        arguments,
+        "graph",
+        "cluster",
+        "deploy",
+        "nice",
+        "runner",
+        "insecure",
+        "launcher",
+        "ssh",
+        "java",
+        "install-dir",
+        "no-restart",
+        "env",
+        "plugins");
     if (!arguments.has("deploy")) {
       throw UserException.option("graph", "starts all nodes at once; give --deploy too");
     }
@@ -125,11 +135,12 @@ record PeersRequest(
           ConfigFile.complete(
               dev.garrison.runner.cli.Request.arguments(
                   CommandWords.split(text).toArray(String[]::new)));
-      for (String option : List.of("server", "peers", "node", "credentials", "insecure")) {
-        if (given.has(option)) {
-          throw UserException.option(option, "follows from --cluster here; leave it out");
-        }
-      }
+      Flags.refusePlacement(
+          given,
+          "follows from --cluster here; leave it out",
+          HostFlags.SWAP_TIMEOUT,
+          HostFlags.NO_WAIT,
+          HostFlags.END_WITH_STDIN);
       List<String> args = new ArrayList<>(given.all(TRAINER_ARGS));
       args.add("graph:" + arguments.text("graph").orElseThrow());
       OptionValues run =

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Ascii;
 import com.google.common.io.MoreFiles;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
@@ -15,9 +16,17 @@ import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Caution;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.transport.Transport;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +34,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +92,43 @@ class GeneratedPagesIT {
           () -> assertPage("attacks.md", ofAttacks + plugins(registry, Attack.KIND::equals)),
           () -> assertPage("catalogue.md", ofOthers + plugins(registry, others)));
     }
+  }
+
+  @Test
+  void everyPluginThatTrainsOrTransportsSaysWhatItCombinesWith() throws IOException {
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      String tables =
+          supported(Flags.TRAINER, registry.list(Trainer.KIND), Feature::concernsTrainers)
+              + supported(
+                  HostFlags.TRANSPORT, registry.list(Transport.KIND), Feature::concernsTransports);
+      String page = Files.readString(Desk.ROOT.resolve("docs/modes.md"));
+      Matcher block =
+          Pattern.compile("(?s)(?<=<!-- generated -->\n).*(?=\n<!-- end -->)").matcher(page);
+      assertTrue(block.find());
+      assertPage("modes.md", block.replaceFirst(Matcher.quoteReplacement(tables)));
+    }
+  }
+
+  private static String supported(
+      RunOption<PluginSpec> role, List<PluginDescription> plugins, Predicate<Feature> asked) {
+    StringBuilder table = new StringBuilder("\n| with `" + role + "` |");
+    plugins.forEach(plugin -> table.append(" `" + plugin.name() + "` |"));
+    table.append("\n|" + "---|".repeat(plugins.size() + 1) + "\n");
+    for (Feature feature : Stream.of(Feature.values()).filter(asked).toList()) {
+      String options =
+          Flags.all()
+              .filter(option -> option.feature().equals(Optional.of(feature)))
+              .map(option -> "`" + option + "`")
+              .collect(Collectors.joining(" "));
+      table
+          .append("| ")
+          .append(options.isEmpty() ? Ascii.toLowerCase(feature.name()).replace('_', ' ') : options)
+          .append(" |");
+      plugins.forEach(
+          plugin -> table.append(Abilities.of(role, plugin).allows(feature) ? " yes |" : " no |"));
+      table.append('\n');
+    }
+    return table.toString();
   }
 
   private static String plugins(PluginRegistry registry, Predicate<PluginKind<?>> wanted) {

@@ -20,6 +20,7 @@ import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -182,7 +183,9 @@ public final class Main {
   private static int train(Training training, Request request, PluginRegistry registry) {
     warnOfProblems(registry);
     try (training) {
-      System.out.print(training.run().report());
+      RunResult result = training.run();
+      System.out.print(result.report());
+      training.requireProgress(result);
       return 0;
     } catch (RuntimeException | Error e) {
       // The ending gives the reason, which a person at a terminal need not read twice

@@ -1,6 +1,7 @@
 package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,9 +9,11 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.trainers.internal.RunRules;
+import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -87,6 +90,30 @@ class EquivalencesTest {
       assertArrayEquals(expected, Stepper.train(weighted, STEPS), "equal weights");
     } else {
       assertExempt(weighted, prefix.isEmpty() ? "counts all workers alike" : "whatever they weigh");
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("defences")
+  void anAsynchronousServerOfEquallyFastWorkersPrefersNobody(String name, String prefix) {
+    String plain =
+        (RUN + prefix + name + NEEDS.getOrDefault(name, "")).replace("%s", "1") + " --lr " + RATE;
+    String buffered = plain + " --trainer asynchronous --buffer ";
+    if (plain.contains("--assignment")) {
+      // A batch needs all of its workers, and a buffer takes whoever comes
+      assertExempt(buffered + 11, "--assignment: has no meaning with --trainer asynchronous");
+      return;
+    }
+    assertArrayEquals(
+        Stepper.train(plain, STEPS), Stepper.train(buffered + 11, STEPS), "a buffer of n");
+    if (name.equals("monna")) {
+      assertExempt(buffered + 10, "trusted");
+      return;
+    }
+    try (Stepper run = new Stepper(buffered + 10).start().advance(11)) {
+      assertEquals(
+          Collections.nCopies(11, 10L),
+          run.trainer.counts().stream().map(WorkerCounts::onTime).toList());
     }
   }
 

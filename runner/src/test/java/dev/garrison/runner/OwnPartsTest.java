@@ -3,11 +3,24 @@ package dev.garrison.runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
+import com.google.gson.JsonObject;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.Seed;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.provenance.Changes;
+import dev.garrison.runner.provenance.Provenance;
+import dev.garrison.runner.provenance.ResolvedArguments;
 import dev.garrison.testing.Outcome;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Parts that Garrison does not know: each is one class on the class path and its name on the
@@ -47,6 +60,34 @@ class OwnPartsTest {
     assertEquals(0, resumed.status(), resumed.err());
     assertEquals(once.result("loss"), resumed.result("loss"));
     assertEquals(200, resumed.result("step"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "aggregator, median",
+    "aggregator-args, m:5",
+    "optimizer, signsgd",
+    "pre-aggregators, nnm"
+  })
+  void aTrainersRunIsAnotherOneWithAnotherRuleOrOptimizer(String option, String value) {
+    OptionValues run =
+        Request.arguments(
+            RunFiles.words(
+                "--trainer dev.garrison.runner.OwnTrainer --dataset blobs,features:4 --aggregator multi-krum --nb-workers 7 --checkpoint-dir -"));
+    Provenance provenance =
+        new Provenance(
+            Stepper.REGISTRY,
+            Experiment.create(Stepper.REGISTRY, RunConfig.experiment(run), new Seed(0))
+                .fingerprint());
+    JsonObject before = provenance.identity(RunConfig.of(run));
+    JsonObject now = provenance.identity(RunConfig.of(run.with(option, value)));
+    Changes changes = new Changes(new ResolvedArguments(Stepper.REGISTRY), "then", "now");
+    assertTrue(
+        Iterables.getOnlyElement(changes.between(before, now)).startsWith("--" + option + ": "));
+
+    // As format 2 stored it
+    List.of("aggregator", "optimizer", "pre-aggregators").forEach(before::remove);
+    assertEquals(List.of(), changes.between(before, now));
   }
 
   private static Outcome train(String... options) {

@@ -209,7 +209,8 @@ class RunTest {
                     + " --nb-real-byz-workers 1 --attack silent --max-step 7 --checkpoint-dir -"
                     + " --no-progress"));
 
-    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(3, outcome.status(), outcome.err());
+    assertTrue(outcome.err().contains("error: every step was skipped"), outcome.err());
     assertEquals(7, outcome.result("skipped"));
     assertTrue(
         outcome

@@ -35,11 +35,14 @@ import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
@@ -73,6 +76,7 @@ public final class RemotePool implements WorkerPool {
   private final RowBuffers<Payload> rows;
   private final Optional<ArrivalWindow> window;
   private final PendingAnswers board;
+  private final Map<Integer, Long> ages = new HashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           new ThreadFactoryBuilder().setNameFormat("nodes-%d").setDaemon(true).build());
@@ -292,12 +296,17 @@ public final class RemotePool implements WorkerPool {
       StepRequest request, ParameterUpdate announcement, ArrivalWindow some) {
     long forged = run.workers().silent().stream().filter(request::includes).count();
     long wanted = Math.max(1, some.buffer() - forged);
-    ImmutableSortedMap.Builder<Integer, WorkerResult> came = ImmutableSortedMap.naturalOrder();
+    Map<Integer, WorkerResult> came = new TreeMap<>();
     long count = 0;
+    // More may have arrived than the buffer holds, and no id must be preferred
+    List<WorkerCounts> turns = tallies.counts();
+    List<ProposalReceiver> byTurns =
+        ImmutableList.sortedCopyOf(
+            Comparator.comparingLong(one -> turns.get(one.worker()).onTime()), receptions.values());
     Waiting waiting = new Waiting(longestWait);
     while (count < wanted && !stopAsked.getAsBoolean()) {
       ask(announcement);
-      for (ProposalReceiver reception : receptions.values()) {
+      for (ProposalReceiver reception : byTurns) {
         Optional<WorkerResult> next = count < wanted ? reception.takeArrived() : Optional.empty();
         if (next.isEmpty()) {
           continue;
@@ -315,17 +324,33 @@ public final class RemotePool implements WorkerPool {
         board.awaitPoke(Readiness.GLANCE);
       }
     }
-    ImmutableList<WorkerResult> answers = came.buildOrThrow().values().asList();
+    ImmutableList<WorkerResult> answers = ImmutableList.copyOf(came.values());
     if (count < wanted) {
       // The run stops before there are enough, so none may be applied
       answers.forEach(answer -> rows.give(answer.proposal()));
       return new StepResults(ImmutableList.of(), rows::give);
     }
+    // A worker that is still computing is not missing
+    for (NodeLink link : links) {
+      link.receptions().values().stream()
+          .filter(
+              one ->
+                  !came.containsKey(one.worker())
+                      && one.isFree()
+                      && (one.isSettled() || !link.isReady()))
+          .forEach(one -> tallies.missing(one.worker()));
+    }
     return new StepResults(answers, rows::give);
+  }
+
+  @Override
+  public long staleness(int worker) {
+    return ages.getOrDefault(worker, 0L);
   }
 
   /** Returns false, and drops the proposal, if it does not count. */
   private boolean weigh(WorkerResult answer, long staleness, ArrivalWindow some) {
+    ages.put(answer.worker(), staleness);
     float weight = (float) some.weight().applyAsDouble(staleness);
     if (weight == 0) {
       tallies.late(answer.worker());

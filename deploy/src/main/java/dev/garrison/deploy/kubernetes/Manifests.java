@@ -17,6 +17,8 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.TfConfig;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,21 +91,18 @@ public record Manifests(
 
   /** Kubernetes starts the parameter server again, which must then end at the same step. */
   private static OptionValues resumable(OptionValues run, ClusterSpec cluster) {
-    for (String option :
-        List.of(
-            "server",
-            "credentials",
-            "insecure",
-            "checkpoint-dir",
-            "overwrite",
-            "udp",
-            "MPI",
-            "transport",
-            "max-epoch")) {
-      if (run.has(option)) {
-        throw UserException.option(option, "does not go with these manifests; leave it out");
-      }
-    }
+    String problem = "does not go with these manifests; leave it out";
+    Flags.refusePlacement(
+        run,
+        problem,
+        HostFlags.PS_JOB_NAME,
+        HostFlags.WK_JOB_NAME,
+        HostFlags.EV_JOB_NAME,
+        HostFlags.RESYNC,
+        HostFlags.NO_WAIT);
+    // The manifests set the folder and the last step
+    List.of(HostFlags.CHECKPOINT_DIR, HostFlags.OVERWRITE, Flags.MAX_EPOCH)
+        .forEach(option -> option.refuseIfGiven(run, problem));
     String steps =
         run.text("until-step")
             .or(() -> run.text("max-step"))

@@ -18,6 +18,8 @@ import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -83,15 +85,18 @@ record TaskRequest(
     if (mpi) {
       refuse(given, "with --MPI", RENDEZVOUS, LEASE);
     } else {
-      refuse(
+      Flags.refusePlacement(
           run,
-          "where the engine places the nodes",
-          "server",
-          "peers",
-          "address-book",
-          "transport",
-          "ps-job-name",
-          "wk-job-name");
+          "has no meaning where the engine places the nodes; leave it out",
+          HostFlags.EV_JOB_NAME,
+          HostFlags.CREDENTIALS,
+          HostFlags.INSECURE,
+          HostFlags.RESYNC,
+          HostFlags.UDP,
+          HostFlags.UDP_RATE,
+          HostFlags.UDP_FILL,
+          HostFlags.NO_WAIT,
+          HostFlags.END_WITH_STDIN);
     }
     if (!mpi && environment.containsKey(TfConfig.VARIABLE)) {
       refuse(given, "with TF_CONFIG", RENDEZVOUS);

@@ -72,6 +72,25 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
     }
   }
 
+  /** Whether a run has an asynchronous server, and not with its argument {@code fair:false}. */
+  public static boolean areFair(RunConfig config) {
+    return config.arrivals().isPresent() && !"false".equals(config.trainer().args().get("fair"));
+  }
+
+  /**
+   * These as a run's pool applies them. It weighs rows only for a plain mean: other rules see them
+   * as they were sent, and their aggregate is weighed.
+   */
+  public Arrivals beforeTheRule(RunConfig config) {
+    boolean mean =
+        config.preAggregators().isEmpty()
+            && config
+                .aggregator()
+                .name()
+                .matches("average(-nan)?|dev\\.garrison\\.aggregators\\.Average(Nan)?");
+    return mean || !areFair(config) ? this : new Arrivals(buffer, maxStaleness, 0, paces);
+  }
+
   /** Whether a proposal counts at all. */
   public boolean counts(long staleness) {
     return maxStaleness.isEmpty() || staleness <= maxStaleness.getAsInt();

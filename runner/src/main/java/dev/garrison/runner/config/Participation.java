@@ -15,10 +15,12 @@ public interface Participation {
     if (config.arrivals().isEmpty()) {
       return new DrawnWorkers(workers, config.rounds().participants(), config.numerics().seed());
     }
-    // On a cluster all are asked, and nobody knows who will be first
-    return config.cluster().isPresent() || HostFlags.SITES.isGiven(config.options())
+    // All are asked, and it depends on their answers who is first
+    return config.cluster().isPresent()
+            || HostFlags.SITES.isGiven(config.options())
+            || Arrivals.areFair(config)
         ? new DrawnWorkers(workers, workers, config.numerics().seed())
-        : new Windows(config.arrivals().get(), config.population());
+        : new Windows(config);
   }
 
   /** Number n of all workers. */

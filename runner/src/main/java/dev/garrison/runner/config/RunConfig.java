@@ -13,6 +13,7 @@ import dev.garrison.runner.options.internal.Flags;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The configuration of one run, from a command line or a Java program ({@link #builder}).
@@ -138,16 +139,23 @@ public record RunConfig(
    * @param stepsPerEpoch only called if a setting is in epochs
    */
   public RunConfig inSteps(LongSupplier stepsPerEpoch) {
-    boolean counted = epochs.last() > 0 || epochs.evaluation() > 0;
-    long epoch = counted ? stepsPerEpoch.getAsLong() : 0;
-    long steps = epochs.last() > 0 ? epoch * epochs.last() : maxSteps;
+    return inStepsBy(count -> count * stepsPerEpoch.getAsLong());
+  }
+
+  /**
+   * The same for epochs that need not end with a step.
+   *
+   * @param stepsFor the steps that complete a number of epochs
+   */
+  public RunConfig inStepsBy(LongUnaryOperator stepsFor) {
+    long steps = epochs.last() > 0 ? stepsFor.applyAsLong(epochs.last()) : maxSteps;
     long whole = resuming.untilStep() > 0 ? resuming.untilStep() : steps;
     return with(
         steps,
         epochs.total() ? resuming.until(steps) : resuming,
         new EpochOptions(0, false, 0),
         epochs.evaluation() > 0
-            ? new Cadence(epoch * epochs.evaluation(), evaluation.period())
+            ? new Cadence(stepsFor.applyAsLong(epochs.evaluation()), evaluation.period())
             : evaluation.over(whole),
         summary.over(whole),
         outputs);

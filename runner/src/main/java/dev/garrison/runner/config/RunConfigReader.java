@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.ServerRate;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
@@ -58,7 +59,7 @@ final class RunConfigReader {
                         OptionValues.spec(Flags.PRE_AGGREGATORS.name(), text, ImmutableList.of()))
                 .collect(ImmutableList.toImmutableList()),
             Flags.OPTIMIZER.get(options),
-            Flags.LEARNING_RATE.get(options),
+            ServerRate.of(options),
             Flags.CODEC.get(options),
             attack(options, population),
             localAttack(options, population),

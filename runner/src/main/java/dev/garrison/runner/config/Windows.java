@@ -3,8 +3,13 @@ package dev.garrison.runner.config;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.math.LongMath;
+import dev.garrison.runner.internal.StoredCounts;
 import java.math.RoundingMode;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -15,7 +20,11 @@ import java.util.TreeMap;
  * takes p units for a gradient. A step is made when B workers have sent one, and these go on at the
  * new parameters; more of the same worker at the old ones would count no more than one. All others
  * stay at what they do. Byzantine workers take no time, so each has its share in every step, and no
- * more. One thread.
+ * more.
+ *
+ * <p>Equally fast workers count equally often. Of those that are done at one time, the one with the
+ * fewest turns is first. A staleness limit can still drop the same workers again and again, so one
+ * that is two turns ahead of its equals pauses for a gradient's time. One thread.
  */
 public final class Windows implements Participation {
   /**
@@ -28,10 +37,21 @@ public final class Windows implements Participation {
   public record Window(
       ImmutableSortedMap<Integer, Long> versions, long time, ImmutableSet<Long> needed) {}
 
+  /** The workers behind the clock. */
+  public interface Workers {
+    /** Has workers compute at their versions, by id; returns those that sent nothing. */
+    Set<Integer> ask(Map<Integer, Long> versions);
+
+    /** Hears of a proposal that is too old to count. */
+    default void dropped(int worker) {}
+  }
+
   private final Arrivals arrivals;
   private final WorkerRoles population;
   private final long[] ends;
   private final long[] versions;
+  private final long[] turns;
+  private final boolean fair;
   private long next;
   private long time;
   private Optional<Window> latest = Optional.empty();
@@ -40,6 +60,17 @@ public final class Windows implements Participation {
    * @param population who is Byzantine
    */
   public Windows(Arrivals arrivals, WorkerRoles population) {
+    this(arrivals, population, true);
+  }
+
+  /** The clock of a run with an asynchronous server. */
+  public Windows(RunConfig config) {
+    this(config.arrivals().orElseThrow(), config.population(), Arrivals.areFair(config));
+  }
+
+  private Windows(Arrivals arrivals, WorkerRoles population, boolean fair) {
+    this.fair = fair;
+    this.turns = new long[population.workers()];
     this.arrivals = arrivals;
     this.population = population;
     this.ends = new long[population.workers()];
@@ -51,34 +82,61 @@ public final class Windows implements Participation {
     next = 0;
     time = 0;
     Arrays.fill(versions, 0);
+    Arrays.fill(turns, 0);
     Arrays.setAll(ends, worker -> arrivals.paces().units().get(worker));
   }
 
-  /** The proposals of a step. Steps in order cost little; an earlier one is counted out anew. */
+  /**
+   * The proposals of a step, if everybody answers. Steps in order cost little; an earlier one is
+   * counted out anew.
+   */
   public Window window(long step) {
-    if (step < next - 1) {
-      begin();
-    }
-    while (next <= step) {
-      latest = Optional.of(fill(next));
-      next++;
-    }
-    return latest.orElseThrow();
+    return latest.filter(made -> step == next - 1).orElseGet(() -> make(step, all -> Set.of()));
   }
 
-  private Window fill(long step) {
+  /** Makes a step. The next workers take the places of those that send nothing. */
+  public Window make(long step, Workers workers) {
+    if (step < next) {
+      begin();
+    }
+    while (next < step) {
+      fill(next++, all -> Set.of());
+    }
+    latest = Optional.of(fill(next++, workers));
+    return latest.get();
+  }
+
+  private Window fill(long step, Workers workers) {
     SortedMap<Integer, Long> came = new TreeMap<>();
     population.byzantine().forEach(worker -> came.put(worker, step));
-    while (came.size() < arrivals.buffer()) {
-      int worker = first(came.keySet());
-      time = Math.max(time, ends[worker]);
-      if (arrivals.counts(step - versions[worker])) {
-        came.put(worker, versions[worker]);
+    Map<Integer, Long> unasked = new TreeMap<>(came);
+    Set<Integer> done = new HashSet<>(came.keySet());
+    while (true) {
+      if (came.size() < arrivals.buffer() && done.size() < workers()) {
+        int worker = first(done);
+        time = Math.max(time, ends[worker]);
+        if (arrivals.counts(step - versions[worker])) {
+          came.put(worker, versions[worker]);
+          unasked.put(worker, versions[worker]);
+          done.add(worker);
+        } else {
+          if (fair) {
+            workers.dropped(worker);
+          }
+          restart(worker, step);
+        }
+      } else if (unasked.isEmpty()) {
+        break;
       } else {
-        restart(worker, step);
+        Set<Integer> silent = workers.ask(unasked);
+        came.keySet().removeIf(worker -> fair && silent.contains(worker));
+        unasked.clear();
       }
     }
-    came.keySet().forEach(worker -> restart(worker, step + 1));
+    done.forEach(worker -> restart(worker, step + 1));
+    if (fair) {
+      takeTurns(done);
+    }
     ImmutableSet.Builder<Long> needed = ImmutableSet.builder();
     for (int worker = 0; worker < versions.length; worker++) {
       if (!population.byzantine().contains(worker)) {
@@ -88,16 +146,47 @@ public final class Windows implements Participation {
     return new Window(ImmutableSortedMap.copyOfSorted(came), time, needed.build());
   }
 
+  private void takeTurns(Set<Integer> done) {
+    done.forEach(worker -> turns[worker]++);
+    List<Integer> paces = arrivals.paces().units();
+    Map<Integer, Long> fewest = new HashMap<>();
+    for (int worker = 0; worker < turns.length; worker++) {
+      fewest.merge(paces.get(worker), turns[worker], Math::min);
+    }
+    for (int worker : done) {
+      if (turns[worker] > fewest.get(paces.get(worker)) + 1) {
+        ends[worker] += paces.get(worker);
+      }
+    }
+  }
+
+  /** The clock between two steps. It depends on who has answered, so a checkpoint holds it. */
+  public float[] state() {
+    return StoredCounts.of(new long[] {next, time}, ends, versions, turns);
+  }
+
+  /** Sets the clock to a {@link #state} of as many workers. */
+  public void restore(float[] state) {
+    long[] now = new long[2];
+    StoredCounts.read(state, now, ends, versions, turns);
+    next = now[0];
+    time = now[1];
+    latest = Optional.empty();
+  }
+
   private void restart(int worker, long version) {
     versions[worker] = version;
     ends[worker] = time + arrivals.paces().units().get(worker);
   }
 
-  /** The worker that is done first, without some; of several, the one with the least id. */
+  /** The worker that is done first, without some; ties go by fewest turns, then by id. */
   private int first(Set<Integer> without) {
     int first = -1;
     for (int worker = 0; worker < ends.length; worker++) {
-      if (!without.contains(worker) && (first < 0 || ends[worker] < ends[first])) {
+      if (!without.contains(worker)
+          && (first < 0
+              || ends[worker] < ends[first]
+              || (ends[worker] == ends[first] && turns[worker] < turns[first]))) {
         first = worker;
       }
     }

@@ -11,6 +11,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.options.internal.Flags;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.util.LinkedHashMap;
@@ -133,7 +134,7 @@ public final class AddedArguments {
             .without(Set.of(option + "-args"))
             .with(option, specs.stream().map(PluginSpec::toString).toList());
     // Shorthands stay options of their own, since they outlast --from RUN --experiment OTHER
-    for (String shorthand : List.of("model", "batch-size", "partition")) {
+    for (String shorthand : Flags.SHORTHANDS) {
       if (option.equals("experiment")
           && options.has(shorthand)
           && specs.get(0).args().containsKey(shorthand)) {

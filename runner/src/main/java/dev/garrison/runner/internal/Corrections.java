@@ -25,6 +25,12 @@ public final class Corrections {
       ImmutableList.of(
           new Correction(
               2,
+              "now counts epochs exactly under local steps, so its rates may differ",
+              List.of("step-decay"),
+              identity ->
+                  identity.has("local-steps") && identity.get("local-steps").getAsInt() > 1),
+          new Correction(
+              2,
               "now makes the workers' local steps and clips as they do, so its results differ",
               List.of("fltrust"),
               identity -> identity.has("local-steps") || identity.has("worker-clip")),

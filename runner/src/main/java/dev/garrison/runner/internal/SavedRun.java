@@ -134,7 +134,10 @@ public final class SavedRun {
 
   /** The options that repeat the run: arguments added since have their earlier values. */
   public OptionValues options(PluginRegistry registry) {
-    return get(run -> new AddedArguments(registry).complete(options(), identity()));
+    return get(
+        run ->
+            new AddedArguments(registry)
+                .complete(ServerRate.asIn(identity(), options()), identity()));
   }
 
   /**

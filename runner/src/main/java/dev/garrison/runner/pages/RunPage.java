@@ -69,13 +69,19 @@ public final class RunPage {
         : Optional.empty();
   }
 
+  /** A user's trainer has a rule in its identity even if it was given none. */
+  private boolean namesRule() {
+    return identity.has("aggregator")
+        && (!identity.has("trainer") || run.getAsJsonObject("options").has("aggregator"));
+  }
+
   private Html page() throws IOException {
     Html page =
         new Html(
             "%s: %s, %s"
                 .formatted(
                     name("experiment"),
-                    name(identity.has("aggregator") ? "aggregator" : "trainer"),
+                    name(namesRule() ? "aggregator" : "trainer"),
                     identity.has("attack") || identity.has("local-attack")
                         ? "attacked by " + name(identity.has("attack") ? "attack" : "local-attack")
                         : sites.isPresent() ? identity.get("nb-workers") + " seats" : "no attack"));

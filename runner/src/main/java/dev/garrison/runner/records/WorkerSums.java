@@ -74,12 +74,21 @@ public final class WorkerSums {
    * @param counts the pool's counts, the only source for datagrams
    */
   public ImmutableList<WorkerTotals> totals(List<WorkerCounts> counts) {
+    return totals(counts, false);
+  }
+
+  /**
+   * The same for any server.
+   *
+   * @param buffered whether the rows do not tell who took part, and the counts do
+   */
+  public ImmutableList<WorkerTotals> totals(List<WorkerCounts> counts, boolean buffered) {
     return IntStream.range(0, onTime.length)
         .mapToObj(
             id ->
                 new WorkerTotals(
                     id,
-                    onTime[id],
+                    buffered ? counts.get(id).onTime() : onTime[id],
                     late[id],
                     missing[id],
                     malformed[id],

@@ -38,7 +38,7 @@ public final class StepDecay implements LearningRate {
 
   @Override
   public float at(long step) {
-    long factors = step / epoch.steps() / decayStep;
+    long factors = (long) epoch.epochsAt(step) / decayStep;
     // StrictMath: the same bits on every machine.
     return (float) (initial * StrictMath.pow(decayRate, (double) factors));
   }

@@ -9,7 +9,7 @@ import java.math.RoundingMode;
  * examples (all assigned examples, divided by the number of computing workers, rounded down)
  * divided by its batch size, rounded up: after that many steps, a worker with an equal share has
  * seen every example at least once. It is the same for all workers, even if a partition gives them
- * unequal shares. Any thread.
+ * unequal shares. With several local steps, only {@link #steps} rounds a single epoch. Any thread.
  */
 @FunctionalInterface
 @Provided("the length of an epoch")
@@ -19,6 +19,16 @@ public interface StepsPerEpoch {
    * earlier.
    */
   long steps();
+
+  /** The steps that complete some epochs. */
+  default long stepsFor(long epochs) {
+    return epochs * steps();
+  }
+
+  /** The epochs that some steps make. */
+  default double epochsAt(long step) {
+    return (double) step / steps();
+  }
 
   /**
    * Computes the length of an epoch by the rule above.

@@ -3,8 +3,8 @@ package dev.garrison.runner.trainers;
 import dev.garrison.core.ExitStatus;
 
 /**
- * The model has diverged: a loss or gradient is not finite, which ends the run. Carries no stack
- * trace.
+ * The model has diverged: a loss or gradient is not finite, which ends the run. A program also ends
+ * with it if every step was skipped. Carries no stack trace.
  */
 public final class DivergedException extends RuntimeException implements ExitStatus {
   private static final long serialVersionUID = 1L;

@@ -9,6 +9,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.records.RecordedStep;
+import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
@@ -120,6 +121,11 @@ public interface Trainer extends AutoCloseable {
 
   /** Steps after which each example was used once on average, at least 1. */
   long stepsPerEpoch();
+
+  /** Converts between steps and epochs. Unless overridden, each has {@link #stepsPerEpoch}. */
+  default StepsPerEpoch epoch() {
+    return this::stepsPerEpoch;
+  }
 
   /** Late and malformed messages of each worker so far, by id. */
   ImmutableList<WorkerCounts> counts();

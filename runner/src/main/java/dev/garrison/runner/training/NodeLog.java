@@ -13,6 +13,7 @@ import dev.garrison.runner.records.NodeLogFile;
 import dev.garrison.runner.records.PlotException;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.Point;
+import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.trainers.PeerModels;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
@@ -48,7 +49,7 @@ final class NodeLog implements AutoCloseable {
   private final Path dir;
   private final NodeLogFile file;
   private final Trigger trigger;
-  private final long epoch;
+  private final StepsPerEpoch epoch;
   private final Map<Integer, Dataset> own = new HashMap<>();
   private final Optional<Dataset> validation;
   private final Background background = new Background("node log");
@@ -83,7 +84,7 @@ final class NodeLog implements AutoCloseable {
     this.dir = config.outputs().runDir().orElseThrow();
     this.file = new NodeLogFile(dir, trainer.step());
     this.trigger = new Trigger(config.evaluation(), trainer.step());
-    this.epoch = trainer.stepsPerEpoch();
+    this.epoch = trainer.epoch();
     this.skipped = new long[graph.nodes()];
     Dataset train = parts.experiment().train();
     Assignments assignments = trainer.assignments();
@@ -139,7 +140,7 @@ final class NodeLog implements AutoCloseable {
                 rows.add(
                     new NodeLogFile.Row(
                         step,
-                        (double) step / epoch,
+                        epoch.epochsAt(step),
                         node,
                         on.apply(own.get(node)),
                         validation.map(on),

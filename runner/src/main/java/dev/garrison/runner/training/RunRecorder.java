@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.Closer;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.records.ChecksumChain;
@@ -198,7 +199,7 @@ final class RunRecorder implements AutoCloseable {
 
   /** The totals of every worker's proposals since the run's first step. */
   ImmutableList<WorkerTotals> workers() {
-    return workers.totals(trainer.counts());
+    return workers.totals(trainer.counts(), Arrivals.areFair(config));
   }
 
   /** Waits until all steps so far are in the files, for at most {@code most}. Any thread. */

@@ -4,12 +4,10 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginBlame;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
@@ -19,10 +17,6 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.SavedRun;
-import dev.garrison.runner.options.Feature;
-import dev.garrison.runner.options.internal.Abilities;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
@@ -30,6 +24,7 @@ import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -83,7 +78,7 @@ public final class Training implements AutoCloseable {
       RunFolder folder) {
     RunConfig config = parts.config();
     this.registry = parts.registry();
-    this.config = config.inSteps(trainer::stepsPerEpoch);
+    this.config = config.inStepsBy(trainer.epoch()::stepsFor);
     this.stop = parts.stop();
     this.terminalWidth = terminalWidth;
     this.observer = observer;
@@ -164,11 +159,15 @@ public final class Training implements AutoCloseable {
         Training training =
             prepare(
                 new TrainerParts(
-                    registry, named, transport(registry, named), new StopSignal(), experiment),
+                    registry,
+                    named,
+                    RunPlugins.transport(registry, named),
+                    new StopSignal(),
+                    experiment),
                 0,
                 Optional.empty())) {
       training.trainer.warnings().forEach(LOG::warn);
-      warnOfMissingGpu(named);
+      RunPlugins.noteOptions(named);
       return training.fit();
     }
   }
@@ -190,7 +189,7 @@ public final class Training implements AutoCloseable {
   public static Training prepare(
       PluginRegistry registry, RunConfig asked, StopSignal stop, int terminalWidth) {
     RunConfig config = UpgradedRun.config(registry, asked);
-    Transport transport = transport(registry, config);
+    Transport transport = RunPlugins.transport(registry, config);
     if (config.behaviour().endWithInput()) {
       // Nothing else reads standard input from here on, and the run may begin much later
       EndOfInput.watch(stop::ask);
@@ -199,14 +198,8 @@ public final class Training implements AutoCloseable {
         prepare(
             new TrainerParts(registry, config, transport, stop), terminalWidth, Optional.empty());
     training.trainer.warnings().forEach(LOG::warn);
-    warnOfMissingGpu(config);
+    RunPlugins.noteOptions(config);
     return training;
-  }
-
-  private static void warnOfMissingGpu(RunConfig config) {
-    if (config.behaviour().gpu() && Devices.gpuCount(config.numerics().workerThreads()) == 0) {
-      LOG.warn("--use-gpu: this build of TensorFlow sees no GPU; computing on the CPU");
-    }
   }
 
   /**
@@ -218,25 +211,8 @@ public final class Training implements AutoCloseable {
   public static Training observed(
       PluginRegistry registry, RunConfig asked, StopSignal stop, RunObserver observer) {
     RunConfig config = UpgradedRun.config(registry, asked);
-    Transport transport = transport(registry, config);
+    Transport transport = RunPlugins.transport(registry, config);
     return prepare(new TrainerParts(registry, config, transport, stop), 0, Optional.of(observer));
-  }
-
-  private static Transport transport(PluginRegistry registry, RunConfig config) {
-    try {
-      Abilities able =
-          Abilities.of(
-              HostFlags.TRANSPORT, registry.describe(Transport.KIND, config.transport().name()));
-      able.check(config.options());
-      if (config.arrivals().isPresent()) {
-        able.require(Feature.BUFFERING, Flags.TRAINER.name(), config.trainer().name());
-      }
-      return registry.create(
-          Transport.KIND, config.transport(), Bindings.none().with(RunConfig.class, config));
-    } catch (UserException e) {
-      // The error may already name an option of the transport's own
-      throw e.option().isPresent() ? e : e.inOption("transport");
-    }
   }
 
   private static Training prepare(
@@ -244,33 +220,13 @@ public final class Training implements AutoCloseable {
     RunFolder folder = new RunFolder(parts.config().outputs());
     Optional<Trainer> trainer = Optional.empty();
     try {
-      trainer = Optional.of(trainer(parts));
+      trainer = Optional.of(RunPlugins.trainer(parts));
       return new Training(terminalWidth, observer, parts, trainer.get(), folder);
     } catch (RuntimeException e) {
       folder.close();
       trainer.ifPresent(Trainer::close);
       parts.close();
       throw e;
-    }
-  }
-
-  private static Trainer trainer(TrainerParts parts) {
-    try {
-      // A program's own registry may hold a trainer that the configuration could not see
-      Abilities.of(
-              Flags.TRAINER,
-              parts.registry().describe(Trainer.KIND, parts.config().trainer().name()))
-          .check(parts.config().options());
-      return parts
-          .registry()
-          .create(
-              Trainer.KIND,
-              parts.config().trainer(),
-              Bindings.none().with(TrainerParts.class, parts));
-    } catch (UserException e) {
-      // The error may name an option that the trainer reads, in its text alone
-      boolean chosen = parts.config().options().has("trainer");
-      throw e.option().isPresent() || !chosen ? e : e.inOption("trainer");
     }
   }
 
@@ -435,6 +391,18 @@ public final class Training implements AutoCloseable {
     return parts.experiment().test() instanceof AbsentExamples
         ? Evaluator.UNSCORED
         : here.evaluate(firstStep, trainer.parameters());
+  }
+
+  /**
+   * For a program's exit status: {@link #run} returns a result even if it made no update.
+   *
+   * @throws DivergedException if it made steps, and skipped every one
+   */
+  public void requireProgress(RunResult result) {
+    if (result.skipped() > 0 && result.skipped() == result.step() - firstStep) {
+      throw new DivergedException(
+          "every step was skipped, so the model is unchanged: the rule had too few usable proposals; take more workers or a smaller --f");
+    }
   }
 
   /** How the run ended, if {@link #run} threw a failure after training had begun. */

@@ -9,6 +9,9 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.ServerRate;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Changes;
 import java.util.LinkedHashMap;
@@ -33,11 +36,15 @@ final class UpgradedRun {
    */
   static RunConfig config(PluginRegistry registry, RunConfig config) {
     AddedArguments added = new AddedArguments(registry);
-    Set<String> inherited = saved(config).map(added::inheritedBy).orElse(Set.of());
-    if (inherited.isEmpty()) {
+    Optional<SavedRun> saved = saved(config);
+    Set<String> inherited = saved.map(added::inheritedBy).orElse(Set.of());
+    OptionValues options =
+        saved
+            .map(run -> run.get(json -> ServerRate.asIn(run.identity(), config.options())))
+            .orElse(config.options());
+    if (inherited.isEmpty() && options.equals(config.options())) {
       return config;
     }
-    OptionValues options = config.options();
     Map<String, List<PluginSpec>> plugins = plugins(config);
     if (inherited.contains(SavedRun.RFA) && config.aggregator().name().equals(SavedRun.RFA)) {
       PluginSpec rule = new PluginSpec("geometric-median", config.aggregator().args());
@@ -94,11 +101,12 @@ final class UpgradedRun {
   private static Map<String, List<PluginSpec>> plugins(RunConfig config) {
     Map<String, List<PluginSpec>> plugins = new LinkedHashMap<>();
     plugins.put("experiment", List.of(config.experiment()));
-    plugins.put("pre-aggregators", config.preAggregators());
-    if (config.isServed()) {
+
+    if (Abilities.ofTrainer(config.options()).allows(Feature.SERVER_RULE)) {
       plugins.put("aggregator", List.of(config.aggregator()));
       plugins.put("optimizer", List.of(config.optimizer()));
     }
+    plugins.put("pre-aggregators", config.preAggregators());
     plugins.put("learning-rate", List.of(config.learningRate()));
     plugins.put("local-learning-rate", config.rounds().localLearningRate().stream().toList());
     plugins.put("codec", List.of(config.codec()));

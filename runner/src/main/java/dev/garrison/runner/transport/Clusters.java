@@ -53,6 +53,8 @@ final class Clusters {
         cluster.udp(),
         run.stopAsked(),
         config.behaviour().longestWait().or(() -> longest),
-        config.arrivals().map(some -> new ArrivalWindow(some.buffer(), some::weight)));
+        config
+            .arrivals()
+            .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)));
   }
 }

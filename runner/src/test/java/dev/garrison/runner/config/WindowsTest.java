@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.primitives.Ints;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,26 @@ class WindowsTest {
       slowOneCounts |= all.window(step).versions().containsKey(4);
     }
     assertTrue(slowOneCounts);
+  }
+
+  @Test
+  void equallyFastWorkersCountEquallyOftenUnderAnyLimit() {
+    for (int n : new int[] {4, 7, 10, 12}) {
+      for (int buffer = 1; buffer <= n; buffer++) {
+        for (int limit : new int[] {0, 1, 2, 3, 1000}) {
+          // Beside a slow one
+          Windows windows = windows(n + 1, buffer, n + "=3", OptionalInt.of(limit));
+          int[] counts = new int[n + 1];
+          for (long step = 0; step < 100; step++) {
+            windows.window(step).versions().keySet().forEach(worker -> counts[worker]++);
+          }
+          int[] fast = Arrays.copyOf(counts, n);
+          assertTrue(
+              Ints.max(fast) - Ints.min(fast) <= 2,
+              "B=%d, S=%d: %s".formatted(buffer, limit, Arrays.toString(counts)));
+        }
+      }
+    }
   }
 
   @Test

@@ -7,7 +7,13 @@ import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.tools.sweep.store.Engine;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.internal.Scope;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
@@ -26,63 +32,7 @@ final class RedTeamOptions {
    * The runner's options that are refused, with the reason. Values that turn an option off are
    * allowed.
    */
-  static final ImmutableMap<String, String> REFUSED =
-      ImmutableMap.<String, String>builder()
-          .put("config", "give the options themselves")
-          .put("attack", "it runs all of them; --attacks names fewer, like --attacks nan")
-          .put("attack-args", "give them to --attacks, like --attacks little,z:1.5,empire")
-          .put("local-attack", ONE_ATTACK)
-          .put("local-attack-args", ONE_ATTACK)
-          .put("nb-local-byz-workers", ONE_ATTACK)
-          .put("local-attack-ids", ONE_ATTACK)
-          .put("audit", "an audit looks for broken machines, and most attacks forge rows")
-          .put("exclude-after", "it goes with --audit")
-          .put("max-epoch", IN_STEPS)
-          .put("epochs", IN_STEPS)
-          .put("from", "give the options themselves")
-          .put("evaluation-epoch", IN_STEPS)
-          .put("until-step", IN_STEPS)
-          .put("resume-with-changes", NO_FILES)
-          .put("checkpoint-dir", NO_FILES)
-          .put("summary-dir", NO_FILES)
-          .put("evaluation-file", NO_FILES)
-          .put("predictions", NO_FILES)
-          .put("record-proposals", NO_FILES)
-          .put("record-limit", NO_FILES)
-          .put("export-dir", NO_FILES)
-          .put("checkpoint-delta", NO_FILES)
-          .put("checkpoint-period", NO_FILES)
-          .put("checkpoint-keep", NO_FILES)
-          .put("summary-delta", NO_FILES)
-          .put("summary-period", NO_FILES)
-          .put("attach", RUNNERS_WORK)
-          .put("stop-run", RUNNERS_WORK)
-          .put("end-with-stdin", "it ends by SIGINT, SIGTERM or SIGHUP")
-          .put("stdout-to", "redirect standard output, like > out.txt")
-          .put("stderr-to", "redirect standard error, like 2> err.txt")
-          .put("server", THIS_MACHINE)
-          .put("client", THIS_MACHINE)
-          .put("ps-job-name", THIS_MACHINE)
-          .put("wk-job-name", THIS_MACHINE)
-          .put("ev-job-name", THIS_MACHINE)
-          .put("credentials", THIS_MACHINE)
-          .put("insecure", THIS_MACHINE)
-          .put("resync", THIS_MACHINE)
-          .put("address-book", THIS_MACHINE)
-          .put("MPI", THIS_MACHINE)
-          .put("peers", THIS_MACHINE)
-          .put("node", THIS_MACHINE)
-          .put("swap-timeout", THIS_MACHINE)
-          .put("udp", THIS_MACHINE)
-          .put("udp-rate", THIS_MACHINE)
-          .put("udp-fill", THIS_MACHINE)
-          .put("trace", "bin/runner traces one run")
-          .put("version", RUNNERS_WORK)
-          .put("list", RUNNERS_WORK)
-          .put("describe", RUNNERS_WORK)
-          .put("describe-assignment", RUNNERS_WORK)
-          .put("check-data", RUNNERS_WORK)
-          .build();
+  static final ImmutableMap<String, String> REFUSED = refused();
 
   private static final String HEADER =
       "Runs every attack, with its search where it has one, against one defence for --max-step"
@@ -95,6 +45,52 @@ final class RedTeamOptions {
           + " diverges counts as accuracy 0.";
 
   private RedTeamOptions() {}
+
+  private static ImmutableMap<String, String> refused() {
+    Map<String, String> reasons = new LinkedHashMap<>();
+    Flags.in(Scope.COMMAND).forEach(name -> reasons.put(name, RUNNERS_WORK));
+    Flags.in(Scope.LENGTH).forEach(name -> reasons.put(name, IN_STEPS));
+    Flags.in(Scope.FILES, Scope.SAVING, Scope.RECORDING)
+        .forEach(name -> reasons.put(name, NO_FILES));
+    Flags.in(Scope.PLACEMENT, Scope.LAUNCH).forEach(name -> reasons.put(name, THIS_MACHINE));
+    reasons
+        .keySet()
+        .removeAll(
+            Flags.names(
+                Flags.MAX_STEP,
+                Flags.MAX_STEPS,
+                HostFlags.OVERWRITE,
+                HostFlags.TRANSPORT,
+                HostFlags.NO_WAIT));
+    refuse(reasons, "it runs all of them; --attacks names fewer, like --attacks nan", Flags.ATTACK);
+    reasons.put(
+        Flags.ATTACK.argsName(), "give them to --attacks, like --attacks little,z:1.5,empire");
+    refuse(
+        reasons,
+        ONE_ATTACK,
+        Flags.LOCAL_ATTACK,
+        Flags.NB_LOCAL_BYZ_WORKERS,
+        Flags.LOCAL_ATTACK_IDS);
+    refuse(
+        reasons,
+        "an audit looks for broken machines, and most attacks forge rows",
+        Flags.AUDIT,
+        Flags.EXCLUDE_AFTER);
+    refuse(reasons, IN_STEPS, Flags.MAX_EPOCH, Flags.EVALUATION_EPOCH);
+    refuse(reasons, "give the options themselves", HostFlags.CONFIG);
+    refuse(reasons, "redirect standard output, like > out.txt", HostFlags.STDOUT_TO);
+    refuse(reasons, "redirect standard error, like 2> err.txt", HostFlags.STDERR_TO);
+    refuse(reasons, THIS_MACHINE, HostFlags.CLIENT);
+    refuse(reasons, RUNNERS_WORK, HostFlags.TRACE, HostFlags.CHECK_DATA, HostFlags.END_WITH_STDIN);
+    return ImmutableMap.copyOf(reasons);
+  }
+
+  private static void refuse(Map<String, String> reasons, String reason, RunOption<?>... options) {
+    for (RunOption<?> option : options) {
+      option.names().forEach(name -> reasons.put(name, reason));
+      option.alias().ifPresent(alias -> reasons.put(alias, reason));
+    }
+  }
 
   /**
    * All options. Includes the refused ones, which would otherwise be parsed as abbreviations of

@@ -12,7 +12,9 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.tools.common.RunFolders;
@@ -93,21 +95,8 @@ public final class Replay {
   private static OptionValues local(OptionValues stored) {
     return RunOptions.repeatable(RunOptions.anew(stored))
         .without(RunOptions.ELSEWHERE)
-        .without(
-            Set.of(
-                "plugins",
-                "record-proposals",
-                "record-limit",
-                "trace",
-                "step-timeout",
-                "evaluation-delta",
-                "evaluation-epoch",
-                "evaluation-wait",
-                "summary-delta",
-                "summary-period",
-                "checkpoint-delta",
-                "checkpoint-period",
-                "checkpoint-keep"))
+        .without(Flags.in(Scope.EVALUATION, Scope.DEADLINE, Scope.RECORDING, Scope.SAVING))
+        .without(Flags.names(Flags.PLUGINS, HostFlags.TRACE))
         .with("checkpoint-dir", "-");
   }
 }

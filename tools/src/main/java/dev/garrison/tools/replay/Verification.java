@@ -9,6 +9,8 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.ChecksumChain;
@@ -30,7 +32,6 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -200,7 +201,7 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
       RunConfig config =
           RunConfig.of(
               options
-                  .without(Set.of("max-step", "max-steps", "max-epoch"))
+                  .without(Flags.in(Scope.LENGTH))
                   .with("until-step", to)
                   .with("checkpoint-dir", scratch.path())
                   .with("evaluation-delta", -1)

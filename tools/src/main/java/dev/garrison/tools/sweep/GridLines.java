@@ -4,6 +4,8 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.UserJson;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,15 +15,9 @@ import java.util.stream.Stream;
 /** Tells where in a grid a value stands that the runner or a plugin refuses. */
 final class GridLines {
   private static final ImmutableMap<String, String> SHORT_NAMES =
-      ImmutableMap.of(
-          "lr",
-          "learning-rate",
-          "f",
-          "nb-decl-byz-workers",
-          "dataset",
-          "experiment",
-          "epochs",
-          "max-epoch");
+      Flags.all()
+          .filter(option -> option.alias().isPresent())
+          .collect(ImmutableMap.toImmutableMap(option -> option.alias().get(), RunOption::name));
 
   /** A single value, under its option or argument. */
   private record Leaf(String key, UserJson value) {

@@ -6,6 +6,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import java.util.List;
 
@@ -30,7 +31,9 @@ public final class RunHere {
 
   private static void make(Training training) {
     try {
-      System.out.print(training.run().report());
+      RunResult result = training.run();
+      System.out.print(result.report());
+      training.requireProgress(result);
     } catch (RuntimeException | Error e) {
       training.ending().ifPresent(ending -> System.out.print(ending.report()));
       throw e;

@@ -82,7 +82,8 @@ class StoredRunsTest {
         "977222c0/replicated",
         "977222c0/peers",
         "977222c0/table",
-        "977222c0/top-k"
+        "977222c0/top-k",
+        "977222c0/local-steps"
       })
   @Timeout(300)
   void isReadUnchangedAndResumesUnderItsCommand(String name) throws IOException {

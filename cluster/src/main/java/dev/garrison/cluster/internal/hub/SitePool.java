@@ -216,6 +216,11 @@ public final class SitePool implements SeatedPool {
   }
 
   @Override
+  public long staleness(int worker) {
+    return pool.staleness(worker);
+  }
+
+  @Override
   public TrafficCounts traffic() {
     return pool.traffic()
         .plus(new TrafficCounts(desk.traffic().sent().sum(), desk.traffic().received().sum(), 0));

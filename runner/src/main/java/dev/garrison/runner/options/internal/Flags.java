@@ -83,7 +83,9 @@ public final class Flags {
           .needs(Feature.SERVER_RULE);
   public static final RunOption<PluginSpec> LEARNING_RATE =
       METHOD
-          .schedule("learning-rate", "a number, or a schedule; default 0.001")
+          .schedule(
+              "learning-rate",
+              "a number, or a schedule; default 0.001, and 1 for sgd with --local-steps")
           .orElse("fixed")
           .alsoCalled("lr");
   public static final RunOption<PluginSpec> CODEC =
@@ -408,7 +410,21 @@ public final class Flags {
         .collect(ImmutableSet.toImmutableSet());
   }
 
-  /** The value of {@link #PLUGINS} as paths. */
+  /** The names of some options, those of plugins' arguments included. */
+  public static ImmutableSet<String> names(RunOption<?>... options) {
+    return names(List.of(options)::contains);
+  }
+
+  /** Refuses the options that spread a run over processes, for a program that does so itself. */
+  public static void refusePlacement(
+      OptionValues options, String problem, RunOption<?>... allowed) {
+    all()
+        .filter(option -> option.scope() == Scope.PLACEMENT || option.scope() == Scope.LAUNCH)
+        .filter(option -> !List.of(allowed).contains(option))
+        .forEach(option -> option.refuseIfGiven(options, problem));
+  }
+
+  /** The value of {@link HostFlags#PLUGINS} as paths. */
   public static ImmutableList<Path> plugins(OptionValues options) {
     return options.all(PLUGINS.name()).stream()
         .map(place -> OptionValues.path(PLUGINS.name(), place))

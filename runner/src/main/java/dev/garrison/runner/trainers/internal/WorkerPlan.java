@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.internal;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
@@ -20,7 +21,9 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Placement;
+import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.Windows;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.schedules.LearningRate;
@@ -39,7 +42,7 @@ import java.util.stream.Stream;
  * What the workers of a run do under any trainer: who attacks how, their momentum, clipping and
  * examples, and the optimizer and schedules that depend on these. One thread.
  */
-public final class WorkerPlan {
+public final class WorkerPlan implements StepsPerEpoch {
   private static final String LOCAL_ATTACK = "local-attack";
 
   private final TrainerParts parts;
@@ -51,7 +54,7 @@ public final class WorkerPlan {
   private final Optional<Attack> forging;
   private final Optional<LocalAttack> local;
   private final WorkerSettings settings;
-  private long stepsPerEpoch;
+  private final Supplier<StepsPerEpoch> epoch = Suppliers.memoize(this::measureEpoch);
 
   /**
    * Reads the data, but only after the optimizer and the schedules are checked.
@@ -100,8 +103,9 @@ public final class WorkerPlan {
   }
 
   private LearningRate schedule(String option, PluginSpec spec) {
-    Bindings epoch = Bindings.none().with(StepsPerEpoch.class, this::stepsPerEpoch);
-    return RunRules.inOption(option, () -> parts.registry().create(LearningRate.KIND, spec, epoch));
+    Bindings bindings = Bindings.none().with(StepsPerEpoch.class, this);
+    return RunRules.inOption(
+        option, () -> parts.registry().create(LearningRate.KIND, spec, bindings));
   }
 
   private Attack attack(String option, PluginSpec spec) {
@@ -230,15 +234,35 @@ public final class WorkerPlan {
     return Assignments.of(parts.experiment(), settings);
   }
 
-  /** The number of steps per epoch. */
-  public long stepsPerEpoch() {
-    if (stepsPerEpoch == 0) {
-      Assignments all = assignments();
-      long perStep = (long) parts.experiment().batchSize() * config.rounds().batches();
-      stepsPerEpoch =
-          participation.steps(StepsPerEpoch.of(all.examples(), all.byWorker().size(), perStep));
+  private StepsPerEpoch measureEpoch() {
+    Assignments all = assignments();
+    int computing = all.byWorker().size();
+    int batch = parts.experiment().batchSize();
+    Rounds rounds = config.rounds();
+    if (rounds.localSteps() > 1) {
+      return new ExactEpoch(
+          Math.max(1L, all.examples() / computing) * participation.workers(),
+          (long) batch * rounds.localSteps() * rounds.participants());
     }
-    return stepsPerEpoch;
+    // An asynchronous server asks all workers, and takes only a buffer of them
+    Participation taken = config.arrivals().isPresent() ? new Windows(config) : participation;
+    long steps = taken.steps(StepsPerEpoch.of(all.examples(), computing, batch));
+    return () -> steps;
+  }
+
+  @Override
+  public long steps() {
+    return epoch.get().steps();
+  }
+
+  @Override
+  public long stepsFor(long epochs) {
+    return epoch.get().stepsFor(epochs);
+  }
+
+  @Override
+  public double epochsAt(long step) {
+    return epoch.get().epochsAt(step);
   }
 
   /** A warning if more workers attack than are declared. */

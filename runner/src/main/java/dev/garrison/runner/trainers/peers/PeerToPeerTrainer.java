@@ -20,6 +20,7 @@ import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PeerModels;
@@ -314,7 +315,12 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public long stepsPerEpoch() {
-    return parts.plan.stepsPerEpoch();
+    return parts.plan.steps();
+  }
+
+  @Override
+  public StepsPerEpoch epoch() {
+    return parts.plan;
   }
 
   @Override

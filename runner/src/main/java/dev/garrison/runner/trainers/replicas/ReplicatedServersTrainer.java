@@ -20,6 +20,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PhaseTimes;
@@ -357,7 +358,12 @@ public final class ReplicatedServersTrainer implements Trainer {
 
   @Override
   public long stepsPerEpoch() {
-    return parts.plan.stepsPerEpoch();
+    return parts.plan.steps();
+  }
+
+  @Override
+  public StepsPerEpoch epoch() {
+    return parts.plan;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.server;
 
+import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Feature;
@@ -34,10 +35,30 @@ public final class AsynchronousTrainer extends ServerTrainer {
   /**
    * Builds the rule, the workers and the server.
    *
+   * @param fair the parts read it from the configuration, see {@code Arrivals.areFair}
    * @throws UserException if the configuration is invalid
    */
-  public AsynchronousTrainer(TrainerParts run) {
+  public AsynchronousTrainer(
+      TrainerParts run,
+      @Arg(
+              name = "fair",
+              value = "true",
+              earlier = "false",
+              help =
+                  "false repeats runs from before 0.2.0: the lowest id wins ties, silent workers fill the buffer, and stale rows shrink before the rule")
+          boolean fair) {
     super(buffering(run));
+  }
+
+  /**
+   * The same with the default.
+   *
+   * @deprecated use the constructor with {@code fair}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public AsynchronousTrainer(TrainerParts run) {
+    this(run, true);
   }
 
   private static TrainerParts buffering(TrainerParts run) {

@@ -18,7 +18,6 @@ import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.config.Windows;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.optimizers.ServerGraph;
 import dev.garrison.runner.optimizers.Snapshot;
@@ -139,10 +138,7 @@ final class ServerComponents implements AutoCloseable {
         new TransportRun(
             registry, experiment, replica, setup, defence.minimum(), parts.stop()::isAsked);
     WorkerPool opened = transport.open(run);
-    pool =
-        participation instanceof Windows windows
-            ? new StaleWorkers(opened, config.arrivals().orElseThrow(), windows)
-            : opened;
+    pool = StaleWorkers.around(opened, config);
     audit =
         config.audit().isOn()
             ? Optional.of(

@@ -33,6 +33,10 @@ final class ServerState {
     parts.adversary.ifPresent(adversary -> stateful.put("attack", adversary));
   }
 
+  void add(String name, Stateful part) {
+    stateful.put(name, part);
+  }
+
   /** The parameters and the optimizer's slots. */
   Snapshot snapshot() {
     Snapshot model = parts.graph.snapshot();

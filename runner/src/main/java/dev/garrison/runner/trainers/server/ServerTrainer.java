@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
+import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.cluster.Assignments;
@@ -9,13 +10,16 @@ import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.records.RecordedStep;
+import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.StepListener;
 import dev.garrison.runner.trainers.StepPhase;
+import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Evaluator;
@@ -35,6 +39,7 @@ abstract class ServerTrainer implements Trainer {
   private final ServerState state;
   private final RowDistances distances;
   private final Senders senders;
+  private final Optional<BufferAccount> buffers;
   private ParameterServer server;
   private Step current;
 
@@ -47,6 +52,11 @@ abstract class ServerTrainer implements Trainer {
     this.run = run;
     this.parts = new ServerComponents(run);
     this.state = new ServerState(parts);
+    this.buffers =
+        Arrivals.areFair(run.config())
+            ? Optional.of(new BufferAccount(parts.pool))
+            : Optional.empty();
+    buffers.ifPresent(account -> state.add("buffers", account));
     this.senders = new Senders(run.copies().workers(), run.copies().rowsPerWorker());
     this.distances = new RowDistances(parts.settings.attacked());
   }
@@ -71,11 +81,16 @@ abstract class ServerTrainer implements Trainer {
 
   private ParameterServer server(long step) {
     RunConfig config = run.sending();
+    Optional<Arrivals> damping =
+        config.arrivals().filter(some -> !some.equals(some.beforeTheRule(config)));
     return new ParameterServer(
         parts.pool,
         new RoundPlan(parts.participation, parts.rounds.localSteps(), parts.plan.localRate()),
         parts.audit,
-        parts.inUse::pipeline,
+        () ->
+            damping
+                .<Aggregator>map(some -> new DampedRule(parts.inUse.pipeline(), some, parts.pool))
+                .orElseGet(parts.inUse::pipeline),
         parts.adversary,
         parts.serverGradient,
         new ServerModel(
@@ -100,7 +115,8 @@ abstract class ServerTrainer implements Trainer {
   @Override
   public boolean advance(StepListener listener) {
     return server.advance(
-        (report, step) -> {
+        (made, step) -> {
+          StepReport report = buffers.map(some -> some.note(made, step.answers())).orElse(made);
           Attendance who = report.attendance();
           ledger()
               .ifPresent(
@@ -152,12 +168,17 @@ abstract class ServerTrainer implements Trainer {
 
   @Override
   public long stepsPerEpoch() {
-    return parts.plan.stepsPerEpoch();
+    return parts.plan.steps();
+  }
+
+  @Override
+  public StepsPerEpoch epoch() {
+    return parts.plan;
   }
 
   @Override
   public ImmutableList<WorkerCounts> counts() {
-    return senders.ofWorkers(parts.pool.counts());
+    return senders.ofWorkers(buffers.map(BufferAccount::counts).orElseGet(parts.pool::counts));
   }
 
   @Override

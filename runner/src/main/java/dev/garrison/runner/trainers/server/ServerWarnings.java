@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.trainers.internal.RunRules;
@@ -74,6 +75,16 @@ final class ServerWarnings {
           "--assignment %s: the workers' rows are coded, and --aggregator %s takes them for gradients;"
                   .formatted(config.assignment(), config.aggregator().name())
               + " give --aggregator decode");
+    }
+    if (config.arrivals().isPresent() && !Arrivals.areFair(config)) {
+      warnings.add(
+          "--trainer asynchronous,fair:false prefers low ids and stale rows, and stalls on silent workers; fair:true corrects that (in a run that has begun, with --resume-with-changes)");
+    }
+    if (config.rounds().localSteps() > 0
+        && config.optimizer().name().matches("sgdw?|momentum|distsgd")
+        && parts.plan.learningRate().at(0) == 0.001f) {
+      warnings.add(
+          "--local-steps: workers send differences of models, of which the server's rate 0.001 applies next to nothing; give --lr 1");
     }
     parts.memoryWarning.ifPresent(warnings::add);
     if (!(parts.pool instanceof SeatedPool)) {

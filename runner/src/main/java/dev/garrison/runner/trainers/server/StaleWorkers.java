@@ -3,6 +3,8 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
 import com.google.common.collect.TreeMultimap;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.StepRequest;
@@ -13,12 +15,15 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.Windows;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +31,7 @@ import java.util.TreeMap;
  * got when it began, which the server may have left behind since. One thread.
  */
 final class StaleWorkers implements WorkerPool {
+  private static final String CLOCK = "clock";
   private static final String SENT = "sent/";
 
   private final WorkerPool workers;
@@ -35,27 +41,36 @@ final class StaleWorkers implements WorkerPool {
   /** Parameters at which somebody computes, by step. */
   private final TreeMap<Long, Parameters> sent = new TreeMap<>();
 
-  /**
-   * @param workers compute; closed with this
-   */
-  StaleWorkers(WorkerPool workers, Arrivals arrivals, Windows windows) {
+  private final long[] dropped;
+  private final long[] staleness;
+  private long steps;
+  private long time;
+
+  private StaleWorkers(WorkerPool workers, RunConfig config) {
     this.workers = workers;
-    this.arrivals = arrivals;
-    this.windows = windows;
+    this.arrivals = config.arrivals().orElseThrow().beforeTheRule(config);
+    this.windows = new Windows(config);
+    this.dropped = new long[windows.workers()];
+    this.staleness = new long[windows.workers()];
+  }
+
+  /** A pool in virtual time, if a run needs that; it closes the one given. */
+  static WorkerPool around(WorkerPool workers, RunConfig config) {
+    return config.arrivals().isPresent()
+            && config.cluster().isEmpty()
+            && !HostFlags.SITES.isGiven(config.options())
+        ? new StaleWorkers(workers, config)
+        : workers;
   }
 
   @Override
   public StepResults step(StepRequest request) {
     long step = request.step();
     keep(step, request.parameters().retain());
-    Windows.Window window = windows.window(step);
     List<StepResults> parts = new ArrayList<>();
+    Windows.Window window;
     try {
-      Multimaps.invertFrom(
-              Multimaps.forMap(window.versions()), TreeMultimap.<Long, Integer>create())
-          .asMap()
-          .forEach(
-              (version, some) -> parts.add(compute(request, version, ImmutableSet.copyOf(some))));
+      window = windows.make(step, answering(request, parts));
     } catch (RuntimeException | Error e) {
       parts.forEach(StepResults::close);
       throw e;
@@ -65,7 +80,36 @@ final class StaleWorkers implements WorkerPool {
         sent.remove(version).close();
       }
     }
+    steps = step + 1;
+    time = window.time();
     return StepResults.join(parts);
+  }
+
+  private Windows.Workers answering(StepRequest request, List<StepResults> parts) {
+    return new Windows.Workers() {
+      @Override
+      public Set<Integer> ask(Map<Integer, Long> versions) {
+        List<WorkerCounts> before = workers.counts();
+        Multimaps.invertFrom(Multimaps.forMap(versions), TreeMultimap.<Long, Integer>create())
+            .asMap()
+            .forEach(
+                (version, some) -> parts.add(compute(request, version, ImmutableSet.copyOf(some))));
+        // By the counts, since a worker whose row is forged later has no answer either
+        List<WorkerCounts> now = workers.counts();
+        return Sets.filter(
+            versions.keySet(), id -> now.get(id).missing() > before.get(id).missing());
+      }
+
+      @Override
+      public void dropped(int worker) {
+        dropped[worker]++;
+      }
+    };
+  }
+
+  @Override
+  public long staleness(int worker) {
+    return staleness[worker];
   }
 
   private void keep(long step, Parameters parameters) {
@@ -85,6 +129,7 @@ final class StaleWorkers implements WorkerPool {
                 sent.getOrDefault(version, request.parameters()),
                 Optional.empty(),
                 request.work()));
+    some.forEach(worker -> staleness[worker] = request.step() - version);
     double weight = arrivals.weight(request.step() - version);
     if (weight != 1) {
       for (WorkerResult answer : results.answers()) {
@@ -97,19 +142,19 @@ final class StaleWorkers implements WorkerPool {
 
   /** How long the steps so far took in virtual time, in a line. */
   String time() {
-    return sent.isEmpty()
+    return steps == 0
         ? ""
         : ("virtual time: %d units for %d steps, one being a gradient of the fastest worker; to wait"
                 + " for all takes %d a step\n")
-            .formatted(
-                windows.window(sent.lastKey()).time(),
-                sent.lastKey() + 1,
-                arrivals.paces().slowest());
+            .formatted(time, steps, arrivals.paces().slowest());
   }
 
   @Override
   public ImmutableList<WorkerCounts> counts() {
-    return workers.counts();
+    return Streams.mapWithIndex(
+            workers.counts().stream(),
+            (its, id) -> its.plus(new WorkerCounts(0, dropped[(int) id], 0, 0)))
+        .collect(ImmutableList.toImmutableList());
   }
 
   @Override
@@ -126,6 +171,7 @@ final class StaleWorkers implements WorkerPool {
           parameters.copyTo(values);
           all.put(SENT + step, values);
         });
+    all.put(CLOCK, windows.state());
     return all;
   }
 
@@ -136,11 +182,13 @@ final class StaleWorkers implements WorkerPool {
         (name, values) -> {
           if (name.startsWith(SENT)) {
             keep(Long.parseLong(name.substring(SENT.length())), Parameters.copyOf(values));
-          } else {
+          } else if (!name.equals(CLOCK)) {
             theirs.put(name, values);
           }
         });
     workers.restore(theirs);
+    // Without it, the clock is counted out from step 0
+    Optional.ofNullable(state.get(CLOCK)).ifPresent(windows::restore);
   }
 
   @Override

@@ -10,7 +10,7 @@ import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
-import java.util.Set;
+import dev.garrison.runner.options.internal.Flags;
 
 /**
  * Stands for a Java program's experiment in a run's options and identity. It cannot be built, so a
@@ -33,8 +33,7 @@ public final class ExperimentObject implements Experiment {
    */
   public static RunConfig configure(RunConfig config, Experiment experiment) {
     for (String option : config.options().given()) {
-      if (Set.of("experiment", "experiment-args", "model", "batch-size", "partition")
-          .contains(option)) {
+      if (Flags.EXPERIMENT.names().contains(option) || Flags.SHORTHANDS.contains(option)) {
         throw UserException.option(option, "the Experiment object decides that; leave it out");
       } else if (RunOptions.ELSEWHERE.contains(option)) {
         throw UserException.option(

@@ -123,7 +123,12 @@ public final class SiteTransport implements Transport {
                   Math.max(run.needed(), least),
                   run.stopAsked(),
                   config.behaviour().longestWait(),
-                  config.arrivals().map(some -> new ArrivalWindow(some.buffer(), some::weight))));
+                  config
+                      .arrivals()
+                      .map(
+                          some ->
+                              new ArrivalWindow(
+                                  some.buffer(), some.beforeTheRule(config)::weight))));
       return pool;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package dev.garrison.tools.sweep.store;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
@@ -28,6 +29,8 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
@@ -54,16 +57,8 @@ import java.util.function.Supplier;
 /** Checks runs and works out their manifests, without building a model. One thread. */
 public final class Manifests implements AutoCloseable {
   /** Beside a run's identity, these change its results or its files. */
-  private static final List<String> COUNTING =
-      List.of(
-          "until-step",
-          "max-epoch",
-          "evaluation-delta",
-          "evaluation-epoch",
-          "evaluation-period",
-          "step-timeout",
-          "record-proposals",
-          "record-limit");
+  private static final Set<String> COUNTING =
+      Flags.in(Scope.LENGTH, Scope.EVALUATION, Scope.DEADLINE, Scope.RECORDING);
 
   private record Source(DataFingerprint fingerprint, DataShape shape, Set<Class<?>> plugins) {}
 
@@ -138,14 +133,14 @@ public final class Manifests implements AutoCloseable {
       if (steps < 1) {
         throw UserException.expected("max-step", "an integer >= 1", steps);
       }
-      options = options.without(Set.of("max-step", "max-steps")).with("until-step", steps);
+      options = options.without(Flags.in(Scope.LENGTH)).with("until-step", steps);
     }
     String share = setting.get(Setting.VALIDATION);
     if (!share.matches("[0.]*")) {
       PluginSpec experiment = registry.spelled(Experiment.KIND, RunConfig.experiment(options));
       options =
           options
-              .without(Set.of("experiment-args", "model", "batch-size", "partition"))
+              .without(Sets.union(Set.of(Flags.EXPERIMENT.argsName()), Flags.SHORTHANDS))
               .with(
                   "experiment",
                   experiment.set(

@@ -1,0 +1,77 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.core.Bindings;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Devices;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.ServerRate;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.transport.Transport;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Builds a run's transport and trainer, if they support its options. */
+final class RunPlugins {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private RunPlugins() {}
+
+  static Transport transport(PluginRegistry registry, RunConfig config) {
+    try {
+      Abilities able =
+          Abilities.of(
+              HostFlags.TRANSPORT, registry.describe(Transport.KIND, config.transport().name()));
+      able.check(config.options());
+      if (config.arrivals().isPresent()) {
+        able.require(Feature.BUFFERING, Flags.TRAINER.name(), config.trainer().name());
+      }
+      return registry.create(
+          Transport.KIND, config.transport(), Bindings.none().with(RunConfig.class, config));
+    } catch (UserException e) {
+      // The error may already name an option of the transport's own
+      throw e.option().isPresent() ? e : e.inOption("transport");
+    }
+  }
+
+  static Trainer trainer(TrainerParts parts) {
+    try {
+      // A program's own registry may hold a trainer that the configuration could not see
+      Abilities.of(
+              Flags.TRAINER,
+              parts.registry().describe(Trainer.KIND, parts.config().trainer().name()))
+          .check(parts.config().options());
+      return parts
+          .registry()
+          .create(
+              Trainer.KIND,
+              parts.config().trainer(),
+              Bindings.none().with(TrainerParts.class, parts));
+    } catch (UserException e) {
+      // The error may name an option that the trainer reads, in its text alone
+      boolean chosen = parts.config().options().has("trainer");
+      throw e.option().isPresent() || !chosen ? e : e.inOption("trainer");
+    }
+  }
+
+  /** Says what options imply, and which are ignored. */
+  static void noteOptions(RunConfig config) {
+    if (config.rounds().localSteps() > 0
+        && Flags.LEARNING_RATE.names().stream().anyMatch(config.options()::has)
+        && !Abilities.ofTrainer(config.options()).allows(Feature.SERVER_RULE)) {
+      LOG.warn(
+          "--learning-rate: ignored; without a server, --local-learning-rate is the only rate");
+    }
+    if (ServerRate.isImplied(config.options())) {
+      LOG.info("--local-steps: the server's learning rate is 1, as in FedAvg; --lr sets another");
+    }
+    if (config.behaviour().gpu() && Devices.gpuCount(config.numerics().workerThreads()) == 0) {
+      LOG.warn("--use-gpu: this build of TensorFlow sees no GPU; computing on the CPU");
+    }
+  }
+}

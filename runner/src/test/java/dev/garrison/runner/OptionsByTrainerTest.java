@@ -1,0 +1,184 @@
+package dev.garrison.runner;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.training.Training;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every option under every trainer. Both come from their declarations. */
+class OptionsByTrainerTest {
+  private static final String LEAST =
+      "--dataset blobs,features:4,classes:3 --model jvm-logistic --nb-workers 9 --f 1 --max-step 4 --evaluation-delta -1 --no-progress --checkpoint-dir -";
+
+  /** An option with a value that is not its default | the options beside which it shows. */
+  private static final String SAMPLES =
+      """
+      --experiment blobs,features:5,classes:3
+      --model mlp
+      --batch-size 3
+      --partition sorted
+      --aggregator krum
+      --assignment groups,size:3
+      --state-aggregator average | --dataset digits --model cnn-norm --batch-size 2 --max-step 1
+      --optimizer adam
+      --learning-rate 0.1
+      --codec bfloat16
+      --attack empire | --attack reverse --nb-real-byz-workers 1
+      --local-attack label-flip | --local-attack noise --nb-local-byz-workers 1
+      --pre-aggregators clipping,threshold:0.0001
+      --seed 3
+      --max-step 3
+      --max-steps 3
+      --max-epoch 1 | --batch-size 200
+      --until-step 3 | --checkpoint-dir FOLDER --overwrite
+      --l1-regularize 1
+      --l2-regularize 1
+      --nb-workers 10
+      --nb-decl-byz-workers 2
+      --nb-real-byz-workers 1 | --attack reverse --nb-real-byz-workers 0
+      --byzantine-ids 1 | --attack reverse --nb-real-byz-workers 1 --byzantine-ids 0
+      --byzantine-placement anew | --attack reverse --nb-real-byz-workers 1
+      --audit 1 | --local-attack noise --nb-local-byz-workers 1
+      --exclude-after 1 | --local-attack noise --nb-local-byz-workers 1 --audit 1
+      --nb-local-byz-workers 1 | --local-attack noise --nb-local-byz-workers 0
+      --local-attack-ids 1 | --local-attack noise --nb-local-byz-workers 1 --local-attack-ids 0
+      --trusted-workers 0,1,2,3,4,5,6,7 | --attack reverse --nb-real-byz-workers 1 --trusted-workers 8
+      --trusted-examples 5 | --aggregator fltrust
+      --local-steps 3 | --local-steps 2 --local-learning-rate 0.1
+      --local-learning-rate 0.2 | --local-steps 2 --local-learning-rate 0.1
+      --participation 5
+      --buffer 7
+      --max-staleness 0
+      --staleness-power 1
+      --pace 0=3
+      --round-f 2 | --nb-workers 90 --f 3 --participation 7
+      --weights examples | --partition dirichlet --aggregator average --f 0
+      --weight-cap 3 | --partition dirichlet --aggregator average --f 0 --weights examples
+      --worker-momentum 0.5
+      --worker-clip 0.01
+      --init-from TRAINED
+      """;
+
+  /**
+   * No small run's numbers show these: the trainer itself, hardware, and the data of sites, which
+   * reach a trainer as its experiment.
+   */
+  private static final Set<RunOption<?>> UNSEEN =
+      Set.of(
+          Flags.TRAINER,
+          Flags.WORKER_THREADS,
+          HostFlags.USE_GPU,
+          HostFlags.REUSE_GPU,
+          Flags.SCHEMA,
+          Flags.TEST_DATA,
+          Flags.SITE_DATA);
+
+  private final Map<OptionValues, Double> losses = new HashMap<>();
+
+  @TempDir private Path folder;
+
+  static Stream<String> trainers() {
+    return Stepper.REGISTRY.list(Trainer.KIND).stream().map(PluginDescription::name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("trainers")
+  void refusesByNameWhatItDoesNotDeclare(String trainer) {
+    OptionValues least = least(trainer);
+    Set<String> lacking = Flags.names(option -> !isAllowed(option, least));
+    assertFalse(lacking.isEmpty());
+    for (String name : lacking) {
+      String said =
+          assertThrows(UserException.class, () -> RunConfig.of(least.with(name, 1))).getMessage();
+      assertTrue(
+          said.startsWith("--%s: has no meaning with --trainer %s;".formatted(name, trainer)),
+          said);
+    }
+  }
+
+  /**
+   * The other scopes belong to the run around the trainer, and RunnerOptionsTest walks them. Some
+   * 300 tiny runs take over 10 s.
+   */
+  @ParameterizedTest
+  @MethodSource("trainers")
+  @Tag("long")
+  void everyOtherOptionOfTheResultChangesTheModel(String trainer) {
+    OptionValues least = least(trainer);
+    loss(with(least, "--checkpoint-dir TRAINED"));
+    assertAll(
+        Flags.all()
+            .filter(
+                option ->
+                    Set.of(Scope.RESULT, Scope.RESOLVED, Scope.LENGTH).contains(option.scope()))
+            .filter(option -> !UNSEEN.contains(option) && isAllowed(option, least))
+            .map(option -> () -> assertActs(option, least)));
+  }
+
+  private void assertActs(RunOption<?> option, OptionValues least) {
+    String line =
+        SAMPLES
+            .lines()
+            .filter(one -> one.startsWith(option + " "))
+            .findAny()
+            .orElseThrow(() -> new AssertionError(option + ": add a line to SAMPLES"));
+    List<String> parts = Splitter.on(" | ").splitToList(line);
+    OptionValues beside = parts.size() > 1 ? with(least, parts.get(1)) : least;
+    assertNotEquals(
+        loss(beside),
+        loss(with(beside.without(Flags.names(option::excludes)), parts.get(0))),
+        line);
+  }
+
+  private static boolean isAllowed(RunOption<?> option, OptionValues run) {
+    return option.feature().map(Abilities.ofTrainer(run)::allows).orElse(true);
+  }
+
+  private OptionValues least(String trainer) {
+    OptionValues run = with(OptionValues.none(), LEAST + " --trainer " + trainer);
+    return with(
+        run,
+        isAllowed(Flags.AGGREGATOR, run)
+            ? "--aggregator trimmed-mean"
+            : "--trainer-args graph:complete algorithm:robust,rule:trimmed-mean");
+  }
+
+  private OptionValues with(OptionValues options, String more) {
+    return options.with(
+        Request.arguments(
+            Splitter.on(' ')
+                .splitToStream(more)
+                .map(word -> word.matches("[A-Z]+") ? folder.resolve(word).toString() : word)
+                .toArray(String[]::new)));
+  }
+
+  private double loss(OptionValues options) {
+    return losses.computeIfAbsent(
+        options, run -> Training.run(RunConfig.of(run)).evaluation().loss());
+  }
+}
