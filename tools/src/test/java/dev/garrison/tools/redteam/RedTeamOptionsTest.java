@@ -36,6 +36,9 @@ class RedTeamOptionsTest {
                 --submit mine | --on slurm
                 --overwrite
                 --init-from trained
+                --schema s.json
+                --test-data digits | --schema s.json
+                --site-data digits | --schema s.json
                 --transport mine
                 --transport-args a:1
                 --trainer mine

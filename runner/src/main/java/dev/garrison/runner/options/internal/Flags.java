@@ -424,7 +424,7 @@ public final class Flags {
         .forEach(option -> option.refuseIfGiven(options, problem));
   }
 
-  /** The value of {@link HostFlags#PLUGINS} as paths. */
+  /** The value of {@link #PLUGINS} as paths. */
   public static ImmutableList<Path> plugins(OptionValues options) {
     return options.all(PLUGINS.name()).stream()
         .map(place -> OptionValues.path(PLUGINS.name(), place))
