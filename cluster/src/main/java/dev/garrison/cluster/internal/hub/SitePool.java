@@ -112,7 +112,8 @@ public final class SitePool implements SeatedPool {
   public void awaitReady(Duration forTheRest) {
     Waiting waiting = new Waiting(patience.longestWait());
     long tooFew = System.nanoTime();
-    LOG.info(awaited());
+    desk.refresh();
+LOG.info(awaited());
     while (!patience.stopAsked().getAsBoolean()) {
       if (seats.present() < patience.atFirst()) {
         tooFew = System.nanoTime();
