@@ -44,7 +44,8 @@ public final class RuleBenchmark {
           "wire", "as the first word: time transfers between processes; see --wire --help",
           "peers", "as the first word: time how nodes without a server swap models",
           "signs", "as the first word: time packed signs; see --signs --help",
-          "codecs", "as the first word: measure what codecs send; see --codecs --help");
+          "sites", "as the first word: compare sites with deployed nodes; see --sites --help",
+"codecs", "as the first word: measure what codecs send; see --codecs --help");
 
   private final PrintStream out = System.out;
   private final List<Timing> timings = new ArrayList<>();

@@ -53,7 +53,7 @@ class BenchmarkOptionsTest {
 
   @Test
   void theNameOfAnotherBenchmarkIsItsFirstWord() {
-    for (String other : new String[] {"--wire", "--signs", "--codecs", "--peers"}) {
+    for (String other : new String[] {"--wire", "--signs", "--codecs", "--peers", "--sites"}) {
       assertRefused(RuleBenchmark.program(), other);
     }
   }

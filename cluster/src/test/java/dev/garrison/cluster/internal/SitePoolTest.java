@@ -217,8 +217,9 @@ class SitePoolTest {
     assertEquals(Status.Code.UNAVAILABLE, new Call(channel, HELLO, JOINED, new byte[] {7}, HELLO).code());
     assertEquals(2, pool.counts().get(1).malformed());
     assertEquals(Long.MAX_VALUE, pool.claims()[1]);
-    assertEquals(Status.Code.RESOURCE_EXHAUSTED, new Call(channel, HELLO, JOINED, new byte[FrameMarshaller.LONGEST + 1]).code());
+    assertEquals(Status.Code.CANCELLED, new Call(channel, HELLO, JOINED, new byte[FrameMarshaller.LONGEST + 1]).code());
     assertEquals("all 2 seats are taken", new Call(member("third", 0), HELLO).status.join().getDescription());
+assertEquals(3, pool.counts().get(1).malformed());
   }
 
   @Test

@@ -73,7 +73,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> {
 
       @Override
       public void onCancel() {
-        cancel("the connection ended", null);
+        desk.ended(SiteCall.this, OversizeTracer.cancellation());
       }
 
       @Override
