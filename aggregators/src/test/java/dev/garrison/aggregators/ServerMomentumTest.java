@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
 import java.util.Map;
@@ -27,5 +28,16 @@ class ServerMomentumTest extends PreAggregatorContract {
     assertArrayEquals(
         new float[] {3}, step.apply(new Proposals(2, new int[] {1}, Rows.parse("2"))).row(0));
     assertArrayEquals(new float[] {4}, saved.get("worker1"));
+  }
+
+  @Test
+  void aForgottenWorkerBeginsAtZero() {
+    ServerMomentum momentum = new ServerMomentum(0.5f);
+    momentum.apply(new Proposals(0, new int[] {0, 1}, new float[][] {{4}, {4}}));
+    assertEquals(2, momentum.state().size());
+    momentum.forget(1);
+    assertArrayEquals(
+        new float[][] {{3}, {2}},
+        momentum.apply(new Proposals(1, new int[] {0, 1}, new float[][] {{4}, {4}})).rows());
   }
 }

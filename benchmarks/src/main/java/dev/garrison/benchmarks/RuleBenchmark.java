@@ -41,11 +41,16 @@ public final class RuleBenchmark {
   /** Options that, as the first word, have {@code bin/benchmark} start another program. */
   private static final ImmutableMap<String, String> OTHERS =
       ImmutableMap.of(
-          "wire", "as the first word: time transfers between processes; see --wire --help",
-          "peers", "as the first word: time how nodes without a server swap models",
-          "signs", "as the first word: time packed signs; see --signs --help",
-          "sites", "as the first word: compare sites with deployed nodes; see --sites --help",
-"codecs", "as the first word: measure what codecs send; see --codecs --help");
+          "wire",
+          "as the first word: time transfers between processes; see --wire --help",
+          "peers",
+          "as the first word: time how nodes without a server swap models",
+          "signs",
+          "as the first word: time packed signs; see --signs --help",
+          "sites",
+          "as the first word: compare sites with deployed nodes; see --sites --help",
+          "codecs",
+          "as the first word: measure what codecs send; see --codecs --help");
 
   private final PrintStream out = System.out;
   private final List<Timing> timings = new ArrayList<>();

@@ -42,7 +42,8 @@ final class Commands {
   private static final ImmutableMap<String, String> BENCHMARKS =
       ImmutableMap.<String, String>builder()
           .put("benchmark", "RuleBenchmark")
-          .put("benchmark --sites", "SiteBenchmark").put("benchmark --codecs", "CodecBenchmark")
+          .put("benchmark --sites", "SiteBenchmark")
+          .put("benchmark --codecs", "CodecBenchmark")
           .put("benchmark --mpi", "MpiBenchmark")
           .put("benchmark --peers", "PeerBenchmark")
           .put("benchmark --signs", "SignTable")

@@ -119,7 +119,10 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
       }
       case STATE_VECTOR -> memory(message.getStateVector());
       case STATE_RESTORED -> restored();
-      case AVERAGES -> check(averages().add(message.getAverages().getValues()), "running averages");
+      case AVERAGES -> {
+        check(averages().add(message.getAverages().getValues()), "running averages");
+        call.request(1);
+      }
       case EVALUATION_ASKED -> evaluate(message.getEvaluationAsked());
       case FILE_PART -> filePart(message.getFilePart().getContents());
       case TASK -> throw new ViolationException("a task for a site");

@@ -1,59 +1,61 @@
 package dev.garrison.cluster.internal;
 
-import java.nio.file.Files;
-import java.util.function.Function;
-import org.tensorflow.op.Ops;
-import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.imported.SavedModels;
-import org.tensorflow.Signature;
-import dev.garrison.cluster.internal.hub.SitePool;
-import dev.garrison.experiments.imported.SoftmaxFunctions;
-import dev.garrison.cluster.StepResults;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import com.google.protobuf.ByteString;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.garrison.cluster.tls.Credentials;
-import dev.garrison.cluster.internal.proto.EnrolReply;
-import dev.garrison.cluster.internal.proto.EnrolRequest;
-import dev.garrison.cluster.wire.proto.FilePart;
-import dev.garrison.cluster.wire.Frame;
-import java.util.concurrent.Future;
-import java.io.IOException;
-import dev.garrison.cluster.internal.federation.Invitation;
-import java.util.List;
-import dev.garrison.experiments.models.Logistic;
-import io.grpc.Metadata;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import dev.garrison.cluster.wire.proto.Open;
-import java.nio.file.Path;
-import dev.garrison.core.PluginSpec;
-import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerServiceDefinition;
-import dev.garrison.cluster.internal.federation.SiteMethods;
-import java.util.SplittableRandom;
-import dev.garrison.cluster.wire.proto.StateVector;
-import io.grpc.Status;
-import dev.garrison.cluster.wire.proto.StepAsked;
-import dev.garrison.cluster.internal.proto.Task;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.garrison.testing.Tier;
-import dev.garrison.cluster.tls.TlsContexts;
-import dev.garrison.cluster.wire.proto.ToNode;
-import dev.garrison.cluster.wire.proto.ToServer;
-import java.io.UncheckedIOException;
-import dev.garrison.cluster.wire.proto.Work;
+import static dev.garrison.cluster.internal.TestFederation.assertRefused;
+import static dev.garrison.cluster.internal.TestFederation.frame;
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static dev.garrison.cluster.internal.TestFederation.assertRefused;
-import static dev.garrison.cluster.internal.TestFederation.frame;
+
+import com.google.protobuf.ByteString;
+import dev.garrison.cluster.StepResults;
+import dev.garrison.cluster.internal.federation.Invitation;
+import dev.garrison.cluster.internal.federation.SiteMethods;
+import dev.garrison.cluster.internal.hub.SitePool;
+import dev.garrison.cluster.internal.proto.EnrolReply;
+import dev.garrison.cluster.internal.proto.EnrolRequest;
+import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.internal.proto.Tensor;
+import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.cluster.tls.TlsContexts;
+import dev.garrison.cluster.wire.Frame;
+import dev.garrison.cluster.wire.proto.FilePart;
+import dev.garrison.cluster.wire.proto.Open;
+import dev.garrison.cluster.wire.proto.StateVector;
+import dev.garrison.cluster.wire.proto.StepAsked;
+import dev.garrison.cluster.wire.proto.ToNode;
+import dev.garrison.cluster.wire.proto.ToServer;
+import dev.garrison.cluster.wire.proto.Work;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.imported.SavedModels;
+import dev.garrison.experiments.imported.SoftmaxFunctions;
+import dev.garrison.experiments.models.Logistic;
+import dev.garrison.testing.Tier;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCalls;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tensorflow.Signature;
+import org.tensorflow.op.Ops;
+
 /** A real site, and a server that sends what a test says. */
 class SiteClientTest {
   private final List<Object> heard = new CopyOnWriteArrayList<>();
@@ -61,7 +63,6 @@ class SiteClientTest {
   private Invitation invitation;
   private ByteString schema;
   private volatile List<byte[]> script;
-  
 
   @BeforeEach
   void start(@TempDir Path dir) throws IOException {
@@ -76,13 +77,22 @@ class SiteClientTest {
   }
 
   private void serve(Credentials own) throws IOException {
-    Server server = NettyServerBuilder.forAddress(sites.socket).sslContext(TlsContexts.enrolling(own))
-        .addService(ServerServiceDefinition.builder(SiteMethods.SERVICE)
-            .addMethod(SiteMethods.ENROL, ServerCalls.asyncUnaryCall((request, reply) -> {
-              reply.onNext(enrol(request));
-              reply.onCompleted();
-            }))
-            .addMethod(SiteMethods.JOIN, (call, headers) -> play(call)).build()).build().start();
+    Server server =
+        NettyServerBuilder.forAddress(sites.socket)
+            .sslContext(TlsContexts.enrolling(own))
+            .addService(
+                ServerServiceDefinition.builder(SiteMethods.SERVICE)
+                    .addMethod(
+                        SiteMethods.ENROL,
+                        ServerCalls.asyncUnaryCall(
+                            (request, reply) -> {
+                              reply.onNext(enrol(request));
+                              reply.onCompleted();
+                            }))
+                    .addMethod(SiteMethods.JOIN, (call, headers) -> play(call))
+                    .build())
+            .build()
+            .start();
     sites.closer.register(server::shutdownNow);
   }
 
@@ -90,13 +100,18 @@ class SiteClientTest {
     try {
       EnrolRequest request = EnrolRequest.parseFrom(bytes);
       heard.add(request);
-      return EnrolReply.newBuilder().setCertificate(sites.federation.enrol(request.getToken(), request.getPublicKey().toByteArray())).build().toByteArray();
+      return EnrolReply.newBuilder()
+          .setCertificate(
+              sites.federation.enrol(request.getToken(), request.getPublicKey().toByteArray()))
+          .build()
+          .toByteArray();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private ServerCall.Listener<Frame<ToServer>> play(ServerCall<Frame<ToServer>, Frame<ToNode>> call) {
+  private ServerCall.Listener<Frame<ToServer>> play(
+      ServerCall<Frame<ToServer>, Frame<ToNode>> call) {
     call.sendHeaders(new Metadata());
     call.request(Integer.MAX_VALUE);
     script.forEach(bytes -> call.sendMessage(new Frame.Raw<>(bytes)));
@@ -114,12 +129,25 @@ class SiteClientTest {
   }
 
   private Task.Builder task() {
-    return Task.newBuilder().setProtocol(1).setSeats(3).setSeat(1).setDimension(TestFederation.D).setCodec("float32").setModel("jvm-logistic")
-        .setSchemaLength(schema.size()).setBatchSize(2).setEvalBatchSize(2).setWorkerThreads(1);
+    return Task.newBuilder()
+        .setProtocol(1)
+        .setSeats(3)
+        .setSeat(1)
+        .setDimension(TestFederation.D)
+        .setCodec("float32")
+        .setModel("jvm-logistic")
+        .setSchemaLength(schema.size())
+        .setBatchSize(2)
+        .setEvalBatchSize(2)
+        .setWorkerThreads(1);
   }
 
   private Future<Boolean> given(byte[] task, ToNode.Builder then, String table) throws IOException {
-    script = List.of(task, frame(ToNode.newBuilder().setFilePart(FilePart.newBuilder().setContents(schema))), frame(then));
+    script =
+        List.of(
+            task,
+            frame(ToNode.newBuilder().setFilePart(FilePart.newBuilder().setContents(schema))),
+            frame(then));
     return sites.join(invitation, "home", table);
   }
 
@@ -143,9 +171,18 @@ class SiteClientTest {
     serve(sites.federation.serverCredentials());
     assertRefused("may name no class", given(task().setModel(Logistic.class.getName())));
     assertRefused("may name no class", given(task().setCodec("java.lang.String")));
-    assertRefused("may name no class or path", given(task().setModel("saved-model,path:data/model")));
+    assertRefused(
+        "may name no class or path", given(task().setModel("saved-model,path:data/model")));
     assertRefused("may name no path", given(task().setModel("mlp,hidden:data/other.csv")));
-    assertRefused("opened first, and once", given(task(), ToNode.newBuilder().setOpen(Open.newBuilder().setExperiment(PluginMessages.of(PluginSpec.parse("csv,file:other.csv"))))));
+    assertRefused(
+        "opened first, and once",
+        given(
+            task(),
+            ToNode.newBuilder()
+                .setOpen(
+                    Open.newBuilder()
+                        .setExperiment(
+                            PluginMessages.of(PluginSpec.parse("csv,file:other.csv"))))));
   }
 
   @Test
@@ -155,57 +192,88 @@ class SiteClientTest {
     assertRefused("5000002 parameters", given(task().setModel("mlp,hidden:1000000")));
     assertRefused("the batch size is", given(task().setBatchSize(Integer.MAX_VALUE)));
     assertRefused("named tensors", given(task().addTensors(Tensor.newBuilder())));
-    assertRefused("an audit", given(task(), ToNode.newBuilder().setStep(StepAsked.newBuilder().setWork(Work.newBuilder().setShift(1)))));
-    assertRefused("too much state", given(task(), ToNode.newBuilder().setStateVector(StateVector.newBuilder().setLength(1 << 30))));
+    assertRefused(
+        "an audit",
+        given(
+            task(),
+            ToNode.newBuilder()
+                .setStep(StepAsked.newBuilder().setWork(Work.newBuilder().setShift(1)))));
+    assertRefused(
+        "too much state",
+        given(
+            task(),
+            ToNode.newBuilder().setStateVector(StateVector.newBuilder().setLength(1 << 30))));
   }
 
   @Test
   void anErrorThatQuotesACellIsNeverSent() throws IOException {
     serve(sites.federation.serverCredentials());
-    assertRefused("MARKED", given(frame(ToNode.newBuilder().setTask(task())), ToNode.newBuilder(), TestFederation.TABLE + "1,2,MARKED\n"));
+    assertRefused(
+        "MARKED",
+        given(
+            frame(ToNode.newBuilder().setTask(task())),
+            ToNode.newBuilder(),
+            TestFederation.TABLE + "1,2,MARKED\n"));
     assertTrue(heard.toString().contains("its data do not fit the schema"), heard::toString);
-    assertFalse(heard.toString().contains("MARKED") || heard.toString().contains(".csv"), heard::toString);
+    assertFalse(
+        heard.toString().contains("MARKED") || heard.toString().contains(".csv"), heard::toString);
   }
 
-  /** A task that is still valid is followed by an empty message, so every case ends in a refusal. */
+  /**
+   * A task that is still valid is followed by an empty message, so every case ends in a refusal.
+   */
   @Test
   void fuzzedTasksAreRefusedInOneLine() throws IOException {
     serve(sites.federation.serverCredentials());
     byte[] valid = frame(ToNode.newBuilder().setTask(task().setWorkerMomentum(0.5f).setL2(0.1)));
     for (int seed = 0; seed < Tier.choose(15, 200); seed++) {
-      Future<Boolean> site = given(TestFederation.mutated(valid, new SplittableRandom(seed)), ToNode.newBuilder(), TestFederation.TABLE);
+      Future<Boolean> site =
+          given(
+              TestFederation.mutated(valid, new SplittableRandom(seed)),
+              ToNode.newBuilder(),
+              TestFederation.TABLE);
       assertAll("seed " + seed, () -> assertRefused("the server's task is refused", site));
     }
   }
 
-private SitePool offering(Function<Ops, Signature> initial) throws IOException {
-SoftmaxFunctions functions = new SoftmaxFunctions(2, 2);
-Path model = sites.dir.resolve("model");
-SavedModels.write(model, List.of(functions::gradient, functions::evaluate, initial));
-sites.serve("trusted:true,saved-model:" + model);
-SitePool pool = sites.pool(1, 0);
-pool.listen(sites.socket, 0);
-return pool;
-}
+  private SitePool offering(Function<Ops, Signature> initial) throws IOException {
+    SoftmaxFunctions functions = new SoftmaxFunctions(2, 2);
+    Path model = sites.dir.resolve("model");
+    SavedModels.write(model, List.of(functions::gradient, functions::evaluate, initial));
+    sites.serve("trusted:true,saved-model:" + model);
+    SitePool pool = sites.pool(1, 0);
+    pool.listen(sites.socket, 0);
+    return pool;
+  }
 
-@Test
-void aSavedModelComesFromTheServer() throws IOException {
-try (SitePool pool = offering(new SoftmaxFunctions(2, 2)::initial); Parameters zero = Parameters.copyOf(new float[TestFederation.D])) {
-var unused = sites.join(invitation);
-try (StepResults results = pool.step(0, zero)) {
-// Equal logits; the tolerance is the rounding of a float sum
-assertEquals(Math.log(2), results.answers().get(0).loss(), 1e-6);
-}
-assertEquals(Math.log(2), pool.scores(0, zero).get(0).loss(), 1e-6);
-}
-}
+  @Test
+  void aSavedModelComesFromTheServer() throws IOException {
+    try (SitePool pool = offering(new SoftmaxFunctions(2, 2)::initial);
+        Parameters zero = Parameters.copyOf(new float[TestFederation.D])) {
+      var unused = sites.join(invitation);
+      try (StepResults results = pool.step(0, zero)) {
+        // Equal logits; the tolerance is the rounding of a float sum
+        assertEquals(Math.log(2), results.answers().get(0).loss(), 1e-6);
+      }
+      assertEquals(Math.log(2), pool.scores(0, zero).get(0).loss(), 1e-6);
+    }
+  }
 
-@Test
-void theServersTrustInAGraphIsNotTheSites() throws IOException {
-String file = Files.writeString(sites.dir.resolve("number"), "1").toString();
-try (SitePool pool = offering(tf -> Signature.builder("initial").output("parameters", tf.fill(tf.array(TestFederation.D), tf.strings.toNumber(tf.io.readFile(tf.constant(file))))).build())) {
-assertRefused("--trusted", sites.join(invitation));
-assertArrayEquals(new long[1], pool.claims());
-}
-}
+  @Test
+  void theServersTrustInAGraphIsNotTheSites() throws IOException {
+    String file = Files.writeString(sites.dir.resolve("number"), "1").toString();
+    try (SitePool pool =
+        offering(
+            tf ->
+                Signature.builder("initial")
+                    .output(
+                        "parameters",
+                        tf.fill(
+                            tf.array(TestFederation.D),
+                            tf.strings.toNumber(tf.io.readFile(tf.constant(file)))))
+                    .build())) {
+      assertRefused("--trusted", sites.join(invitation));
+      assertArrayEquals(new long[1], pool.claims());
+    }
+  }
 }

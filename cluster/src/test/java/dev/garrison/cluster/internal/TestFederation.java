@@ -1,59 +1,61 @@
 package dev.garrison.cluster.internal;
 
-import java.util.Arrays;
-import java.util.Base64;
-import com.google.common.primitives.Bytes;
-import dev.garrison.cluster.codec.ChosenCodec;
-import com.google.common.io.Closer;
-import dev.garrison.cluster.tls.Credentials;
-import dev.garrison.cluster.dial.Destination;
-import dev.garrison.cluster.dial.Dialler;
-import java.time.Duration;
-import dev.garrison.cluster.tls.Enrolment;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.internal.sites.Federated;
-import dev.garrison.cluster.internal.federation.Federation;
-import java.nio.file.Files;
-import dev.garrison.cluster.FixedTimeout;
-import dev.garrison.testing.FreePorts;
-import java.util.concurrent.Future;
-import com.google.common.net.HostAndPort;
-import java.io.IOException;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import dev.garrison.cluster.internal.federation.Invitation;
-import io.grpc.ManagedChannel;
-import com.google.protobuf.MessageLite;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
-import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.cluster.RunSetup;
-import dev.garrison.experiments.schema.Schema;
-import dev.garrison.core.Seed;
-import dev.garrison.cluster.SharedSetup;
-import dev.garrison.cluster.internal.site.SiteClient;
-import dev.garrison.experiments.internal.sites.SiteData;
-import dev.garrison.cluster.internal.site.SitePolicy;
-import dev.garrison.cluster.internal.hub.SitePool;
-import java.util.SplittableRandom;
-import dev.garrison.cluster.TestRuns;
-import dev.garrison.cluster.tls.TlsContexts;
-import com.google.common.util.concurrent.Uninterruptibles;
-import dev.garrison.core.UserException;
-import dev.garrison.cluster.WorkerSettings;
-import java.security.cert.X509Certificate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.io.Closer;
+import com.google.common.net.HostAndPort;
+import com.google.common.primitives.Bytes;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.protobuf.MessageLite;
+import dev.garrison.cluster.FixedTimeout;
+import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.SharedSetup;
+import dev.garrison.cluster.TestRuns;
+import dev.garrison.cluster.WorkerSettings;
+import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.dial.Destination;
+import dev.garrison.cluster.dial.Dialler;
+import dev.garrison.cluster.internal.federation.Federation;
+import dev.garrison.cluster.internal.federation.Invitation;
+import dev.garrison.cluster.internal.hub.SitePool;
+import dev.garrison.cluster.internal.site.SiteClient;
+import dev.garrison.cluster.internal.site.SitePolicy;
+import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.cluster.tls.Enrolment;
+import dev.garrison.cluster.tls.TlsContexts;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.testing.FreePorts;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
 /** A federation on a small table, with real sites in this process. */
 final class TestFederation implements AutoCloseable {
   static final String TABLE = "a,b,ill\n1,2,yes\n2,1,no\n3,5,yes\n4,1,no\n5,9,yes\n";
@@ -65,30 +67,35 @@ final class TestFederation implements AutoCloseable {
   final PluginRegistry registry = TestRuns.registry();
   Federated experiment;
   final HostAndPort address = HostAndPort.fromParts("127.0.0.1", FreePorts.take(1)[0]);
-  final InetSocketAddress socket = new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort());
+  final InetSocketAddress socket =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort());
   final Closer closer = Closer.create();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   TestFederation(Path dir) throws IOException {
     this.dir = dir;
     federation = Federation.create(dir.resolve("fed"), Clock.systemUTC());
-    Schema schema = Experiment.create(registry, table(TABLE).set("label", "ill"), new Seed(0)).schema();
+    Schema schema =
+        Experiment.create(registry, table(TABLE).set("label", "ill"), new Seed(0)).schema();
     Files.writeString(dir.resolve("schema.json"), schema.toJson());
-serve("model:jvm-logistic");
-}
+    serve("model:jvm-logistic");
+  }
 
-void serve(String arguments) {
-PluginSpec spec = PluginSpec.parse("sites," + arguments).set("schema", dir.resolve("schema.json").toString());
-experiment = (Federated) Experiment.create(registry, spec, new Seed(0));
-}
+  void serve(String arguments) {
+    PluginSpec spec =
+        PluginSpec.parse("sites," + arguments).set("schema", dir.resolve("schema.json").toString());
+    experiment = (Federated) Experiment.create(registry, spec, new Seed(0));
+  }
 
   private PluginSpec table(String text) throws IOException {
-    return PluginSpec.of("csv").set("file", Files.writeString(Files.createTempFile(dir, "", ".csv"), text).toString());
+    return PluginSpec.of("csv")
+        .set("file", Files.writeString(Files.createTempFile(dir, "", ".csv"), text).toString());
   }
 
   /** The same folder, as it was used some days ago. */
   Federation daysAgo(int days) throws IOException {
-    return Federation.open(dir.resolve("fed"), Clock.offset(Clock.systemUTC(), Duration.ofDays(-days)));
+    return Federation.open(
+        dir.resolve("fed"), Clock.offset(Clock.systemUTC(), Duration.ofDays(-days)));
   }
 
   Invitation invite(String name) throws IOException {
@@ -97,14 +104,31 @@ experiment = (Federated) Experiment.create(registry, spec, new Seed(0));
 
   /** A pool that does not listen yet; closed by the caller. */
   SitePool pool(int seats, float momentum) throws IOException {
-    WorkerSettings workers = new WorkerSettings(seats, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), momentum, new Seed(1));
-    RunSetup run = new RunSetup(PluginSpec.of("sites"), ReplicaOptions.defaults(), workers, D, ChosenCodec.FLOAT32, new SharedSetup(experiment.fingerprint(), ImmutableMap.of()));
-    return new SitePool(federation, run, experiment, new SitePool.Patience(FixedTimeout.none(), 1, 1, () -> false, Optional.of(LONG), Optional.empty()));
+    WorkerSettings workers =
+        new WorkerSettings(
+            seats, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), momentum, new Seed(1));
+    RunSetup run =
+        new RunSetup(
+            PluginSpec.of("sites"),
+            ReplicaOptions.defaults(),
+            workers,
+            D,
+            ChosenCodec.FLOAT32,
+            new SharedSetup(experiment.fingerprint(), ImmutableMap.of()));
+    return new SitePool(
+        federation,
+        run,
+        experiment,
+        new SitePool.Patience(
+            FixedTimeout.none(), 1, 1, () -> false, Optional.of(LONG), Optional.empty()));
   }
 
   Future<Boolean> join(Invitation invitation, String home, String table) throws IOException {
-    SitePolicy policy = new SitePolicy(registry, new SiteData(registry, table(table)), 1000, false, false, Optional.empty());
-    SiteClient site = new SiteClient(invitation, dir.resolve(home), policy, Optional.empty(), notice -> {});
+    SitePolicy policy =
+        new SitePolicy(
+            registry, new SiteData(registry, table(table)), 1000, false, false, Optional.empty());
+    SiteClient site =
+        new SiteClient(invitation, dir.resolve(home), policy, Optional.empty(), notice -> {});
     closer.register(site::stop);
     return threads.submit(() -> site.run(Optional.of(LONG)));
   }
@@ -114,7 +138,10 @@ experiment = (Federated) Experiment.create(registry, spec, new Seed(0));
   }
 
   static void assertRefused(String reason, Future<Boolean> site) {
-    String message = assertInstanceOf(UserException.class, assertThrows(ExecutionException.class, site::get).getCause()).getMessage();
+    String message =
+        assertInstanceOf(
+                UserException.class, assertThrows(ExecutionException.class, site::get).getCause())
+            .getMessage();
     assertTrue(message.contains(reason), message);
     assertEquals(1, message.lines().count(), message);
   }
@@ -123,20 +150,29 @@ experiment = (Federated) Experiment.create(registry, spec, new Seed(0));
   Credentials enrol(Federation at, String name) throws IOException {
     Invitation invitation = at.invite(name, address, LONG);
     Enrolment key = new Enrolment();
-    return new Credentials(invitation.authority(), at.enrol(invitation.token(), Base64.getDecoder().decode(key.request())), key.privateKey());
+    return new Credentials(
+        invitation.authority(),
+        at.enrol(invitation.token(), Base64.getDecoder().decode(key.request())),
+        key.privateKey());
   }
 
   ManagedChannel dial(Optional<Credentials> own) throws IOException {
-    X509Certificate authority = TlsContexts.certificate(Files.readString(dir.resolve("fed/authority.pem")));
-    ManagedChannel channel = Dialler.forFrames(new Destination(address, TlsContexts.trusting(authority, own)).channel());
+    X509Certificate authority =
+        TlsContexts.certificate(Files.readString(dir.resolve("fed/authority.pem")));
+    ManagedChannel channel =
+        Dialler.forFrames(new Destination(address, TlsContexts.trusting(authority, own)).channel());
     closer.register(channel::shutdownNow);
     return channel;
   }
 
   /** A copy with some bytes changed or cut off. */
   static byte[] mutated(byte[] valid, SplittableRandom random) {
-    byte[] bytes = Arrays.copyOf(valid, random.nextInt(4) == 0 ? 1 + random.nextInt(valid.length) : valid.length);
-    random.ints(1 + random.nextInt(2), 0, bytes.length).forEach(at -> bytes[at] = (byte) random.nextInt());
+    byte[] bytes =
+        Arrays.copyOf(
+            valid, random.nextInt(4) == 0 ? 1 + random.nextInt(valid.length) : valid.length);
+    random
+        .ints(1 + random.nextInt(2), 0, bytes.length)
+        .forEach(at -> bytes[at] = (byte) random.nextInt());
     return bytes;
   }
 

@@ -80,7 +80,8 @@ final class OpenPort implements AutoCloseable {
             .directExecutor()
             .decompressorRegistry(NodeMethod.uncompressed())
             .maxInboundMessageSize(FrameMarshaller.LONGEST)
-            .addStreamTracerFactory(new OversizeTracer.PerCall()).maxConcurrentCallsPerConnection(1)
+            .addStreamTracerFactory(new OversizeTracer.PerCall())
+            .maxConcurrentCallsPerConnection(1)
             .flowControlWindow(SiteMethods.WINDOW)
             .build();
     try {

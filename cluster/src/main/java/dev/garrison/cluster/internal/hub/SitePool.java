@@ -12,6 +12,7 @@ import dev.garrison.cluster.StepTimeout;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.remote.RemotePool;
@@ -64,6 +65,7 @@ public final class SitePool implements SeatedPool {
   private final RemotePool pool;
   private Optional<OpenPort> port = Optional.empty();
   private IntConsumer vacated = seat -> {};
+  private Consumer<int[]> answered = some -> {};
   private Runnable report = () -> {};
 
   /** Prepares the seats. Sites can come after {@link #listen}. */
@@ -113,7 +115,7 @@ public final class SitePool implements SeatedPool {
     Waiting waiting = new Waiting(patience.longestWait());
     long tooFew = System.nanoTime();
     desk.refresh();
-LOG.info(awaited());
+    LOG.info(awaited());
     while (!patience.stopAsked().getAsBoolean()) {
       if (seats.present() < patience.atFirst()) {
         tooFew = System.nanoTime();
@@ -157,6 +159,7 @@ LOG.info(awaited());
     // A row of such a seat may be either holder's, so the seat is forgotten before it and after it
     seats.vacated().forEach(vacated::accept);
     seats.at(request.step() + 1);
+    answered.accept(results.answers().stream().mapToInt(WorkerResult::worker).toArray());
     return results;
   }
 
@@ -172,7 +175,12 @@ LOG.info(awaited());
         answer -> {
           var unused = answer.thenRun(open::countDown);
         });
-    long limit = SCORES_AT_MOST.toNanos();
+    long limit =
+        patience
+            .longestWait()
+            .filter(wait -> wait.compareTo(SCORES_AT_MOST) < 0)
+            .orElse(SCORES_AT_MOST)
+            .toNanos();
     while (!Uninterruptibles.awaitUninterruptibly(open, GLANCE)
         && System.nanoTime() - start < limit) {
       if (patience.stopAsked().getAsBoolean()) {
@@ -194,6 +202,11 @@ LOG.info(awaited());
   @Override
   public void whenVacated(IntConsumer listener) {
     vacated = listener;
+  }
+
+  @Override
+  public void whenAnswered(Consumer<int[]> listener) {
+    answered = listener;
   }
 
   @Override

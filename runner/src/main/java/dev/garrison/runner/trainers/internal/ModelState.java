@@ -173,4 +173,11 @@ public final class ModelState implements Stateful {
       stateful.restore(StateNames.unprefix(RULE, state));
     }
   }
+
+  @Override
+  public void forget(int worker) {
+    if (rule instanceof Stateful stateful) {
+      stateful.forget(worker);
+    }
+  }
 }

@@ -12,6 +12,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
@@ -77,7 +78,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
       return Optional.of(
           new ServerGradient(
               parts.replica(),
-              parts.experiment().train(),
+              trustedData(parts),
               numerics.trustedExamples(),
               numerics.workerClip(),
               numerics.seed().derive("trusted-examples")));
@@ -87,6 +88,20 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
         "--aggregator %s makes no use of them, fltrust does; leave it out"
             .formatted(config.aggregator().name()));
     return Optional.empty();
+  }
+
+  private static Dataset trustedData(TrainerParts parts) {
+    if (!(parts.experiment() instanceof Federated sites)) {
+      return parts.experiment().train();
+    }
+    return sites
+        .serverData()
+        .orElseThrow(
+            () ->
+                Flags.AGGREGATOR.refusal(
+                    parts.config().aggregator().name()
+                        + " needs examples at the server; give --test-data"))
+        .train();
   }
 
   /**

@@ -1,7 +1,11 @@
 package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Weights;
+import dev.garrison.cluster.internal.SeatedPool;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -12,6 +16,18 @@ import java.util.stream.LongStream;
  */
 final class ClaimedWeights {
   private ClaimedWeights() {}
+
+  /** Reports the weights before the rule's step, whenever they have changed. */
+  static void follow(SeatedPool pool, long cap, Cohort cohort, Consumer<Weights> changed) {
+    AtomicReference<long[]> last = new AtomicReference<>();
+    pool.whenAnswered(
+        answered -> {
+          long[] weights = of(pool.claims(), cap, cohort, answered);
+          if (!Arrays.equals(weights, last.getAndSet(weights))) {
+            changed.accept(Weights.of(weights));
+          }
+        });
+  }
 
   /**
    * The weight of each seat.

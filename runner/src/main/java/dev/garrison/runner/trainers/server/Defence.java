@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.server;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Ledger;
@@ -203,5 +204,10 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
         .filter(Ledger.class::isInstance)
         .map(Ledger.class::cast)
         .findFirst();
+  }
+
+  @Override
+  public void forget(int worker) {
+    Iterables.filter(parts.values(), Stateful.class).forEach(part -> part.forget(worker));
   }
 }

@@ -38,11 +38,15 @@ final class DefenceInUse implements Stateful {
     int gone = leftOut.getAsInt();
     if (gone != without) {
       without = gone;
-      Defence fewer = build.apply(cohort(gone));
-      fewer.restore(now.state());
-      now = fewer;
+      replace(build.apply(cohort(gone)));
     }
     return now.pipeline();
+  }
+
+  /** Continues with another build of the same defence, which takes over the state. */
+  void replace(Defence next) {
+    next.restore(now.state());
+    now = next;
   }
 
   /** Whether the defence works without a number of workers. */
@@ -78,5 +82,10 @@ final class DefenceInUse implements Stateful {
   /** The pre-aggregator that keeps a record of each worker, if any. */
   Optional<Ledger> ledger() {
     return now.ledger();
+  }
+
+  @Override
+  public void forget(int worker) {
+    now.forget(worker);
   }
 }

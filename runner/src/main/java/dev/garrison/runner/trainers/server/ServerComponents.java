@@ -10,10 +10,12 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.Rounds;
@@ -31,6 +33,7 @@ import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.TransportRun;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The parts of a parameter server and its workers, built from a run's configuration. Building them
@@ -97,7 +100,7 @@ final class ServerComponents implements AutoCloseable {
     settings = plan.settings();
     AuditConditions.check(
         config, parts.copies(), plan.forgingAttack().isPresent(), settings.momentum());
-    Weights weights = rounds.weighted() ? weights() : Weights.equal();
+    Weights weights = rounds.weighted() ? weights(cohort) : Weights.equal();
     defence = rounds.weighted() ? defence(parts, cohort, weights) : unweighted;
     adversary =
         plan.adversary(
@@ -111,7 +114,8 @@ final class ServerComponents implements AutoCloseable {
         codec.codec() instanceof SparseCodec some
             ? Optional.of(new SparseRows(some, parts, defence))
             : Optional.empty();
-    state = ModelState.of(parts, cohort, weights);
+    state =
+        ModelState.of(parts, cohort, experiment instanceof Federated ? Weights.equal() : weights);
     memoryWarning =
         MemoryNeed.of(
                 config,
@@ -155,7 +159,25 @@ final class ServerComponents implements AutoCloseable {
             defence,
             fewer -> defence(parts, fewer, weights),
             () -> audit.map(some -> some.excluded().size()).orElse(0));
+    if (opened instanceof SeatedPool seats) {
+      follow(seats, parts, cohort);
+    }
     graph = new ServerGraph(plan.optimizer(), replica.dimension(), numerics.workerThreads());
+  }
+
+  /** Keeps the rules in step with who holds the seats, and what they claim. */
+  private void follow(SeatedPool seats, TrainerParts parts, Cohort cohort) {
+    seats.whenVacated(
+        seat -> {
+          inUse.forget(seat);
+          state.ifPresent(averages -> averages.forget(seat));
+        });
+    rounds
+        .weightCap()
+        .ifPresent(
+            cap ->
+                ClaimedWeights.follow(
+                    seats, cap, cohort, weights -> inUse.replace(defence(parts, cohort, weights))));
   }
 
   private boolean spares(int workers) {
@@ -185,7 +207,15 @@ final class ServerComponents implements AutoCloseable {
         && plan.optimizer().signStep(1).isPresent();
   }
 
-  private Weights weights() {
+  private Weights weights(Cohort cohort) {
+    if (experiment instanceof Federated && rounds.weightCap().isPresent()) {
+      return Weights.of(
+          ClaimedWeights.of(
+              plan.assignments().weights(),
+              rounds.weightCap().getAsLong(),
+              cohort,
+              IntStream.range(0, settings.count()).toArray()));
+    }
     Weights examples = Weights.of(plan.assignments().weights());
     return rounds.weightCap().isPresent()
         ? examples.capped(rounds.weightCap().getAsLong())

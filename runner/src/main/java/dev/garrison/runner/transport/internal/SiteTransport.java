@@ -11,6 +11,7 @@ import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.cluster.internal.hub.SitePool;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Evaluation;
@@ -24,6 +25,9 @@ import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.schedules.LearningRate;
+import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.TransportRun;
@@ -108,6 +112,19 @@ public final class SiteTransport implements Transport {
         .recipe()
         .flatMap(SiteRecipe::objective)
         .ifPresent(spec -> SiteMethods.checked(run.registry(), Objective.KIND, spec));
+    for (RunOption<PluginSpec> rate : List.of(Flags.LEARNING_RATE, Flags.LOCAL_LEARNING_RATE)) {
+      if (rate.find(config.options())
+          .filter(
+              spec ->
+                  run.registry()
+                      .describe(LearningRate.KIND, spec.name())
+                      .provided()
+                      .contains(StepsPerEpoch.class))
+          .isPresent()) {
+        throw rate.refusal(
+            "counts epochs, and the server does not know the sites' sizes; take a schedule in steps");
+      }
+    }
     if (!config.population().trusted().isEmpty()) {
       LOG.warn("--trusted-workers names seats: whoever takes one of them is trusted");
     }

@@ -1,16 +1,22 @@
 package dev.garrison.runner.transport.internal;
 
-import java.util.stream.DoubleStream;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.transport.Evaluator;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+
 class MedianScoresTest {
   private static Evaluation of(double... losses) {
-    return MedianScores.of(DoubleStream.of(losses).mapToObj(loss -> new Evaluation(loss, OptionalDouble.empty())).toList(), 1);
+    return MedianScores.of(
+        DoubleStream.of(losses)
+            .mapToObj(loss -> new Evaluation(loss, OptionalDouble.empty()))
+            .toList(),
+        1);
   }
 
   @Test
@@ -23,6 +29,7 @@ class MedianScoresTest {
 
   @Test
   void oneSiteCannotGiveARegressionAnAccuracy() {
-    assertEquals(of(1), MedianScores.of(List.of(of(1), of(1), new Evaluation(1, OptionalDouble.of(1))), 1));
+    assertEquals(
+        of(1), MedianScores.of(List.of(of(1), of(1), new Evaluation(1, OptionalDouble.of(1))), 1));
   }
 }

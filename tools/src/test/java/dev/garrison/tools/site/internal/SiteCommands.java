@@ -1,37 +1,42 @@
 package dev.garrison.tools.site.internal;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import dev.garrison.experiments.Evaluation;
-import dev.garrison.runner.records.EvaluationFile;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import dev.garrison.experiments.Experiment;
-import java.nio.file.Files;
-import dev.garrison.testing.FreePorts;
-import java.util.concurrent.Future;
-import java.io.IOException;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import dev.garrison.runner.training.Kinds;
-import java.util.List;
 import com.google.common.collect.Lists;
-import dev.garrison.runner.records.MetricsFile;
-import java.nio.file.Path;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.testing.Printed;
 import dev.garrison.core.Seed;
-import java.util.SplittableRandom;
-import com.google.common.base.Splitter;
+import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.Main;
+import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import com.google.common.util.concurrent.Uninterruptibles;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import dev.garrison.runner.Main;
-/** The commands of a federation of three sites, in this process. In a command, {@code @} is the test's folder. */
+
+/**
+ * The commands of a federation of three sites, in this process. In a command, {@code @} is the
+ * test's folder.
+ */
 abstract class SiteCommands {
   static final List<String> NAMES = List.of("a", "b", "c");
   static final String TABLE = "csv,file:@%s.csv";
@@ -49,9 +54,18 @@ abstract class SiteCommands {
     SplittableRandom random = new SplittableRandom(1);
     for (String name : NAMES) {
       String town = name.equals("c") ? "MARKED" : "north";
-      Files.writeString(dir.resolve(name + ".csv"), random.ints(50 - 15L * NAMES.indexOf(name), -50, 50)
-          .mapToObj(x -> x + "," + (x % 2 == 0 ? town : "south") + (x > 0 ? ",yes\n" : ",no\n")).collect(Collectors.joining("", "x,town,ill\n", "")));
-      assertEquals(0, site("invite %s --federation @fed --address 127.0.0.1:%d --out @%1$s.invite".formatted(name, port)), printed::err);
+      Files.writeString(
+          dir.resolve(name + ".csv"),
+          random
+              .ints(50 - 15L * NAMES.indexOf(name), -50, 50)
+              .mapToObj(x -> x + "," + (x % 2 == 0 ? town : "south") + (x > 0 ? ",yes\n" : ",no\n"))
+              .collect(Collectors.joining("", "x,town,ill\n", "")));
+      assertEquals(
+          0,
+          site(
+              "invite %s --federation @fed --address 127.0.0.1:%d --out @%1$s.invite"
+                  .formatted(name, port)),
+          printed::err);
     }
     schema("csv,file:@a.csv,label:ill");
   }
@@ -66,12 +80,20 @@ abstract class SiteCommands {
 
   void schema(String data) throws IOException {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-      Files.writeString(dir.resolve("schema.json"), Experiment.create(registry, PluginSpec.parse(words(data)[0]), new Seed(0)).schema().toJson());
+      Files.writeString(
+          dir.resolve("schema.json"),
+          Experiment.create(registry, PluginSpec.parse(words(data)[0]), new Seed(0))
+              .schema()
+              .toJson());
     }
   }
 
   String[] words(String command) {
-    return Splitter.on(' ').omitEmptyStrings().splitToStream(command).map(word -> word.startsWith("http") ? word : word.replace("@", dir + "/")).toArray(String[]::new);
+    return Splitter.on(' ')
+        .omitEmptyStrings()
+        .splitToStream(command)
+        .map(word -> word.startsWith("http") ? word : word.replace("@", dir + "/"))
+        .toArray(String[]::new);
   }
 
   int site(String command) throws InterruptedException {
@@ -79,7 +101,9 @@ abstract class SiteCommands {
   }
 
   static String joining(String name, String data) {
-    return "join @%s.invite --home @%1$s-home --data ".formatted(name) + data.formatted(name) + (data.contains("--proxy") ? "" : " --proxy none");
+    return "join @%s.invite --home @%1$s-home --data ".formatted(name)
+        + data.formatted(name)
+        + (data.contains("--proxy") ? "" : " --proxy none");
   }
 
   Future<Integer> join(String name, String data) {
@@ -87,11 +111,14 @@ abstract class SiteCommands {
   }
 
   static String training(String options) {
-    return "--schema @schema.json --nb-workers 3 --lr 0.1 --no-progress --summary-delta -1 --summary-period -1 " + options;
+    return "--schema @schema.json --nb-workers 3 --lr 0.1 --no-progress --summary-delta -1 --summary-period -1 "
+        + options;
   }
 
   String served() {
-    return " --sites @fed --listen 127.0.0.1:" + port + " --min-sites 3 --max-wait 2m --checkpoint-dir @real";
+    return " --sites @fed --listen 127.0.0.1:"
+        + port
+        + " --min-sites 3 --max-wait 2m --checkpoint-dir @real";
   }
 
   void train(String options) throws InterruptedException {
@@ -111,12 +138,20 @@ abstract class SiteCommands {
   }
 
   void assertRehearsalIsTheSame(String options, String data) throws Exception {
-    train(options + NAMES.stream().map(data::formatted).collect(Collectors.joining(" ", " --checkpoint-dir @rehearsed --site-data ", "")));
-    assertEquals(Lists.transform(metrics("rehearsed"), StepMetrics::checksum), Lists.transform(metrics("real"), StepMetrics::checksum));
+    train(
+        options
+            + NAMES.stream()
+                .map(data::formatted)
+                .collect(Collectors.joining(" ", " --checkpoint-dir @rehearsed --site-data ", "")));
+    assertEquals(
+        Lists.transform(metrics("rehearsed"), StepMetrics::checksum),
+        Lists.transform(metrics("real"), StepMetrics::checksum));
     assertEquals(scores("rehearsed"), scores("real"));
   }
 
   Evaluation scores(String run) throws IOException {
-    return Iterables.getLast(EvaluationFile.read(dir.resolve(run).resolve("eval"))).evaluation().orElseThrow();
+    return Iterables.getLast(EvaluationFile.read(dir.resolve(run).resolve("eval")))
+        .evaluation()
+        .orElseThrow();
   }
 }

@@ -1,31 +1,38 @@
 package dev.garrison.tools.site.internal;
 
-import java.time.Duration;
-import java.util.concurrent.Future;
-import java.util.List;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.garrison.runner.Main;
 import dev.garrison.testing.ListeningSockets;
 import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.RunningProgram;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import dev.garrison.runner.Main;
+
 /** Takes over a minute: it starts four JVMs, and waits out a partition of 40 s. */
 @Tag("process")
 @Tag("long")
 class SiteOutageTest extends SiteCommands {
-  private static final String OPTIONS = "--model jvm-logistic --aggregator median --f 1 --until-step 60 --checkpoint-delta 10";
+  private static final String OPTIONS =
+      "--model jvm-logistic --aggregator median --f 1 --until-step 60 --checkpoint-delta 10";
 
   /** The slow site keeps the run from ending before the outages are over. */
   @Test
   @Timeout(600)
   void killsAndAPartitionChangeNoBit() throws Exception {
-    ProcessBuilder serving = OwnJvm.brief(Main.class, words(training(OPTIONS + served() + " --trace")));
+    ProcessBuilder serving =
+        OwnJvm.brief(Main.class, words(training(OPTIONS + served() + " --trace")));
     ProcessBuilder third = OwnJvm.brief(Site.class, words(joining("c", TABLE)));
     try (Tunnel proxy = new Tunnel(port)) {
-      List<Future<Integer>> sites = List.of(join("a", TABLE + " --local-attack slow,delay:0.1"), join("b", TABLE + " --proxy 127.0.0.1:" + proxy.port()));
+      List<Future<Integer>> sites =
+          List.of(
+              join("a", TABLE + " --local-attack slow,delay:0.1"),
+              join("b", TABLE + " --proxy 127.0.0.1:" + proxy.port()));
       try (RunningProgram server = new RunningProgram(serving)) {
         try (RunningProgram site = new RunningProgram(third)) {
           server.await("step 25:");
@@ -38,7 +45,8 @@ class SiteOutageTest extends SiteCommands {
         server.signal("KILL");
         assertEquals(137, server.status());
       }
-      try (RunningProgram server = new RunningProgram(serving); RunningProgram site = new RunningProgram(third)) {
+      try (RunningProgram server = new RunningProgram(serving);
+          RunningProgram site = new RunningProgram(third)) {
         server.await("resuming from the checkpoint of step");
         server.await("step 40:");
         proxy.partition(Duration.ofSeconds(40));

@@ -1,19 +1,23 @@
 package dev.garrison.tools.site.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedReader;
 import java.io.Closeable;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.io.InputStreamReader;
-import java.util.List;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import static java.nio.charset.StandardCharsets.UTF_8;
-/** An HTTP proxy to one loopback port, whatever is asked for. It can drop all traffic in silence. */
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * An HTTP proxy to one loopback port, whatever is asked for. It can drop all traffic in silence.
+ */
 final class Tunnel implements AutoCloseable {
   final List<String> requests = new CopyOnWriteArrayList<>();
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -22,13 +26,15 @@ final class Tunnel implements AutoCloseable {
   private volatile long silentUntil = System.nanoTime();
 
   Tunnel(int target) throws IOException {
-    var unused = threads.submit(() -> {
-      while (true) {
-        Socket client = server.accept();
-        sockets.add(client);
-        var unusedToo = threads.submit(() -> connect(client, target));
-      }
-    });
+    var unused =
+        threads.submit(
+            () -> {
+              while (true) {
+                Socket client = server.accept();
+                sockets.add(client);
+                var unusedToo = threads.submit(() -> connect(client, target));
+              }
+            });
   }
 
   int port() {
@@ -40,8 +46,12 @@ final class Tunnel implements AutoCloseable {
   }
 
   private Void connect(Socket client, int target) throws IOException {
-    try (client; Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
-      new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8)).lines().takeWhile(line -> !line.isEmpty()).forEach(requests::add);
+    try (client;
+        Socket far = new Socket(InetAddress.getLoopbackAddress(), target)) {
+      new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8))
+          .lines()
+          .takeWhile(line -> !line.isEmpty())
+          .forEach(requests::add);
       client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(UTF_8));
       var unused = threads.submit(() -> copy(far, client));
       return copy(client, far);
