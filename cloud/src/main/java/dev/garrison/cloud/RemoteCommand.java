@@ -1,5 +1,6 @@
 package dev.garrison.cloud;
 
+import dev.garrison.core.internal.Tether;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Throwables;
@@ -72,7 +73,7 @@ record RemoteCommand(SshClient ssh, String command, String input) {
 
   private int run(Machine machine, Set<Process> running) throws IOException, InterruptedException {
     String prefix = ssh.addresses().of(machine) + "| ";
-    Process process = new ProcessBuilder(ssh.words(machine, command)).start();
+    Process process = Tether.start(new ProcessBuilder(ssh.words(machine, command)));
     running.add(process);
     Thread errors = new Thread(() -> print(process.errorReader(UTF_8), prefix, System.err));
     errors.start();

@@ -39,7 +39,10 @@ class GarrisonCommandTest {
       if (!name.matches("garrison|launch|build|share-classes|studies")) {
         String verb = name.replace("runner", "train").replace("garrison-", "");
         assertTrue(overview.out().contains("\n  " + verb + " "), verb);
-        assertEquals(run("my*/bin/" + name + " --help"), run("garrison help " + verb));
+        Outcome direct = run("my*/bin/" + name + " --help");
+        // The verb has another default for --batch-of
+        String out = direct.out().replace(".Detox|", ".DetoxVerb|");
+        assertEquals(new Outcome(direct.status(), out, direct.err()), run("garrison help " + verb));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.bundled;
 
+import dev.garrison.experiments.Dataset;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
@@ -44,8 +45,12 @@ public final class Cifar10 extends DatasetExperiment {
 
   @Override
   public Schema schema() {
+    return schemaOf(test());
+  }
+
+  static Schema schemaOf(Dataset test) {
     return new Schema(
-        test().schema().inputs(),
+        test.schema().inputs(),
         new Label.Classes(
             "label",
             ImmutableList.of(

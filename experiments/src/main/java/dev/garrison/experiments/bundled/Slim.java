@@ -54,8 +54,8 @@ public final class Slim implements Experiment {
       PluginRegistry registry,
       Seed seed) {
     this.options = options;
-    sayIgnored("nb-fetcher-threads", options.fetcherThreads());
-    sayIgnored("nb-batcher-threads", options.batcherThreads());
+    sayIgnored("slim: nb-fetcher-threads", options.fetcherThreads());
+    sayIgnored("slim: nb-batcher-threads", options.batcherThreads());
     ImmutableMap.Builder<String, String> ofModel = ImmutableMap.builder();
     options.weightDecay().ifPresent(value -> ofModel.put("weight-decay", "" + value));
     // The bare name is that of DETOX's net.
@@ -74,9 +74,9 @@ public final class Slim implements Experiment {
     test = relabelled(experiment.test());
   }
 
-  private static void sayIgnored(String argument, OptionalInt threads) {
+  static void sayIgnored(String argument, OptionalInt threads) {
     if (threads.isPresent()) {
-      LOG.warn("slim: {} is ignored: workers read their examples themselves", argument);
+      LOG.warn("{} is ignored: workers read their examples themselves", argument);
     }
   }
 

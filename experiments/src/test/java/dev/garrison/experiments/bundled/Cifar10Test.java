@@ -43,6 +43,15 @@ class Cifar10Test {
   }
 
   @Test
+  void cnnetIsAggregaThorsNetWithItsPreprocessing() {
+    Experiment cnnet = experiments.create("cnnet,nb-fetcher-threads:2,data-dir:" + folder);
+    assertInstanceOf(dev.garrison.experiments.models.Cnnet.class, cnnet.model());
+    assertEquals(
+        experiments.create("cifar10,preprocessing:cifarnet,data-dir:" + folder).schema().digest(),
+        cnnet.schema().digest());
+  }
+
+  @Test
   void itsOwnModelIsCnn() {
     assertInstanceOf(Cnn.class, experiments.create("cifar10,data-dir:" + folder).model());
   }

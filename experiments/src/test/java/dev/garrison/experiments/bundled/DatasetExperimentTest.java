@@ -36,7 +36,7 @@ class DatasetExperimentTest {
   @Test
   void allAreFoundByScanning() {
     assertEquals(
-        "[blobs, cifar10, cifar100, csv, digits, emnist, fashion-mnist, flowers, imagenet, linreg, logreg,"
+        "[blobs, cifar10, cifar100, cnnet, csv, digits, emnist, fashion-mnist, flowers, imagenet, linreg, logreg,"
             + " mnist, mnistAttack, npz, saved-model, sites, slim, slim-data, svhn, tensors, text]",
         experiments.registry().list(Experiment.KIND).stream()
             .map(PluginDescription::name)

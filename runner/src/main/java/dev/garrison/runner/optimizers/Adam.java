@@ -30,11 +30,13 @@ public final class Adam implements Optimizer {
   private final double beta1;
   private final double beta2;
   private final float epsilon;
+  private final float decay;
 
   /**
    * @param beta1 β₁
    * @param beta2 β₂
    * @param epsilon ε
+   * @param decay λ
    */
   public Adam(
       @Arg(name = "adam-beta1", value = "0.9", min = 0, help = "decay β₁ of the mean; below 1")
@@ -42,10 +44,23 @@ public final class Adam implements Optimizer {
       @Arg(name = "adam-beta2", value = "0.999", min = 0, help = "decay β₂ of squares; below 1")
           double beta2,
       @Arg(name = "opt-epsilon", value = "1", help = "ε beside the square root; above 0")
-          float epsilon) {
+          float epsilon,
+      @Arg(name = "weight-decay", value = "0", min = 0, help = "λ: adds λx to the gradient") float decay) {
+    this.decay = decay;
     this.beta1 = Checks.belowOne("adam-beta1", beta1);
     this.beta2 = Checks.belowOne("adam-beta2", beta2);
     this.epsilon = Checks.aboveZero("opt-epsilon", epsilon);
+  }
+
+  /**
+   * Has no weight decay.
+   *
+   * @deprecated use the constructor that takes a weight decay
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Adam(double beta1, double beta2, float epsilon) {
+    this(beta1, beta2, epsilon, 0);
   }
 
   @Override
@@ -73,6 +88,6 @@ public final class Adam implements Optimizer {
         tf.constant((float) beta1),
         tf.constant((float) beta2),
         tf.constant(epsilon),
-        update.gradient());
+        decay == 0 ? update.gradient() : update.decayed(tf, decay));
   }
 }

@@ -28,18 +28,33 @@ public final class Momentum implements Optimizer {
 
   private final float momentum;
   private final boolean nesterov;
+  private final float decay;
 
   /**
    * @param momentum μ
    * @param nesterov whether to look ahead
+   * @param decay λ
    */
   public Momentum(
       @Arg(name = "momentum", value = "0.9", min = 0, max = 1, help = "share μ of the old velocity")
           float momentum,
       @Arg(name = "nesterov", value = "false", help = "whether to use Nesterov's look-ahead")
-          boolean nesterov) {
+          boolean nesterov,
+      @Arg(name = "weight-decay", value = "0", min = 0, help = "λ: adds λx to the gradient") float decay) {
+    this.decay = decay;
     this.momentum = momentum;
     this.nesterov = nesterov;
+  }
+
+  /**
+   * Has no weight decay.
+   *
+   * @deprecated use the constructor that takes a weight decay
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Momentum(float momentum, boolean nesterov) {
+    this(momentum, nesterov, 0);
   }
 
   @Override
@@ -53,7 +68,7 @@ public final class Momentum implements Optimizer {
         update.parameters(),
         update.slot(VELOCITY),
         update.learningRate(),
-        update.gradient(),
+        decay == 0 ? update.gradient() : update.decayed(tf, decay),
         tf.constant(momentum),
         ResourceApplyMomentum.useNesterov(nesterov));
   }

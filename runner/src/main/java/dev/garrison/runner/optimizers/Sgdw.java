@@ -27,9 +27,7 @@ public final class Sgdw implements Optimizer {
 
   @Override
   public Op apply(Ops tf, Update update) {
-    Operand<TFloat32> pull =
-        tf.math.mul(tf.constant(decay), tf.readVariableOp(update.parameters(), TFloat32.class));
     return tf.train.resourceApplyGradientDescent(
-        update.parameters(), update.learningRate(), tf.math.add(update.gradient(), pull));
+        update.parameters(), update.learningRate(), update.decayed(tf, decay));
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.runner.optimizers;
 
+import org.tensorflow.op.Ops;
 import com.google.common.collect.ImmutableMap;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
@@ -24,6 +25,12 @@ public record Update(
   /** The handle of a slot that the optimizer declares. */
   public Operand<? extends TType> slot(String name) {
     return slots.get(name);
+  }
+
+  /** The gradient plus λx. */
+  Operand<TFloat32> decayed(Ops tf, float decay) {
+    return tf.math.add(
+        gradient, tf.math.mul(tf.constant(decay), tf.readVariableOp(parameters, TFloat32.class)));
   }
 
   /** A number that the optimizer declares. */

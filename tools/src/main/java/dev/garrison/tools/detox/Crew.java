@@ -40,7 +40,7 @@ record Crew(int workers, int groupSize) {
       throw UserException.option(
           "batch-size",
           all,
-          "%d %s cannot share it equally; give %s"
+          "%d %s cannot share it equally; give %s, or --batch-of worker"
               .formatted(
                   batches,
                   groupSize > 1 ? "groups" : "workers",

@@ -1,5 +1,6 @@
 package dev.garrison.tools.detox;
 
+import dev.garrison.core.internal.Tether;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
@@ -20,11 +21,10 @@ final class Deployer {
   static int run(Path program, List<String> words, StopSignal stop)
       throws IOException, InterruptedException {
     Process process =
-        new ProcessBuilder(
+        Tether.start(new ProcessBuilder(
                 ImmutableList.<String>builder().add(program.toString()).addAll(words).build())
             .inheritIO()
-            .redirectError(Terminal.forChildren())
-            .start();
+            .redirectError(Terminal.forChildren()));
     stop.whenAsked(process::destroy);
     return process.waitFor();
   }

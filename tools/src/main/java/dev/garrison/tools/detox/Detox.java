@@ -25,20 +25,25 @@ public final class Detox {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
+    runAndExit(BatchOf.STEP, words);
+  }
+
+  static void runAndExit(BatchOf usual, String... words) throws InterruptedException {
     Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), words));
+    System.exit(run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), usual, words));
   }
 
   /**
    * Runs the whole program without ending the process.
    *
    * @param home folder with {@code bin}
+   * @param usual the default of {@code --batch-of}
    * @return exit status
    */
-  static int run(StopSignal stop, Path home, String... words) throws InterruptedException {
+  static int run(StopSignal stop, Path home, BatchOf usual, String... words) throws InterruptedException {
     return Program.<InterruptedException>run(
         () -> {
-          Optional<DetoxRequest> asked = DetoxRequest.parse(words);
+          Optional<DetoxRequest> asked = DetoxRequest.parse(usual, words);
           if (asked.isEmpty()) {
             System.out.print(DetoxOptions.help(Terminal.pageWidth()));
             return 0;
@@ -49,6 +54,7 @@ public final class Detox {
             LOG.warn(
                 "ignored, since nothing depends on it: {}", String.join(", ", request.ignored()));
           }
+          request.batchNotice().ifPresent(notice -> LOG.warn("{}", notice));
           System.out.println("bin/" + request.program() + " " + ShellWords.join(request.words()));
           System.out.flush();
           if (request.hosts().isPresent()) {

@@ -53,7 +53,7 @@ final class DetoxOptions {
         "np",
         "PROCESSES",
         "one parameter server and P workers, P + 1 in all; default: as many as --hostfile has"
-            + " lines");
+            + " lines or slots");
     set.one("num-workers", "P", "the number of workers, instead of -n");
     set.one(
         "hostfile",
@@ -68,7 +68,12 @@ final class DetoxOptions {
     set.one(
         "batch-size",
         "B",
-        "examples of a step, over all workers, not counting redundant copies; default 128");
+        "examples in a batch, see --batch-of; default 128");
+    set.one(
+        BatchOf.OPTION,
+        "worker|step",
+        "worker: each gets a whole batch, as in DETOX; step: the workers or groups share one;"
+            + " default worker, but step for bin/detox");
     set.one("lr", "RATE", "learning rate; default 0.01");
     set.one("momentum", "RHO", "momentum at the server; default 0.5");
     set.one("max-steps", "N", "total number of steps; default 10000");
@@ -85,8 +90,8 @@ final class DetoxOptions {
     set.one(
         "mode",
         "RULE",
-        "normal, geometric_median, coord-median, krum, multi-krum, bulyan or sign-sgd; default normal,"
-            + " with detox coord-median");
+        "normal, geometric_median, coord-median, krum, multi-krum, bulyan, sign-sgd or maj_vote;"
+            + " default normal, with detox coord-median");
     set.one("group-size", "R", "workers that compute the same batch, an odd number; default 5");
     set.one(
         "bucket-size",

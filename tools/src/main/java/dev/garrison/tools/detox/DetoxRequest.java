@@ -1,5 +1,8 @@
 package dev.garrison.tools.detox;
 
+import dev.garrison.tools.internal.Abbreviations;
+import java.util.Set;
+import org.apache.commons.cli.Options;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.OptionValues;
@@ -17,9 +20,10 @@ import java.util.Optional;
  * @param hosts the cluster that does it; empty for this process
  * @param checkpointStep step of the checkpoint to go on from; 0 for whatever is there
  * @param ignored options that were given and change nothing
+ * @param batchNotice what each worker gets, if the batch is divided without being asked
  */
 record DetoxRequest(
-    RunConfig run, Optional<Hosts> hosts, int checkpointStep, ImmutableList<String> ignored) {
+    RunConfig run, Optional<Hosts> hosts, int checkpointStep, ImmutableList<String> ignored, Optional<String> batchNotice) {
   /** This program's options by those of the runner that are made of them. */
   static final OwnWords WORDS =
       new OwnWords(
@@ -45,11 +49,13 @@ record DetoxRequest(
   /**
    * Reads a command line.
    *
+   * @param usual the default of {@code --batch-of}
    * @return empty if it asks for help
    * @throws UserException naming the option, its value and what was expected
    */
-  static Optional<DetoxRequest> parse(String... words) {
-    Arguments arguments = Arguments.parse(DetoxOptions.all(), words);
+  static Optional<DetoxRequest> parse(BatchOf usual, String... words) {
+    Options options = DetoxOptions.all();
+    Arguments arguments = Arguments.parse(options, Abbreviations.expand(options, Set.of(BatchOf.OPTION), words));
     if (arguments.has("help")) {
       return Optional.empty();
     }
@@ -59,10 +65,10 @@ record DetoxRequest(
     try {
       Optional<Hosts> hosts =
           arguments.text("hostfile").map(file -> Hosts.read(file, System.getenv()));
-      Translation translation = new Translation(arguments, hosts);
+      Translation translation = new Translation(arguments, hosts, usual);
       return Optional.of(
           new DetoxRequest(
-              translation.run(), hosts, arguments.integer(START, 0, 0), translation.ignored()));
+              translation.run(), hosts, arguments.integer(START, 0, 0), translation.ignored(), translation.batchNotice()));
     } catch (UserException e) {
       throw WORDS.of(e);
     }

@@ -13,7 +13,9 @@ enum Mode {
   KRUM("krum", "krum"),
   MULTI_KRUM("multi-krum", "multi-krum"),
   BULYAN("bulyan", "bulyan"),
-  SIGN_SGD("sign-sgd", "majority-vote");
+  SIGN_SGD("sign-sgd", "majority-vote"),
+  /** The mean of the groups' votes. */
+  MAJ_VOTE("maj_vote", "average");
 
   private static final Spelling<Mode> SPELLING =
       new Spelling<>(

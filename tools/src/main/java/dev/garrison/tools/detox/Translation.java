@@ -36,6 +36,7 @@ final class Translation {
   private final Optional<Hosts> hosts;
   private final Approach approach;
   private final Mode mode;
+  private final BatchOf batchOf;
   private final int buckets;
   private final Crew crew;
   private final int failing;
@@ -46,12 +47,18 @@ final class Translation {
    * Reads everything that names or counts something.
    *
    * @param hosts whose number says how many workers there are if the options do not
+   * @param usual the default of {@code --batch-of}
    */
-  Translation(Arguments arguments, Optional<Hosts> hosts) {
+  Translation(Arguments arguments, Optional<Hosts> hosts, BatchOf usual) {
     this.arguments = arguments;
     this.hosts = hosts;
     this.approach = Approach.parse(arguments.text("approach").orElse("maj_vote"));
     this.mode = arguments.text("mode").map(Mode::parse).orElse(approach.usual());
+    if (mode == Mode.MAJ_VOTE && approach == Approach.BASELINE) {
+      throw UserException.option(
+          "mode", "maj_vote", "the baseline has no groups that could vote; give --approach=maj_vote");
+    }
+    this.batchOf = arguments.text(BatchOf.OPTION).map(BatchOf::parse).orElse(usual);
     this.buckets = arguments.integer(BUCKETS, 0, 0);
     this.crew = new Crew(workers(), approach.hasGroups() ? groupSize() : 1);
     this.failing = failing();
@@ -102,7 +109,7 @@ final class Translation {
    */
   RunConfig run() {
     DatasetName dataset = DatasetName.parse(arguments.text("dataset").orElse("MNIST"));
-    int batchSize = crew.batchSize(arguments.integer("batch-size", 128, 1));
+    int batchSize = batchSize();
     RunConfigBuilder run =
         RunConfig.builder()
             .experiment(experiment(dataset, batchSize))
@@ -118,6 +125,20 @@ final class Translation {
     keep(run, steps(dataset, batchSize));
     hosts.ifPresent(cluster -> run.option("server", cluster.source()));
     return run.build();
+  }
+
+  private int batchSize() {
+    int given = arguments.integer("batch-size", 128, 1);
+    return batchOf == BatchOf.WORKER ? given : crew.batchSize(given);
+  }
+
+  /** Says what each worker gets, where the default differs from DETOX's. */
+  Optional<String> batchNotice() {
+    return batchOf == BatchOf.WORKER || arguments.has(BatchOf.OPTION)
+        ? Optional.empty()
+        : Optional.of(
+            "--batch-size is shared, so each worker gets %d; --batch-of worker gives each a whole batch, as in DETOX"
+                .formatted(batchSize()));
   }
 
   private String experiment(DatasetName dataset, int batchSize) {
@@ -184,7 +205,8 @@ final class Translation {
     if (!approach.hasGroups() && arguments.has(GROUP_SIZE)) {
       ignored.add(GROUP_SIZE);
     }
-    if (!approach.takesMode() && mode != Mode.NORMAL) {
+    boolean votes = approach == Approach.MAJ_VOTE && mode == Mode.MAJ_VOTE;
+    if (!approach.takesMode() && mode != Mode.NORMAL && !votes) {
       ignored.add("mode");
     }
     if (buckets > 0 && !Pipeline.takesBuckets(approach, mode)) {

@@ -44,11 +44,7 @@ public final class Peer {
             return 0;
           }
           PeerRequest request = asked.get();
-          if (!request.ignored().isEmpty()) {
-            LOG.warn(
-                "ignored, since nothing depends on it here: {}",
-                String.join(", ", request.ignored()));
-          }
+          request.notices().forEach(notice -> LOG.warn("{}", notice));
           System.out.println("bin/runner " + ShellWords.join(words(request.run().options())));
           System.out.flush();
           RunHere.make(request.run(), stop, PeerRequest.WORDS);

@@ -18,8 +18,9 @@ import java.util.Map;
  * @param cluster addresses of all, in the order of the node list
  * @param node number of the one that is asked for
  * @param round its local steps from one exchange with a neighbour to the next
+ * @param degree its number of edges
  */
-record PeerFiles(ClusterSpec cluster, int node, int round) {
+record PeerFiles(ClusterSpec cluster, int node, int round, int degree) {
   private static final int ROUND = 8;
 
   /**
@@ -54,7 +55,8 @@ record PeerFiles(ClusterSpec cluster, int node, int round) {
                 "peers",
                 names.stream().map(addresses::get).collect(ImmutableList.toImmutableList()))),
         names.indexOf(name),
-        nodes.get(name).find("round").map(UserJson::integer).orElse(ROUND));
+        nodes.get(name).find("round").map(UserJson::integer).orElse(ROUND),
+        nodes.get(name).find("edges").filter(UserJson::isObject).map(edges -> edges.members().size()).orElse(0));
   }
 
   private static HostAndPort address(UserJson host) {

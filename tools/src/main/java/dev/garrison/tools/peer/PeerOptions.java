@@ -1,5 +1,8 @@
 package dev.garrison.tools.peer;
 
+import dev.garrison.tools.internal.Abbreviations;
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.cli.Arguments;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.cli.HelpText;
@@ -12,9 +15,33 @@ final class PeerOptions {
   static final ImmutableList<String> OPERANDS =
       ImmutableList.of("DATASET_DIR", "OUTPUT_DIR", "OPTIMIZER", "NODE", "NODE_LIST", "HOSTS");
 
-  /** Published options that change nothing here. */
-  static final ImmutableSet<String> WITHOUT_EFFECT =
-      ImmutableSet.of("cuda_device_no", "drop_rate", "last_drop_rate");
+  /** Published options that change nothing here, with what holds instead. */
+  static final ImmutableMap<String, String> WITHOUT_EFFECT =
+      ImmutableMap.<String, String>builder()
+          .put("cuda_device_no", "no GPU is used")
+          .put("cpu", "no GPU is used")
+          .put("drop_rate", "resnet32 has 0.1")
+          .put("last_drop_rate", "resnet32 has 0.5")
+          .put("group_channels", "resnet32 has 32")
+          .put("data_init_seed", "--seed decides")
+          .put("model_init_seed", "--seed decides")
+          .put("skip_plots", "plots are always drawn")
+          .put("loglevel", "it is INFO")
+          .put("logfile", "the log is on standard error")
+          .put("sleep_factor", "nodes never sleep")
+          .put("async_step", "nodes are always asynchronous")
+          .put("weight", "all nodes weigh the same")
+          .put("amsgrad", "adam is plain Adam")
+          .buildOrThrow();
+
+  private static final ImmutableSet<String> FLAGS =
+      ImmutableSet.of("cpu", "skip_plots", "async_step", "amsgrad");
+
+  /** Options that give way to an earlier one with the same beginning. */
+  private static final ImmutableSet<String> LATER =
+      ImmutableSet.of(
+          "betas", "data_init_seed", "dampening", "eps", "group_channels", "model_init_seed",
+          "momentum", "swap_timeout");
 
   private static final String HEADER =
       "Trains as one node of a network without a server. First prints the equivalent"
@@ -33,6 +60,11 @@ final class PeerOptions {
         width, "garrison peer " + String.join(" ", OPERANDS) + " [options]", HEADER, all(), FOOTER);
   }
 
+  static Arguments parse(String... words) {
+    Options options = all();
+    return Arguments.parse(options, OPERANDS, Abbreviations.expand(options, LATER, words));
+  }
+
   static Options all() {
     OptionSet set = OptionSet.withHelp();
     set.one(
@@ -46,6 +78,14 @@ final class PeerOptions {
     set.one("scheduler", "NAME", "None or StepLR; default None");
     set.one("step_size", "EPOCHS", "with StepLR: epochs from one factor to the next; default 5");
     set.one("gamma", "G", "with StepLR: the factor; default 0.9");
+    set.one("momentum", "MU", "for sgd and DSgd; default 0");
+    set.one("dampening", "D", "with --momentum: share of a gradient that it leaves out; default 0");
+    set.flag("nesterov", "for sgd with --momentum: Nesterov's look-ahead");
+    set.one("weight_decay", "L", "for sgd, adam and DSgd: is added to --l2_lambda; default 0");
+    set.many("betas", "B1 B2", "for adam; default 0.9 0.999");
+    set.one("eps", "E", "for adam; default 1e-8");
+    set.one("piw", "W", "for PdmmISVR and AdmmISVR: weight of the dual variables, 0.5, 1 or 2; default: the paper's");
+    set.flag("use_gcoef", "for these two: scales gradients by K/(K(E + 1) - WE), for E edges and rounds of K steps");
     set.one("seed", "S", "seed of every random choice; default 569");
     set.one(
         "credentials",
@@ -53,10 +93,16 @@ final class PeerOptions {
         "folder of the clusters' credentials; default: where garrison deploy puts them."
             + " Nodes on loopback addresses need none");
     set.one("swap-timeout", "SECONDS", "how long a neighbour may take to answer; default 10");
+    set.alias("swap_timeout", "swap-timeout");
     set.flag("overwrite", "start over in OUTPUT_DIR, replacing the existing run");
-    for (String name : WITHOUT_EFFECT) {
-      set.one(name, "X", "without effect");
-    }
+    WITHOUT_EFFECT.forEach(
+        (name, reason) -> {
+          if (FLAGS.contains(name)) {
+            set.flag(name, "ignored: " + reason);
+          } else {
+            set.one(name, "X", "ignored: " + reason);
+          }
+        });
     return set.options();
   }
 }

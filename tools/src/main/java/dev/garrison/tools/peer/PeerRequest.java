@@ -1,5 +1,8 @@
 package dev.garrison.tools.peer;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.LinkedHashMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
@@ -18,9 +21,9 @@ import java.util.Optional;
  * The request of one {@code bin/peer} command line.
  *
  * @param run what the runner is to do
- * @param ignored options that were given and change nothing
+ * @param notices warnings for the user, a line each
  */
-record PeerRequest(RunConfig run, ImmutableList<String> ignored) {
+record PeerRequest(RunConfig run, ImmutableList<String> notices) {
   /** This program's options by those of the runner that are made of them. */
   static final OwnWords WORDS =
       new OwnWords(
@@ -51,9 +54,6 @@ record PeerRequest(RunConfig run, ImmutableList<String> ignored) {
           "model_name", ImmutableMap.of("logistics", "logistic", "resnet32", "ecl-resnet32"));
   private static final Spelling<Boolean> SCHEDULERS =
       new Spelling<>("scheduler", ImmutableMap.of("None", false, "StepLR", true));
-  private static final ImmutableMap<String, String> ALGORITHMS =
-      ImmutableMap.of("PdmmISVR", "pdmm-isvr", "AdmmISVR", "admm-isvr", "DSgd", "gossip");
-  private static final ImmutableList<String> ALONE = ImmutableList.of("sgd", "adam");
 
   /**
    * Reads a command line.
@@ -62,40 +62,64 @@ record PeerRequest(RunConfig run, ImmutableList<String> ignored) {
    * @throws UserException naming the option, its value and what was expected
    */
   static Optional<PeerRequest> parse(String... words) {
-    Arguments arguments = Arguments.parse(PeerOptions.all(), PeerOptions.OPERANDS, words);
+    Arguments arguments = PeerOptions.parse(words);
     if (arguments.has("help")) {
       return Optional.empty();
     }
     try {
-      return Optional.of(new PeerRequest(run(arguments), ignored(arguments)));
+      return Optional.of(of(arguments));
     } catch (UserException e) {
       throw WORDS.of(e);
     }
   }
 
-  private static ImmutableList<String> ignored(Arguments arguments) {
-    return Sets.intersection(arguments.given(), PeerOptions.WITHOUT_EFFECT).stream()
-        .map(option -> "--" + option)
-        .collect(ImmutableList.toImmutableList());
+  private static PeerRequest of(Arguments arguments) {
+    operand(arguments, 0);
+    Path output = Path.of(operand(arguments, 1));
+    Method method = Method.parse(operand(arguments, 2));
+    Path dir = output.resolve(method.isAlone() ? method.label : operand(arguments, 3));
+    Map<String, String> ignored = new LinkedHashMap<>();
+    for (String option : arguments.given()) {
+      whyIgnored(arguments, method, option)
+          .ifPresent(reason -> ignored.put(option, "--%s (%s)".formatted(option, reason)));
+    }
+    UpdateRule rule = UpdateRule.of(method, arguments.without(ignored.keySet()), dir);
+    ImmutableList.Builder<String> notices = ImmutableList.builder();
+    if (!ignored.isEmpty()) {
+      notices.add("ignored, since nothing depends on it here: " + String.join(", ", ignored.values()));
+    }
+    if (rule.earlier()) {
+      notices.add(
+          "the run in %s resumes as it began, %s; --overwrite starts the published method"
+              .formatted(dir, method.isAlone() ? "without --l2_lambda" : "with gossip for DSgd"));
+    }
+    return new PeerRequest(run(arguments, rule, dir), notices.build());
+  }
+
+  private static Optional<String> whyIgnored(Arguments arguments, Method method, String option) {
+    if (method.ignores(option)) {
+      return Optional.of("not for " + method.label);
+    } else if (Set.of("dampening", "nesterov").contains(option)
+        && arguments.real("momentum", 0) == 0) {
+      return Optional.of("needs --momentum");
+    } else if (Set.of("step_size", "gamma").contains(option) && !isScheduled(arguments)) {
+      return Optional.of("needs --scheduler StepLR");
+    }
+    return Optional.ofNullable(PeerOptions.WITHOUT_EFFECT.get(option));
+  }
+
+  private static boolean isScheduled(Arguments arguments) {
+    return SCHEDULERS.read(arguments.text("scheduler").orElse("None"));
   }
 
   private static String operand(Arguments arguments, int index) {
     return arguments.operand(index, PeerOptions.OPERANDS.get(index), "see --help");
   }
 
-  private static RunConfig run(Arguments arguments) {
-    operand(arguments, 0);
-    operand(arguments, 1);
-    String optimizer = operand(arguments, 2);
-    if (!ALGORITHMS.containsKey(optimizer) && !ALONE.contains(optimizer)) {
-      throw new UserException(
-          "OPTIMIZER: expected %s, %s, got \"%s\""
-              .formatted(
-                  String.join(", ", ALGORITHMS.keySet()), String.join(" or ", ALONE), optimizer));
-    }
+  private static RunConfig run(Arguments arguments, UpdateRule rule, Path dir) {
     Data data = DATA.read(arguments.text("dataset_name").orElse("cifar10"));
     int batchSize = arguments.integer("batch_size", 64, 1);
-    String partition = ALONE.contains(optimizer) ? "" : ",partition:overlapping-classes";
+    String partition = rule.method().isAlone() ? "" : ",partition:overlapping-classes";
     RunConfigBuilder run =
         RunConfig.builder()
             .experiment(
@@ -113,55 +137,45 @@ record PeerRequest(RunConfig run, ImmutableList<String> ignored) {
                 * arguments.integer("train_data_length", 12_800, 1),
             batchSize,
             RoundingMode.CEILING);
-    Path output = Path.of(operand(arguments, 1));
-    if (ALONE.contains(optimizer)) {
-      alone(arguments, run, optimizer, data);
-      run.option("until-step", Long.toString(steps)).runDir(output.resolve(optimizer));
+    if (rule.method().isAlone()) {
+      run.aggregator("average")
+          .workers(1)
+          .optimizer(rule.optimizer())
+          .learningRate(schedule(arguments, rule.rate(1, 0), data, 1));
     } else {
       PeerFiles files =
           PeerFiles.read(
               Path.of(operand(arguments, 4)),
               Path.of(operand(arguments, 5)),
               operand(arguments, 3));
-      among(arguments, run, ALGORITHMS.get(optimizer), data, files);
-      run.option(
-              "until-step",
-              Long.toString(LongMath.divide(steps, files.round(), RoundingMode.CEILING)))
-          .runDir(output.resolve(operand(arguments, 3)));
+      among(arguments, run, rule, data, files);
+      steps = LongMath.divide(steps, files.round(), RoundingMode.CEILING);
     }
-    run.option(
-        "predictions",
-        output
-            .resolve(ALONE.contains(optimizer) ? optimizer : operand(arguments, 3))
-            .resolve("predictions.csv")
-            .toString());
+    run.option("until-step", Long.toString(steps))
+        .runDir(dir)
+        .option("predictions", dir.resolve("predictions.csv").toString());
     if (arguments.has("overwrite")) {
       run.overwrite();
     }
     return run.build();
   }
 
-  private static void alone(
-      Arguments arguments, RunConfigBuilder run, String optimizer, Data data) {
-    run.aggregator("average")
-        .workers(1)
-        .optimizer(optimizer)
-        .learningRate(rate(arguments, data, 1));
-  }
-
   private static void among(
-      Arguments arguments, RunConfigBuilder run, String algorithm, Data data, PeerFiles files) {
+      Arguments arguments, RunConfigBuilder run, UpdateRule rule, Data data, PeerFiles files) {
     int nodes = files.cluster().nodes().size();
     run.workers(nodes)
         .option(
             "trainer",
             "peer-to-peer,graph:(file,path:(%s)),algorithm:%s,exchange:schedule,weight-decay:%s"
                 .formatted(
-                    operand(arguments, 4), algorithm, arguments.text("l2_lambda").orElse("0.001")))
+                    operand(arguments, 4), rule.algorithm(), rule.decay()))
         .option("local-steps", Integer.toString(files.round()))
-        .option("local-learning-rate", rate(arguments, data, nodes))
+        .option("local-learning-rate", schedule(arguments, rule.rate(files.round(), files.degree()), data, nodes))
         .option("peers", files.cluster().canonical())
         .option("node", Integer.toString(files.node()));
+    if (rule.momentum() > 0) {
+      run.workerMomentum(rule.momentum());
+    }
     if (arguments.has("credentials")) {
       run.option("credentials", arguments.required("credentials", ""));
     } else if (files.areHere()) {
@@ -171,14 +185,8 @@ record PeerRequest(RunConfig run, ImmutableList<String> ignored) {
   }
 
   /** Their epochs have a length of their own; those of a schedule here are a node's examples. */
-  private static String rate(Arguments arguments, Data data, int nodes) {
-    String rate = arguments.text("lr").orElse("0.002");
-    if (!SCHEDULERS.read(arguments.text("scheduler").orElse("None"))) {
-      for (String option : ImmutableList.of("step_size", "gamma")) {
-        if (arguments.has(option)) {
-          throw UserException.option(option, "goes with --scheduler StepLR");
-        }
-      }
+  private static String schedule(Arguments arguments, String rate, Data data, int nodes) {
+    if (!isScheduled(arguments)) {
       return "fixed,initial-rate:" + rate;
     }
     double epochs =

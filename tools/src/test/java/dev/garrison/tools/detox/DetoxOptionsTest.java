@@ -17,7 +17,7 @@ class DetoxOptionsTest {
   @Test
   void everyOptionActsOrIsRefusedOrIsSaidToBeIgnored(@TempDir Path folder) throws IOException {
     Path hosts = Files.writeString(folder.resolve("hosts"), "a\nb\n");
-    new EveryOption("--np=16 --batch-size=30", DetoxRequest::parse)
+    new EveryOption("--np=16 --batch-size=30", words -> DetoxRequest.parse(BatchOf.STEP, words))
         .holds(
             DetoxOptions.all(),
             """
@@ -28,6 +28,7 @@ class DetoxOptionsTest {
             --network FC
             --dataset SVHN
             --batch-size 33
+            --batch-of worker
             --lr 0.5
             --momentum 0.9
             --max-steps 7
@@ -59,6 +60,8 @@ class DetoxOptionsTest {
   @ParameterizedTest
   @CsvSource({
     "--comm-type Bcast --num-aggregate 5 --lr .1, --comm-type --num-aggregate",
+    "--approach maj_vote --mode maj_vote, ''",
+    "--approach cyclic --mode maj_vote, --mode",
     "--approach baseline --group-size 1, --group-size",
     "--mode multi-krum --bucket-size 3, --mode --bucket-size",
     "--approach detox --mode multi-krum --bucket-size 3, --bucket-size",
@@ -71,6 +74,6 @@ class DetoxOptionsTest {
   void saysWhatChangesNothing(String words, String ignored) {
     assertEquals(
         ignored.isEmpty() ? List.of() : List.of(ignored.split(" ")),
-        DetoxRequest.parse(("-n 16 --batch-size 30 " + words).split(" ")).orElseThrow().ignored());
+        DetoxRequest.parse(BatchOf.STEP, ("-n 16 --batch-size 30 " + words).split(" ")).orElseThrow().ignored());
   }
 }

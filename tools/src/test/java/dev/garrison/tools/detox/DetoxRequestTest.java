@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DetoxRequestTest {
   private static DetoxRequest parse(String words) {
-    return DetoxRequest.parse(words.split(" ")).orElseThrow();
+    return DetoxRequest.parse(BatchOf.STEP, words.split(" ")).orElseThrow();
   }
 
   /** What the runner reads from a command line. */
@@ -58,6 +58,7 @@ class DetoxRequestTest {
             + " | --assignment groups,size:5 --pre-aggregators vote --aggregator average",
         "--approach draco --group-size 3 | mnist,model:lenet,batch-size:6"
             + " | --assignment groups,size:3 --pre-aggregators vote --aggregator average",
+        "--mode maj_vote --batch-of worker | batch-size:30 | vote --aggregator average",
         "--approach detox | --seed 1 | --pre-aggregators vote --aggregator median",
         "--approach draco-lite --bucket-size 3 | --assignment groups,size:5"
             + " | --pre-aggregators vote bucketing,buckets:3 --aggregator median",
@@ -149,7 +150,10 @@ class DetoxRequestTest {
         "-n 6 --approach mols | --approach: expected one of baseline, maj_vote, draco_lite, detox,"
             + " draco, cyclic, got \"mols\"",
         "-n 6 --mode median | --mode: expected one of normal, geometric_median, coord-median, krum,"
-            + " multi-krum, bulyan, sign-sgd, got \"median\"",
+            + " multi-krum, bulyan, sign-sgd, maj_vote, got \"median\"",
+        "-n 6 --approach baseline --mode maj_vote | --mode maj_vote: the baseline has no groups",
+        "-n 6 --batch-of all | --batch-of: expected one of worker, step",
+        "-n 6 --batch=0 | --batch-size: expected an integer >= 1",
         "-n 6 --err-mode foe"
             + " | --err-mode: expected one of rev_grad, constant, random, got \"foe\"",
         "-n 6 --lis-simulation yes"

@@ -39,7 +39,7 @@ class DetoxTest {
     List<String> all = new ArrayList<>(List.of((SMALL + " " + words).split(" ")));
     all.addAll(List.of("--data-dir", folder.resolve("data").toString()));
     all.addAll(List.of("--train-dir", dir().toString()));
-    return Outcome.of(() -> Detox.run(stop, folder, all.toArray(String[]::new)));
+    return Outcome.of(() -> Detox.run(stop, folder, BatchOf.STEP, all.toArray(String[]::new)));
   }
 
   private Path dir() {
@@ -134,6 +134,13 @@ class DetoxTest {
             .err()
             .contains("ignored, since nothing depends on it: --comm-type, --num-aggregate"),
         outcome.err());
+  }
+
+  @Test
+  void saysWhatEachWorkerGetsOfASharedBatch() throws IOException {
+    deployer("exit 0");
+    assertTrue(run(hosts()).err().contains("--batch-size is shared, so each worker gets 4; "));
+    assertEquals("", run(hosts() + " --batch-of step").err());
   }
 
   private String hosts() throws IOException {

@@ -66,7 +66,7 @@ class PeerRequestTest {
   @Test
   void oneNodeAloneNeedsNoFiles() {
     OptionValues run = options("data", folder.resolve("out").toString(), "adam");
-    assertEquals("adam", run.text("optimizer").get());
+    assertEquals("adam,adam-beta1:0.9,adam-beta2:0.999,opt-epsilon:1.0E-8,weight-decay:0.001", run.text("optimizer").get());
     assertEquals("1", run.text("nb-workers").get());
   }
 
@@ -85,6 +85,68 @@ class PeerRequestTest {
     UserException e =
         assertThrows(UserException.class, () -> PeerRequest.parse(words(parts[0], more)));
     assertTrue(e.getMessage().startsWith(message), e.getMessage());
+  }
+
+  private PeerRequest request(String method, String more) {
+    String[] words = words("a", more.split(" "));
+    words[2] = method;
+    return PeerRequest.parse(words).orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "DSgd | --l2_lambda 2 --weight_decay 1 | stale-gossip,weights:uniform,exchange:schedule,weight-decay:3.0",
+        "DSgd | --momentum 0.75 | --worker-momentum 0.75",
+        "DSgd | --momentum 0.75 --dampening 0.5 --lr 1 | initial-rate:2.0",
+        "sgd | --l2_lambda 10 | sgdw,weight-decay:10",
+        "sgd | --momentum 0.5 --nesterov | momentum:0.5,nesterov:true,weight-decay:0.001",
+        "sgd | --scheduler StepLR --step_size 300 --gamma 0.3 | decay-step:64,decay-rate:0.3",
+        "adam | --betas 0.1 0.2 --eps 3 | adam-beta1:0.1,adam-beta2:0.2,opt-epsilon:3.0",
+        "PdmmISVR | --piw 0.5 | algorithm:(pdmm-isvr,piw:0.5)",
+        // K = 4, E = 1: 4/(8 - 1)
+        "AdmmISVR | --use_gcoef --lr 7 | initial-rate:4.0",
+        "AdmmISVR | --swap_timeout 7 | --swap-timeout 7",
+        "AdmmISVR | --swap 7 --model logistics --data fashion | --swap-timeout 7"
+      })
+  void optionsActUnderTheirMethod(String method, String more, String expected) {
+    PeerRequest request = request(method, more);
+    assertTrue(request.run().options().toString().contains(expected), request::toString);
+    assertEquals(List.of(), request.notices());
+  }
+
+  @Test
+  void saysWhyOptionsAreIgnored() {
+    PeerRequest request = request("sgd", "--piw 2 --dampening 0.5 --gamma 0.5 --cpu");
+    assertEquals(request("sgd", "--seed 569").run().options(), request.run().options());
+    assertEquals(
+        List.of(
+            "ignored, since nothing depends on it here: --piw (not for sgd), --dampening (needs"
+                + " --momentum), --gamma (needs --scheduler StepLR), --cpu (no GPU is used)"),
+        request.notices());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "adam, --betas 0.5", "adam, --eps 0", "sgd, --momentum 1", "sgd, --l2_lambda -1", "PdmmISVR, --piw 3"
+  })
+  void wrongNumbersAreRefusedByName(String method, String more) {
+    String message = assertThrows(UserException.class, () -> request(method, more)).getMessage();
+    assertTrue(message.startsWith(more.split(" ")[0] + ": expected "), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sgd, sgd, optimizer, sgd", "DSgd, a, trainer, ',algorithm:gossip,exchange:schedule,weight-decay:1'"})
+  void aRunOfAnEarlierReleaseKeepsItsMethod(String method, String dir, String option, String value)
+      throws IOException {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("out/" + dir)).resolve("run.json"),
+        "{\"identity\":{},\"options\":{\"%s\":\"%s\"}}".formatted(option, value));
+    PeerRequest request = request(method, "--l2_lambda 1");
+    assertTrue(request.run().options().text(option).get().endsWith(value));
+    assertTrue(request.notices().get(0).contains("resumes as it began"));
+    assertEquals(List.of(), request(method, "--overwrite").notices());
   }
 
   @Test
@@ -118,8 +180,8 @@ class PeerRequestTest {
             --l2_lambda 3
             --train_data_length 300
             --scheduler StepLR
-            --step_size 300 | --scheduler StepLR
-            --gamma 0.3 | --scheduler StepLR
+            --step_size 300
+            --gamma 0.3
             --seed 3
             --credentials here
             --swap-timeout 3
@@ -127,6 +189,26 @@ class PeerRequestTest {
             --cuda_device_no 3
             --drop_rate 3
             --last_drop_rate 3
+            --swap_timeout 3
+            --momentum 0.5
+            --dampening 0.5
+            --nesterov
+            --weight_decay 3
+            --betas 0.5 0.5
+            --eps 3
+            --piw 2
+            --use_gcoef
+            --cpu
+            --group_channels 3
+            --data_init_seed 3
+            --model_init_seed 3
+            --skip_plots
+            --loglevel DEBUG
+            --logfile here
+            --sleep_factor 3
+            --async_step
+            --weight 3
+            --amsgrad
             """);
   }
 

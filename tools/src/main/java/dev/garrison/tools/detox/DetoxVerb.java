@@ -1,0 +1,10 @@
+package dev.garrison.tools.detox;
+
+/** {@code garrison detox}: as {@link Detox}, but a batch is each worker's by default. */
+final class DetoxVerb {
+  private DetoxVerb() {}
+
+  public static void main(String[] words) throws InterruptedException {
+    Detox.runAndExit(BatchOf.WORKER, words);
+  }
+}

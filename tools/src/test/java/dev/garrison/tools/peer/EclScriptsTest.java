@@ -1,0 +1,72 @@
+package dev.garrison.tools.peer;
+
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.testing.FreePorts;
+import dev.garrison.testing.QuickCases;
+import dev.garrison.tools.detox.TinyMnist;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The options of ECL-ISVR's three scripts, with two nodes, few images and one epoch. */
+@Timeout(300)
+class EclScriptsTest {
+  private static final String OPTIONS =
+      "--epochs 1 --batch_size 100 --l2_lambda 0.01 --model_name logistics --dataset_name fashion"
+          + " --group_channels 32 --drop_rate 0.1 --last_drop_rate 0.5 --loglevel INFO"
+          + " --train_data_length 10000 --cuda_device_no 0 --skip_plots --scheduler StepLR"
+          + " --step_size 410 --gamma 0.9 --sleep_factor 0";
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PdmmISVR", "AdmmISVR", "DSgd"})
+  @QuickCases(1)
+  void theyTrain(String method) throws Exception {
+    TinyMnist.write(folder.resolve("datas"), 300, 20);
+    Files.writeString(
+        folder.resolve("nodes"),
+        """
+        {"nodes": {"node0": {"device": "cuda", "round": 8, "edges": {"node1": 4}},
+                   "node1": {"device": "cuda", "round": 8, "edges": {"node0": 0}}}}
+        """);
+    int[] ports = FreePorts.take(2);
+    Files.writeString(
+        folder.resolve("hosts"),
+        IntStream.range(0, 2)
+            .mapToObj(
+                k -> "{\"name\":\"node%s\",\"addr\":\"localhost\",\"port\":\"%s\"}".formatted(k, ports[k]))
+            .collect(joining(",", "{\"hosts\":[", "]}")));
+    FutureTask<Integer> other = new FutureTask<>(() -> run(method, "node1"));
+    new Thread(other).start();
+    assertEquals(List.of(0, 0), List.of(run(method, "node0"), other.get()));
+    for (String node : List.of("node0", "node1")) {
+      List<StepMetrics> rounds = new ArrayList<>();
+      MetricsFile.read(folder.resolve("results/" + node + "/metrics.csv"), rounds::add);
+      // 100 local steps, 8 in a round
+      assertEquals(13, rounds.size());
+      assertTrue(rounds.get(12).meanHonestLoss() < rounds.get(0).meanHonestLoss(), rounds::toString);
+    }
+  }
+
+  private int run(String method, String node) throws InterruptedException {
+    List<String> words = new ArrayList<>(List.of(folder + "/datas", folder + "/results"));
+    words.addAll(List.of(OPTIONS.split(" ")));
+    words.addAll(List.of(method, node, folder + "/nodes", folder + "/hosts"));
+    words.addAll(List.of("--lr", "0.002", "--swap_timeout", "10", "--async_step"));
+    return Peer.run(new StopSignal(), words.toArray(String[]::new));
+  }
+}
