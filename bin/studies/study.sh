@@ -1,4 +1,5 @@
 # Read by the studies of bin/reproduce.
+export GARRISON_PARENTS="${GARRISON_PARENTS:-} $$" # see bin/launch
 
 fail() {
   printf 'error: %s\n' "$1" >&2

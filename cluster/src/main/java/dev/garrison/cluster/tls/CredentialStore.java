@@ -133,13 +133,14 @@ public final class CredentialStore {
   }
 
   /**
-   * Reads the credentials that were issued for a slot.
+   * Reads the credentials that were issued for a slot, after waiting for a deployer that is just starting.
    *
    * @throws UserException if there are none, or they are damaged, expired or readable by others
    */
   public Credentials read(TaskId slot) {
     checkFormat(folder.path());
     Path file = folder.path().resolve(name(slot));
+    StartingDeployer.await(file);
     Credentials credentials;
     try {
       credentials =

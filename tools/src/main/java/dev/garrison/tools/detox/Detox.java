@@ -54,8 +54,8 @@ public final class Detox {
             LOG.warn(
                 "ignored, since nothing depends on it: {}", String.join(", ", request.ignored()));
           }
-          request.batchNotice().ifPresent(notice -> LOG.warn("{}", notice));
           System.out.println("bin/" + request.program() + " " + ShellWords.join(request.words()));
+          request.batchNotice().ifPresent(notice -> System.out.println("note: " + notice));
           System.out.flush();
           if (request.hosts().isPresent()) {
             return Deployer.run(home.resolve("bin").resolve("deploy"), request.words(), stop);

@@ -73,7 +73,7 @@ final class DetoxOptions {
         BatchOf.OPTION,
         "worker|step",
         "worker: each gets a whole batch, as in DETOX; step: the workers or groups share one;"
-            + " default worker, but step for bin/detox");
+            + " default worker, but step when started without the garrison command");
     set.one("lr", "RATE", "learning rate; default 0.01");
     set.one("momentum", "RHO", "momentum at the server; default 0.5");
     set.one("max-steps", "N", "total number of steps; default 10000");

@@ -139,8 +139,8 @@ class DetoxTest {
   @Test
   void saysWhatEachWorkerGetsOfASharedBatch() throws IOException {
     deployer("exit 0");
-    assertTrue(run(hosts()).err().contains("--batch-size is shared, so each worker gets 4; "));
-    assertEquals("", run(hosts() + " --batch-of step").err());
+    assertTrue(run(hosts()).out().contains("--batch-size is shared, so each worker gets 4; "));
+    assertEquals(1, run(hosts() + " --batch-of step").out().lines().count());
   }
 
   private String hosts() throws IOException {

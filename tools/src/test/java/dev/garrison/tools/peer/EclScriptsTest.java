@@ -56,9 +56,10 @@ class EclScriptsTest {
     for (String node : List.of("node0", "node1")) {
       List<StepMetrics> rounds = new ArrayList<>();
       MetricsFile.read(folder.resolve("results/" + node + "/metrics.csv"), rounds::add);
+      StepMetrics last = rounds.get(rounds.size() - 1);
       // 100 local steps, 8 in a round
-      assertEquals(13, rounds.size());
-      assertTrue(rounds.get(12).meanHonestLoss() < rounds.get(0).meanHonestLoss(), rounds::toString);
+      assertEquals(13, last.step());
+      assertTrue(last.meanHonestLoss() < rounds.get(0).meanHonestLoss(), rounds::toString);
     }
   }
 

@@ -102,7 +102,8 @@ class PeerRequestTest {
         "DSgd | --momentum 0.75 --dampening 0.5 --lr 1 | initial-rate:2.0",
         "sgd | --l2_lambda 10 | sgdw,weight-decay:10",
         "sgd | --momentum 0.5 --nesterov | momentum:0.5,nesterov:true,weight-decay:0.001",
-        "sgd | --scheduler StepLR --step_size 300 --gamma 0.3 | decay-step:64,decay-rate:0.3",
+        // 300 epochs of 12,800 examples are 77 of 50,000
+        "sgd | --scheduler StepLR --step_size 300 --gamma 0.3 | decay-step:77,decay-rate:0.3",
         "adam | --betas 0.1 0.2 --eps 3 | adam-beta1:0.1,adam-beta2:0.2,opt-epsilon:3.0",
         "PdmmISVR | --piw 0.5 | algorithm:(pdmm-isvr,piw:0.5)",
         // K = 4, E = 1: 4/(8 - 1)
