@@ -1,12 +1,12 @@
 package dev.garrison.cloud;
 
-import dev.garrison.core.internal.Tether;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Throwables;
 import dev.garrison.core.Failure;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Tether;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

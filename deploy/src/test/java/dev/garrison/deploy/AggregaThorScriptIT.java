@@ -38,7 +38,11 @@ class AggregaThorScriptIT {
         "{\"ps\":[\"127.0.0.1:%s\"],\"workers\":[\"127.0.0.1:%s\"]}".formatted(ports[0], ports[1]);
     // As in the script, the runner does not wait for the deployer
     try (RunningProgram deploy =
-            start("deploy", "--cluster " + cluster + " --deploy --id ps:0 --omit --ssh local --install-dir nodes");
+            start(
+                "deploy",
+                "--cluster "
+                    + cluster
+                    + " --deploy --id ps:0 --omit --ssh local --install-dir nodes");
         RunningProgram run =
             start(
                 "runner",
@@ -68,7 +72,9 @@ class AggregaThorScriptIT {
                 "env",
                 "GARRISON_DATA_DIR=" + folder,
                 "GARRISON_JAVA_OPTS=" + OwnJvm.BRIEF,
-                Path.of(System.getProperty("garrison.root"), "bin", program).toRealPath().toString()));
+                Path.of(System.getProperty("garrison.root"), "bin", program)
+                    .toRealPath()
+                    .toString()));
     words.addAll(List.of(options.split("\\s+")));
     return DeployContract.start(words, folder);
   }

@@ -133,7 +133,8 @@ public final class CredentialStore {
   }
 
   /**
-   * Reads the credentials that were issued for a slot, after waiting for a deployer that is just starting.
+   * Reads the credentials that were issued for a slot, after waiting for a deployer that is just
+   * starting.
    *
    * @throws UserException if there are none, or they are damaged, expired or readable by others
    */

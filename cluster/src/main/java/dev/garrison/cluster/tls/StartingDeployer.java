@@ -24,7 +24,9 @@ final class StartingDeployer {
       return;
     }
     LogManager.getLogger()
-        .info("waiting up to a minute for credentials from the deployer, process {}", deployer.get().pid());
+        .info(
+            "waiting up to a minute for credentials from the deployer, process {}",
+            deployer.get().pid());
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (!Files.exists(file) && deployer.get().isAlive() && System.nanoTime() - end < 0) {
       Uninterruptibles.sleepUninterruptibly(GLANCE);
@@ -36,7 +38,8 @@ final class StartingDeployer {
     return own.parent().stream()
         .flatMap(ProcessHandle::children)
         .filter(other -> !other.equals(own))
-        .filter(other -> other.info().commandLine().orElse("").contains(" dev.garrison.deploy.Main "))
+        .filter(
+            other -> other.info().commandLine().orElse("").contains(" dev.garrison.deploy.Main "))
         .findFirst();
   }
 }

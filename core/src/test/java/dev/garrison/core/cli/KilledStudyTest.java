@@ -32,7 +32,9 @@ class KilledStudyTest {
     ProcessBuilder program = new ProcessBuilder("bash", "-p", launch.toString(), "tools", "Main");
     program.environment().put("JAVA_HOME", home.toString());
     program.environment().put("GARRISON_JAVA_OPTS", "-Xshare:auto");
-    program.environment().put("GARRISON_PARENTS", ProcessHandle.current().pid() + " " + study.pid());
+    program
+        .environment()
+        .put("GARRISON_PARENTS", ProcessHandle.current().pid() + " " + study.pid());
     try (BufferedReader lines = program.start().inputReader(UTF_8)) {
       assertEquals("not passed on", lines.readLine());
       study.destroyForcibly().waitFor();

@@ -25,7 +25,8 @@ class TetherTest {
   void aChildIsTerminatedWhenItsParentIsKilled() throws Exception {
     // Java closes the output of a process that has ended, so cat keeps it open
     List<Process> pipe =
-        ProcessBuilder.startPipeline(List.of(OwnJvm.brief(Parent.class), new ProcessBuilder("cat")));
+        ProcessBuilder.startPipeline(
+            List.of(OwnJvm.brief(Parent.class), new ProcessBuilder("cat")));
     try (BufferedReader lines = pipe.get(1).inputReader(UTF_8)) {
       assertEquals("up", lines.readLine());
       assertEquals("up", lines.readLine());

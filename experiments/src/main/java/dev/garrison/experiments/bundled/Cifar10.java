@@ -1,11 +1,11 @@
 package dev.garrison.experiments.bundled;
 
-import dev.garrison.experiments.Dataset;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CifarFiles;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;

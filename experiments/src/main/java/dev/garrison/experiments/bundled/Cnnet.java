@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** AggregaThor's name for {@code cifar10,model:cnnet,preprocessing:cifarnet}. Immutable, any thread. */
+/**
+ * AggregaThor's name for {@code cifar10,model:cnnet,preprocessing:cifarnet}. Immutable, any thread.
+ */
 @Plugin(
     name = "cnnet",
     summary = "AggregaThor's experiment on CIFAR-10; default model cnnet",

@@ -45,7 +45,8 @@ public final class Adam implements Optimizer {
           double beta2,
       @Arg(name = "opt-epsilon", value = "1", help = "ε beside the square root; above 0")
           float epsilon,
-      @Arg(name = "weight-decay", value = "0", min = 0, help = "λ: adds λx to the gradient") float decay) {
+      @Arg(name = "weight-decay", value = "0", min = 0, help = "λ: adds λx to the gradient")
+          float decay) {
     this.decay = decay;
     this.beta1 = Checks.belowOne("adam-beta1", beta1);
     this.beta2 = Checks.belowOne("adam-beta2", beta2);

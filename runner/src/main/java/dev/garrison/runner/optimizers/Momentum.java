@@ -40,7 +40,8 @@ public final class Momentum implements Optimizer {
           float momentum,
       @Arg(name = "nesterov", value = "false", help = "whether to use Nesterov's look-ahead")
           boolean nesterov,
-      @Arg(name = "weight-decay", value = "0", min = 0, help = "λ: adds λx to the gradient") float decay) {
+      @Arg(name = "weight-decay", value = "0", min = 0, help = "λ: adds λx to the gradient")
+          float decay) {
     this.decay = decay;
     this.momentum = momentum;
     this.nesterov = nesterov;

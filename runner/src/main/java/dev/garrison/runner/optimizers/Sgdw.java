@@ -3,10 +3,8 @@ package dev.garrison.runner.optimizers;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import org.tensorflow.Operand;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
-import org.tensorflow.types.TFloat32;
 
 /**
  * Gradient descent with weight decay at the server, where no attack or rule touches it. Immutable.

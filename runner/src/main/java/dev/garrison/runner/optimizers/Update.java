@@ -1,8 +1,8 @@
 package dev.garrison.runner.optimizers;
 
-import org.tensorflow.op.Ops;
 import com.google.common.collect.ImmutableMap;
 import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.family.TType;
 

@@ -11,7 +11,10 @@ class MomentumTest extends OptimizerContract {
   List<Case> cases() {
     return List.of(
         new Case("momentum", oracle(0.9, false), Map.of("momentum", 0.0)),
-        new Case("momentum,weight-decay:0.5", (x, a, rate, step, own) -> oracle(0.9, false).step(x, a + 0.5 * x, rate, step, own), Map.of("momentum", 0.0)),
+        new Case(
+            "momentum,weight-decay:0.5",
+            (x, a, rate, step, own) -> oracle(0.9, false).step(x, a + 0.5 * x, rate, step, own),
+            Map.of("momentum", 0.0)),
         new Case(
             "momentum,momentum:0.5,nesterov:true", oracle(0.5, true), Map.of("momentum", 0.0)));
   }

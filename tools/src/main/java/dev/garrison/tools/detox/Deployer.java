@@ -1,7 +1,7 @@
 package dev.garrison.tools.detox;
 
-import dev.garrison.core.internal.Tether;
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Tether;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
@@ -21,10 +21,11 @@ final class Deployer {
   static int run(Path program, List<String> words, StopSignal stop)
       throws IOException, InterruptedException {
     Process process =
-        Tether.start(new ProcessBuilder(
-                ImmutableList.<String>builder().add(program.toString()).addAll(words).build())
-            .inheritIO()
-            .redirectError(Terminal.forChildren()));
+        Tether.start(
+            new ProcessBuilder(
+                    ImmutableList.<String>builder().add(program.toString()).addAll(words).build())
+                .inheritIO()
+                .redirectError(Terminal.forChildren()));
     stop.whenAsked(process::destroy);
     return process.waitFor();
   }

@@ -30,7 +30,8 @@ public final class Detox {
 
   static void runAndExit(BatchOf usual, String... words) throws InterruptedException {
     Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), usual, words));
+    System.exit(
+        run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), usual, words));
   }
 
   /**
@@ -40,7 +41,8 @@ public final class Detox {
    * @param usual the default of {@code --batch-of}
    * @return exit status
    */
-  static int run(StopSignal stop, Path home, BatchOf usual, String... words) throws InterruptedException {
+  static int run(StopSignal stop, Path home, BatchOf usual, String... words)
+      throws InterruptedException {
     return Program.<InterruptedException>run(
         () -> {
           Optional<DetoxRequest> asked = DetoxRequest.parse(usual, words);

@@ -65,10 +65,7 @@ final class DetoxOptions {
   private void training() {
     set.one("network", "NET", "LeNet, ResNet18, VGG13, ...; default LeNet");
     set.one("dataset", "NAME", "MNIST, Cifar10, Cifar100 or SVHN; default MNIST");
-    set.one(
-        "batch-size",
-        "B",
-        "examples in a batch, see --batch-of; default 128");
+    set.one("batch-size", "B", "examples in a batch, see --batch-of; default 128");
     set.one(
         BatchOf.OPTION,
         "worker|step",

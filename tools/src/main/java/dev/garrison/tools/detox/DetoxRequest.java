@@ -1,8 +1,5 @@
 package dev.garrison.tools.detox;
 
-import dev.garrison.tools.internal.Abbreviations;
-import java.util.Set;
-import org.apache.commons.cli.Options;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.OptionValues;
@@ -10,8 +7,11 @@ import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.tools.internal.Abbreviations;
 import dev.garrison.tools.translated.OwnWords;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.commons.cli.Options;
 
 /**
  * The request of one {@code bin/detox} command line.
@@ -23,7 +23,11 @@ import java.util.Optional;
  * @param batchNotice what each worker gets, if the batch is divided without being asked
  */
 record DetoxRequest(
-    RunConfig run, Optional<Hosts> hosts, int checkpointStep, ImmutableList<String> ignored, Optional<String> batchNotice) {
+    RunConfig run,
+    Optional<Hosts> hosts,
+    int checkpointStep,
+    ImmutableList<String> ignored,
+    Optional<String> batchNotice) {
   /** This program's options by those of the runner that are made of them. */
   static final OwnWords WORDS =
       new OwnWords(
@@ -55,7 +59,8 @@ record DetoxRequest(
    */
   static Optional<DetoxRequest> parse(BatchOf usual, String... words) {
     Options options = DetoxOptions.all();
-    Arguments arguments = Arguments.parse(options, Abbreviations.expand(options, Set.of(BatchOf.OPTION), words));
+    Arguments arguments =
+        Arguments.parse(options, Abbreviations.expand(options, Set.of(BatchOf.OPTION), words));
     if (arguments.has("help")) {
       return Optional.empty();
     }
@@ -68,7 +73,11 @@ record DetoxRequest(
       Translation translation = new Translation(arguments, hosts, usual);
       return Optional.of(
           new DetoxRequest(
-              translation.run(), hosts, arguments.integer(START, 0, 0), translation.ignored(), translation.batchNotice()));
+              translation.run(),
+              hosts,
+              arguments.integer(START, 0, 0),
+              translation.ignored(),
+              translation.batchNotice()));
     } catch (UserException e) {
       throw WORDS.of(e);
     }

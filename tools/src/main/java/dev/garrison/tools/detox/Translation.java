@@ -56,7 +56,9 @@ final class Translation {
     this.mode = arguments.text("mode").map(Mode::parse).orElse(approach.usual());
     if (mode == Mode.MAJ_VOTE && approach == Approach.BASELINE) {
       throw UserException.option(
-          "mode", "maj_vote", "the baseline has no groups that could vote; give --approach=maj_vote");
+          "mode",
+          "maj_vote",
+          "the baseline has no groups that could vote; give --approach=maj_vote");
     }
     this.batchOf = arguments.text(BatchOf.OPTION).map(BatchOf::parse).orElse(usual);
     this.buckets = arguments.integer(BUCKETS, 0, 0);

@@ -11,7 +11,9 @@ public final class Abbreviations {
 
   /** The words, with each abbreviation spelled out that fits exactly one earlier option. */
   public static String[] expand(Options options, Set<String> later, String... words) {
-    return Arrays.stream(words).map(word -> spelledOut(options, later, word)).toArray(String[]::new);
+    return Arrays.stream(words)
+        .map(word -> spelledOut(options, later, word))
+        .toArray(String[]::new);
   }
 
   private static String spelledOut(Options options, Set<String> later, String word) {

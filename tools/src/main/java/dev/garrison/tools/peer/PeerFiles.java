@@ -56,7 +56,12 @@ record PeerFiles(ClusterSpec cluster, int node, int round, int degree) {
                 names.stream().map(addresses::get).collect(ImmutableList.toImmutableList()))),
         names.indexOf(name),
         nodes.get(name).find("round").map(UserJson::integer).orElse(ROUND),
-        nodes.get(name).find("edges").filter(UserJson::isObject).map(edges -> edges.members().size()).orElse(0));
+        nodes
+            .get(name)
+            .find("edges")
+            .filter(UserJson::isObject)
+            .map(edges -> edges.members().size())
+            .orElse(0));
   }
 
   private static HostAndPort address(UserJson host) {

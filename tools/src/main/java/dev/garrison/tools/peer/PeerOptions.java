@@ -1,12 +1,12 @@
 package dev.garrison.tools.peer;
 
-import dev.garrison.tools.internal.Abbreviations;
-import com.google.common.collect.ImmutableMap;
-import dev.garrison.core.cli.Arguments;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.tools.internal.Abbreviations;
 import org.apache.commons.cli.Options;
 
 /** The command line of {@code bin/peer}: ECL-ISVR's, and a few more options. */
@@ -40,8 +40,14 @@ final class PeerOptions {
   /** Options that give way to an earlier one with the same beginning. */
   private static final ImmutableSet<String> LATER =
       ImmutableSet.of(
-          "betas", "data_init_seed", "dampening", "eps", "group_channels", "model_init_seed",
-          "momentum", "swap_timeout");
+          "betas",
+          "data_init_seed",
+          "dampening",
+          "eps",
+          "group_channels",
+          "model_init_seed",
+          "momentum",
+          "swap_timeout");
 
   private static final String HEADER =
       "Trains as one node of a network without a server. First prints the equivalent"
@@ -84,8 +90,13 @@ final class PeerOptions {
     set.one("weight_decay", "L", "for sgd, adam and DSgd: is added to --l2_lambda; default 0");
     set.many("betas", "B1 B2", "for adam; default 0.9 0.999");
     set.one("eps", "E", "for adam; default 1e-8");
-    set.one("piw", "W", "for PdmmISVR and AdmmISVR: weight of the dual variables, 0.5, 1 or 2; default: the paper's");
-    set.flag("use_gcoef", "for these two: scales gradients by K/(K(E + 1) - WE), for E edges and rounds of K steps");
+    set.one(
+        "piw",
+        "W",
+        "for PdmmISVR and AdmmISVR: weight of the dual variables, 0.5, 1 or 2; default: the paper's");
+    set.flag(
+        "use_gcoef",
+        "for these two: scales gradients by K/(K(E + 1) - WE), for E edges and rounds of K steps");
     set.one("seed", "S", "seed of every random choice; default 569");
     set.one(
         "credentials",

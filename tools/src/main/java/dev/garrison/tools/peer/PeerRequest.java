@@ -1,11 +1,7 @@
 package dev.garrison.tools.peer;
 
-import java.util.Map;
-import java.util.Set;
-import java.util.LinkedHashMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Sets;
 import com.google.common.math.LongMath;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
@@ -15,7 +11,10 @@ import dev.garrison.tools.translated.OwnWords;
 import dev.garrison.tools.translated.Spelling;
 import java.math.RoundingMode;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The request of one {@code bin/peer} command line.
@@ -86,7 +85,8 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
     UpdateRule rule = UpdateRule.of(method, arguments.without(ignored.keySet()), dir);
     ImmutableList.Builder<String> notices = ImmutableList.builder();
     if (!ignored.isEmpty()) {
-      notices.add("ignored, since nothing depends on it here: " + String.join(", ", ignored.values()));
+      notices.add(
+          "ignored, since nothing depends on it here: " + String.join(", ", ignored.values()));
     }
     if (rule.earlier()) {
       notices.add(
@@ -167,10 +167,11 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
         .option(
             "trainer",
             "peer-to-peer,graph:(file,path:(%s)),algorithm:%s,exchange:schedule,weight-decay:%s"
-                .formatted(
-                    operand(arguments, 4), rule.algorithm(), rule.decay()))
+                .formatted(operand(arguments, 4), rule.algorithm(), rule.decay()))
         .option("local-steps", Integer.toString(files.round()))
-        .option("local-learning-rate", schedule(arguments, rule.rate(files.round(), files.degree()), data, nodes))
+        .option(
+            "local-learning-rate",
+            schedule(arguments, rule.rate(files.round(), files.degree()), data, nodes))
         .option("peers", files.cluster().canonical())
         .option("node", Integer.toString(files.node()));
     if (rule.momentum() > 0) {

@@ -23,7 +23,9 @@ record UpdateRule(Method method, OptionValues options, boolean earlier) {
         method,
         options,
         !changes
-            && SavedRun.findIntact(dir).filter(run -> isEarlier(method, run.options())).isPresent());
+            && SavedRun.findIntact(dir)
+                .filter(run -> isEarlier(method, run.options()))
+                .isPresent());
   }
 
   private static boolean isEarlier(Method method, OptionValues saved) {

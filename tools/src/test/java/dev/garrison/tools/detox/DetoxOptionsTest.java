@@ -74,6 +74,8 @@ class DetoxOptionsTest {
   void saysWhatChangesNothing(String words, String ignored) {
     assertEquals(
         ignored.isEmpty() ? List.of() : List.of(ignored.split(" ")),
-        DetoxRequest.parse(BatchOf.STEP, ("-n 16 --batch-size 30 " + words).split(" ")).orElseThrow().ignored());
+        DetoxRequest.parse(BatchOf.STEP, ("-n 16 --batch-size 30 " + words).split(" "))
+            .orElseThrow()
+            .ignored());
   }
 }

@@ -48,7 +48,9 @@ class EclScriptsTest {
         folder.resolve("hosts"),
         IntStream.range(0, 2)
             .mapToObj(
-                k -> "{\"name\":\"node%s\",\"addr\":\"localhost\",\"port\":\"%s\"}".formatted(k, ports[k]))
+                k ->
+                    "{\"name\":\"node%s\",\"addr\":\"localhost\",\"port\":\"%s\"}"
+                        .formatted(k, ports[k]))
             .collect(joining(",", "{\"hosts\":[", "]}")));
     FutureTask<Integer> other = new FutureTask<>(() -> run(method, "node1"));
     new Thread(other).start();

@@ -66,7 +66,9 @@ class PeerRequestTest {
   @Test
   void oneNodeAloneNeedsNoFiles() {
     OptionValues run = options("data", folder.resolve("out").toString(), "adam");
-    assertEquals("adam,adam-beta1:0.9,adam-beta2:0.999,opt-epsilon:1.0E-8,weight-decay:0.001", run.text("optimizer").get());
+    assertEquals(
+        "adam,adam-beta1:0.9,adam-beta2:0.999,opt-epsilon:1.0E-8,weight-decay:0.001",
+        run.text("optimizer").get());
     assertEquals("1", run.text("nb-workers").get());
   }
 
@@ -130,7 +132,11 @@ class PeerRequestTest {
 
   @ParameterizedTest
   @CsvSource({
-    "adam, --betas 0.5", "adam, --eps 0", "sgd, --momentum 1", "sgd, --l2_lambda -1", "PdmmISVR, --piw 3"
+    "adam, --betas 0.5",
+    "adam, --eps 0",
+    "sgd, --momentum 1",
+    "sgd, --l2_lambda -1",
+    "PdmmISVR, --piw 3"
   })
   void wrongNumbersAreRefusedByName(String method, String more) {
     String message = assertThrows(UserException.class, () -> request(method, more)).getMessage();
@@ -138,7 +144,10 @@ class PeerRequestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"sgd, sgd, optimizer, sgd", "DSgd, a, trainer, ',algorithm:gossip,exchange:schedule,weight-decay:1'"})
+  @CsvSource({
+    "sgd, sgd, optimizer, sgd",
+    "DSgd, a, trainer, ',algorithm:gossip,exchange:schedule,weight-decay:1'"
+  })
   void aRunOfAnEarlierReleaseKeepsItsMethod(String method, String dir, String option, String value)
       throws IOException {
     Files.writeString(
