@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
  * <p>Shapes: n rows of length d. Formula: c_ij is the cosine of the sums of all that workers i and
  * j have sent, v_i = max_j c_ij. Where v_i &lt; v_j, c_ij is multiplied by v_i / v_j. With s_i = 1
  * − max_j c_ij, scaled to a maximum of 1, row i weighs ln(s_i / (1 − s_i)) + ½, kept in [0, 1]. If
- * all weights are 0, so is the result. The maxima run over all N workers that ever sent a row, so a
- * sybil that is sampled alone still meets its like.
+ * all weights are 0, so is the result. Here j runs over all N workers that ever sent a row, so a
+ * sybil that is sampled alone still meets its like. Only those present set the scale of s, or one
+ * that has left could take all weight.
  *
  * <p>Requirement: n ≥ 2. It promises nothing: a single attacker passes, and honest workers with
  * similar data lose their weight. A row that is not finite is excluded and spends one of the f; too
@@ -99,21 +100,21 @@ public final class Foolsgold implements Aggregator, Stateful {
       // Nobody is absent, so every product is new
       kept.clear();
       gram.compute(histories);
-      return weights(histories.length, gram::cosine);
+      return weights(IntStream.range(0, histories.length), histories.length, gram::cosine);
     }
     int[] present =
         IntStream.range(0, rows.count()).map(rows::index).map(proposals::worker).toArray();
     kept.update(all, present);
-    double[] ofAll = weights(all.size(), kept::cosine);
-    return IntStream.of(present).mapToDouble(worker -> ofAll[kept.position(worker)]).toArray();
+    return weights(IntStream.of(present).map(kept::position), all.size(), kept::cosine);
   }
 
-  private static double[] weights(int n, Cosines cosines) {
+  /** The weights of some of n histories. */
+  private static double[] weights(IntStream present, int n, Cosines cosines) {
     double[] nearest =
         IntStream.range(0, n).mapToDouble(i -> similarity(i, n, cosines, j -> 1) + 1e-5).toArray();
     // Copies have a cosine of 1 only up to rounding, which must not decide between them
     double[] own =
-        IntStream.range(0, n)
+        present
             .mapToDouble(
                 i -> 1 - similarity(i, n, cosines, j -> Math.min(1, nearest[i] / nearest[j])))
             .map(s -> s < 1e-12 ? 0 : s)

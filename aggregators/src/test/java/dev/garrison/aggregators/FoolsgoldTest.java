@@ -84,13 +84,19 @@ class FoolsgoldTest extends AggregatorContract {
         rule.aggregate(new Proposals(1, new int[] {2, 3}, Rows.parse("0 0 1; 0 9 0"))));
   }
 
-  /** An absent worker's history counts as if it had sent zeros. */
   @Test
-  void keptProductsAreThoseOfAllHistoriesAlsoAfterAResume() {
+  void aWorkerThatHasLeftDoesNotTakeAllWeight() {
+    Aggregator rule = build(new Cohort(3, 0));
+    rule.aggregate(Rows.parse("9 1 0; 9 -1 0; 0 0 1"));
+    assertArrayEquals(new float[] {9, 0, 0}, rule.aggregate(Rows.parse("9 1 0; 9 -1 0")));
+  }
+
+  @Test
+  void keptProductsEqualThoseThatAResumeComputes() {
     SplittableRandom random = new SplittableRandom(1);
     Cohort cohort = new Cohort(6, 0);
     Foolsgold sampled = new Foolsgold(cohort, false);
-    Foolsgold padded = new Foolsgold(cohort, false);
+
     for (int step = 0; step < 20; step++) {
       int[] ids = random.ints(0, 6).distinct().limit(step % 7 == 0 ? 6 : 3).sorted().toArray();
       float[][] all = new float[6][9];
@@ -102,8 +108,6 @@ class FoolsgoldTest extends AggregatorContract {
       resumed.restore(sampled.state());
       float[] result = sampled.aggregate(some);
       assertArrayEquals(result, resumed.aggregate(some), "seed 1");
-      // Two kernels sum in different orders
-      assertArrayEquals(padded.aggregate(all), result, 1e-6f, "seed 1");
     }
   }
 }

@@ -95,6 +95,18 @@ class SharedPartsTest {
         ROUNDING);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"nan", "constant,value:3e38"})
+  void hostileModelsDoNotPassAPeersPreAggregators(String attack) {
+    double length =
+        firstStep(
+            PEERS
+                + " --f 2 --pre-aggregators arc nnm --worker-clip 1 --nb-real-byz-workers 2 --attack "
+                + attack);
+    // Honest models move by at most 0.5, so they are at most 1 apart
+    assertTrue(length > 0 && length < 1.5, "" + length);
+  }
+
   @Test
   void clippingBeforeGossipIsSelfCentredClipping() {
     String ring = RUN + "--nb-real-byz-workers 1 --attack reverse --trainer peer-to-peer";
