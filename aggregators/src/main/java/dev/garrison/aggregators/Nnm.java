@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import com.google.common.primitives.Doubles;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.MixingTiles;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.RowMixtures;
@@ -12,7 +13,8 @@ import java.util.stream.IntStream;
  * Nearest neighbour mixing: every row becomes the mean of the rows nearest to it.
  *
  * <p>Shapes: n rows of length d in, n out. Formula: y_i = mean of the n − f rows of least ‖x_i −
- * x_j‖₂, x_i itself the first of them, summed in the order of the workers.
+ * x_j‖₂, x_i itself the first of them, summed in the order of the workers; from 64 rows on, in
+ * chunks that the means share.
  *
  * <p>Requirement: n ≥ f + 1. Ties: the lowest worker id. Non-finite values: a row that has one is
  * passed on itself, has no part in the others and spends one of the f; with g of them, the means
@@ -37,6 +39,9 @@ import java.util.stream.IntStream;
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant
 public final class Nnm extends MixingStep {
+
+  /** Fewer find their neighbours faster than another thread wakes. */
+  private static final int ROWS_PER_THREAD = 50;
 
   private final Requirement requirement = Requirement.of(Nnm.class);
   private final int declaredF;
@@ -78,10 +83,17 @@ public final class Nnm extends MixingStep {
     int finite = (int) IntStream.range(0, rows.length).filter(distances::isFinite).count();
     int f = Math.max(0, declaredF - (rows.length - finite));
     requirement.checkStep(finite, f);
-    return IntStream.range(0, rows.length)
-        .mapToObj(
-            i -> distances.isFinite(i) ? nearest(rows, i, finite - f) : new float[][] {rows[i]})
-        .toArray(float[][][]::new);
+    float[][][] groups = new float[rows.length][][];
+    ColumnBlocks.forEach(
+        rows.length,
+        ROWS_PER_THREAD,
+        (from, to, block) -> {
+          for (int i = from; i < to; i++) {
+            groups[i] =
+                distances.isFinite(i) ? nearest(rows, i, finite - f) : new float[][] {rows[i]};
+          }
+        });
+    return groups;
   }
 
   @Override

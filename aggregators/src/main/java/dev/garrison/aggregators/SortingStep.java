@@ -80,7 +80,7 @@ final class SortingStep {
     if (finite) {
       mixtures.combineFinite(rows, groups, f, out);
     } else {
-      mixtures.combine(groups, f, out);
+      mixtures.combine(rows, groups, f, out);
     }
   }
 }

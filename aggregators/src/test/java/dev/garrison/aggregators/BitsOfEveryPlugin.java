@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.ArgDescription;
@@ -60,12 +61,13 @@ final class BitsOfEveryPlugin {
       }
     }
     hashes.put("nnm+trimmed-mean of many rows", ofManyRows());
+    hashes.put("distances of many rows", ofManyDistances());
     return hashes;
   }
 
-  /** From 40 rows on, machines with wide vectors measure and mix in other loops. */
+  /** Many rows are measured and mixed in other loops. */
   private static String ofManyRows() {
-    Cohort many = new Cohort(61, 20);
+    Cohort many = new Cohort(67, 20);
     float[] out =
         new Pipeline(List.of(new Nnm(many)), new TrimmedMean(many, Weights.equal()))
             .aggregate(Rows.random(1, many.n(), D));
@@ -161,5 +163,19 @@ final class BitsOfEveryPlugin {
     for (long word : row.silent()) {
       hasher.putLong(word);
     }
+  }
+
+  /** Every other row is far from the origin, and so relatively close to its like. */
+  private static String ofManyDistances() {
+    int n = 34;
+    float[][] rows = Rows.random(2, n, 2048 + 600);
+    for (int i = 0; i < n; i += 2) {
+      rows[i][7] = 10f * i;
+    }
+    PairwiseDistances distances = new PairwiseDistances();
+    distances.compute(rows);
+    double[] all = new double[n * n];
+    Arrays.setAll(all, k -> distances.squared(k / n, k % n));
+    return Integer.toHexString(Arrays.hashCode(all));
   }
 }

@@ -58,7 +58,8 @@ class SameBitsTest {
     "-Dgarrison.kernels=scalar, scalar",
     "-XX:TieredStopAtLevel=1, scalar",
     "-XX:MaxVectorSize=16, vector-128",
-    "-XX:MaxVectorSize=32, vector-(128|256)"
+    "-XX:MaxVectorSize=32, vector-(128|256)",
+    "-XX:-UseFMA, vector-.*"
   })
   @QuickCases({2, 3})
   void withAnyKernels(String option, String kernels) throws IOException, InterruptedException {

@@ -1,6 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
-import static dev.garrison.aggregators.kernels.PanelKernels.ROWS;
+import static dev.garrison.aggregators.kernels.DistanceKernels.ROWS;
 
 /**
  * One segment of all rows, copied into panels so that their distances wait for no memory. Takes 8
@@ -8,11 +8,19 @@ import static dev.garrison.aggregators.kernels.PanelKernels.ROWS;
  */
 final class DistancePanels {
   /** Panels that stay in the second-level cache while all others pass by. */
-  private static final int TILE = 12;
+  private static final int TILE = 8;
 
-  private final PanelKernels kernels;
+  private final DistanceKernels kernels;
   private final float[][] panels;
-  private final float[] scratch = new float[PanelKernels.SCRATCH];
+  private final double[] norms;
+  private final float[][] products;
+  private final float[][] direct;
+
+  /**
+   * Whether the last two panels had no use for products. It decides what is tried first, and no
+   * bit.
+   */
+  private boolean close;
 
   /** Receives the squared distances of a segment. */
   @FunctionalInterface
@@ -22,9 +30,12 @@ final class DistancePanels {
   }
 
   /** Creates panels for at most n rows. */
-  DistancePanels(PanelKernels kernels, int n) {
+  DistancePanels(DistanceKernels kernels, int n) {
     this.kernels = kernels;
-    this.panels = new float[ColumnBlocks.count(n, ROWS)][PanelKernels.SIZE];
+    this.panels = new float[ColumnBlocks.count(n, ROWS)][ROWS * Segments.LENGTH];
+    this.norms = new double[panels.length * ROWS];
+    this.products = new float[panels.length][ROWS * ROWS * FusedSums.LANES];
+    this.direct = new float[panels.length][ROWS * ROWS * FusedSums.LANES];
   }
 
   boolean fits(int n) {
@@ -32,40 +43,79 @@ final class DistancePanels {
   }
 
   /**
-   * Measures all pairs over one segment.
+   * Measures all pairs over one segment, with the bits of {@link ProductDistances#measure}.
    *
    * @param length a multiple of {@link Kernels#LANES}
    * @return whether all distances are finite
    */
   boolean measure(float[][] rows, int from, int length, Pairs pairs) {
     int count = ColumnBlocks.count(rows.length, ROWS);
-    for (int i = 0; i < count * ROWS; i++) {
-      // The last row fills its panel up
-      kernels.pack(rows[Math.min(i, rows.length - 1)], from, length, panels[i / ROWS], i % ROWS);
-    }
     boolean finite = true;
     for (int first = 0; first < count; first += TILE) {
       int end = Math.min(count, first + TILE);
+      for (int a = first; a < end; a++) {
+        pack(rows, from, length, a);
+        finite &= report(a, a, false, rows.length, length, pairs);
+      }
       for (int a = 0; a < end; a++) {
-        for (int b = Math.max(a, first); b < end; b++) {
-          kernels.squaredDistances(panels[a], panels[b], length, scratch);
-          finite &= report(a * ROWS, b * ROWS, rows.length, pairs);
+        boolean directly = close;
+        int next = Math.max(a + 1, first);
+        sum(directly, a, next, end, length);
+        for (int b = next; b < end; b++) {
+          finite &= report(a, b, directly, rows.length, length, pairs);
         }
       }
     }
     return finite;
   }
 
-  private boolean report(int firstI, int firstJ, int n, Pairs pairs) {
+  /** Fills a panel, and multiplies it by itself. */
+  private void pack(float[][] rows, int from, int length, int a) {
+    for (int i = 0; i < ROWS; i++) {
+      // The last row fills its panel up
+      kernels.pack(rows[Math.min(a * ROWS + i, rows.length - 1)], from, length, panels[a], i);
+    }
+    sum(false, a, a, a + 1, length);
+    for (int i = 0; i < ROWS; i++) {
+      norms[a * ROWS + i] = result(products[a], i, i);
+    }
+  }
+
+  private void sum(boolean directly, int a, int first, int end, int length) {
+    kernels.sum(directly, panels[a], panels, first, end, length, directly ? direct : products);
+  }
+
+  /** One kind of sums is there for these two panels. The other is computed if a pair needs it. */
+  private boolean report(int a, int b, boolean directly, int n, int length, Pairs pairs) {
+    boolean both = false;
     boolean finite = true;
-    int end = Math.min(n, firstJ + ROWS);
-    for (int i = firstI; i < firstI + ROWS; i++) {
-      for (int j = Math.max(firstJ, i + 1); j < end; j++) {
-        float squared = PanelKernels.distance(scratch, i - firstI, j - firstJ);
+    close = true;
+    int end = Math.min(ROWS, n - b * ROWS);
+    for (int i = 0; i < ROWS; i++) {
+      for (int j = a == b ? i + 1 : 0; j < end; j++) {
+        double size = norms[a * ROWS + i] + norms[b * ROWS + j];
+        float squared = directly ? result(direct[b], i, j) : byProduct(size, b, i, j);
+        if (directly ? !ProductDistances.isFinal(size, squared) : Float.isNaN(squared)) {
+          if (!both) {
+            sum(!directly, a, b, b + 1, length);
+            both = true;
+          }
+          squared = byProduct(size, b, i, j);
+          squared = Float.isNaN(squared) ? result(direct[b], i, j) : squared;
+        }
+        close = close && ProductDistances.isFinal(size, squared);
         finite &= squared < Float.POSITIVE_INFINITY;
-        pairs.accept(i, j, squared);
+        pairs.accept(a * ROWS + i, b * ROWS + j, squared);
       }
     }
     return finite;
+  }
+
+  private float byProduct(double size, int b, int i, int j) {
+    return ProductDistances.squared(size, result(products[b], i, j));
+  }
+
+  private static float result(float[] sums, int i, int j) {
+    return FusedSums.fold(sums, (i * ROWS + j) * FusedSums.LANES);
   }
 }

@@ -8,13 +8,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Means of many groups of the same rows, with the bits of {@link RowMeans}. A tile holds a few
- * columns of all rows side by side, and a sum stays in registers. Many large groups go through a
- * {@link MemberMatrix}, others through a {@link SumPlan}. Any thread.
+ * Means of many groups of the same rows, by a {@link SumPlan}. A tile holds a few columns of all
+ * rows side by side, and a sum stays in registers. The bits are those of {@link RowMeans}, except
+ * that many rows are summed in {@link Chunks}, in each whole part of the columns where the mean is
+ * finite. Any thread.
  */
 public final class MixingTiles {
   /** Maximum number of columns at a time. */
   static final int PART = 512;
+
+  /** Tiles of many rows are large, and only a few fit into the second-level cache. */
+  private static final int CHUNKED_TILES = 2;
 
   private final ConcurrentLinkedQueue<float[][]> idle = new ConcurrentLinkedQueue<>();
 
@@ -38,7 +42,7 @@ public final class MixingTiles {
   final class Mixing {
     private final float[][][] groups;
     private final boolean equallyLarge;
-    private final Optional<MemberMatrix> matrix;
+    private final boolean chunked;
     private final Supplier<Optional<SumPlan>> plan;
 
     /**
@@ -47,14 +51,18 @@ public final class MixingTiles {
     Mixing(float[][] order, float[][][] groups) {
       this.groups = groups;
       this.equallyLarge = Arrays.stream(groups).allMatch(group -> group.length == groups[0].length);
-      this.matrix = groups[0][0].length >= PART ? MemberMatrix.of(order, groups) : Optional.empty();
-      this.plan = Suppliers.memoize(() -> SumPlan.of(groups));
+      Optional<int[][]> chunks = Chunks.of(order, groups);
+      this.chunked = chunks.isPresent();
+      this.plan =
+          Suppliers.memoize(
+              () ->
+                  chunks.map(members -> new SumPlan(order, members)).or(() -> SumPlan.of(groups)));
     }
 
     /** Mixes at most {@link #PART} columns, in the calling thread. */
     void means(int from, int length, float[][] out, int at) {
       // The JIT makes vectors of plain loops with equal offsets, which beat scalar tiles
-      boolean plain = at == from && Vectors.kernels() instanceof ScalarKernels;
+      boolean plain = !chunked && at == from && Vectors.kernels() instanceof ScalarKernels;
       boolean tiled = length == PART && !plain && inTiles(from, out, at);
       for (int g = 0; g < groups.length; g++) {
         if (!tiled || !Vectors.allFinite(out[g], at, at + length)) {
@@ -65,10 +73,6 @@ public final class MixingTiles {
 
     /** Returns false if the groups overlap too little; nothing is written then. */
     private boolean inTiles(int from, float[][] out, int at) {
-      if (matrix.isPresent() && matrix.get().isFast(from)) {
-        matrix.get().means(from, out, at);
-        return true;
-      }
       plan.get().ifPresent(sums -> follow(sums, from, out, at));
       return plan.get().isPresent();
     }
@@ -81,7 +85,7 @@ public final class MixingTiles {
      * @return false if the groups are not fit for that, or the sorter returns false
      */
     boolean sort(int from, int[] wires, Predicate<ColumnSorter.Sums> sorter) {
-      if (!equallyLarge || matrix.isPresent() || plan.get().isEmpty()) {
+      if (!equallyLarge || plan.get().isEmpty()) {
         return false;
       }
       float[][] tiles = take(plan.get().get());
@@ -95,14 +99,23 @@ public final class MixingTiles {
       float[][] taken = idle.poll();
       return taken != null && taken[0].length >= sums.size()
           ? taken
-          : new float[PART / Vectors.kernels().tiles().columns()][sums.size()];
+          : new float[chunked ? CHUNKED_TILES : PART / Vectors.kernels().tiles().columns()]
+              [sums.size()];
     }
 
     private void follow(SumPlan sums, int from, float[][] out, int at) {
+      float[][] tiles = take(sums);
+      int width = tiles.length * Vectors.kernels().tiles().columns();
+      for (int k = 0; k < PART; k += width) {
+        follow(sums, tiles, from + k, out, at + k);
+      }
+      idle.offer(tiles);
+    }
+
+    private void follow(SumPlan sums, float[][] tiles, int from, float[][] out, int at) {
       TileKernels kernels = Vectors.kernels().tiles();
       int columns = kernels.columns();
       float[][] rows = sums.rows();
-      float[][] tiles = take(sums);
       for (int i = 0; i < rows.length; i++) {
         for (int t = 0; t < tiles.length; t++) {
           System.arraycopy(rows[i], from + t * columns, tiles[t], i * columns, columns);
@@ -116,7 +129,6 @@ public final class MixingTiles {
           kernels.divide(tiles[t], sums.result(g), groups[g].length, out[g], at + t * columns);
         }
       }
-      idle.offer(tiles);
     }
   }
 

@@ -3,15 +3,14 @@ package dev.garrison.aggregators.kernels;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * All pairwise squared distances of n rows of length d, and which rows are finite, in one pass.
  *
  * <p>Formula: D_ij² = Σ_c (x_ic − x_jc)², float within segments of {@value Segments#LENGTH}
  * columns, double beyond, in the order of the columns; all in double for finite rows so far apart
- * that a segment overflows. Distances of a row that is not finite mean nothing.
+ * that a segment overflows. Many rows have {@link ProductDistances}, which cost a third. Distances
+ * of a row that is not finite mean nothing.
  *
  * <p>Rows are not modified. One call of {@link #compute} at a time, itself parallel over blocks of
  * columns; tables are reused from call to call. Cost: 3·d·n(n−1)/2 operations, one reading of n·d
@@ -20,12 +19,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * EqualRows} count once.
  */
 public final class PairwiseDistances {
-  /** Rows whose segments stay in the second-level cache while all others pass by; even. */
-  private static final int TILE = 48;
-
-  /** Shared, since each node of a graph has a rule of its own and only a few run at a time. */
-  private static final Queue<DistancePanels> IDLE = new ConcurrentLinkedQueue<>();
-
   private static final ColumnBlocks.Body NOTHING = (from, to, block) -> {};
 
   /** The rows as they were given. */
@@ -37,6 +30,7 @@ public final class PairwiseDistances {
   /** For each row, its number among those. */
   private int[] index = {};
 
+  private boolean byProducts;
   private int columns;
   private int n;
   private int pairs;
@@ -97,6 +91,8 @@ public final class PairwiseDistances {
     distinct = arrays.toArray(float[][]::new);
     index = Arrays.stream(rows).mapToInt(arrays::indexOf).toArray();
     n = distinct.length;
+    // Copies count, so that bits do not depend on which rows share an array
+    byProducts = rows.length >= ProductDistances.MINIMUM_ROWS;
     occasion = null;
     pairs = n * (n - 1) / 2;
     int d = rows[0].length;
@@ -107,7 +103,10 @@ public final class PairwiseDistances {
       squared = new double[n * n];
     }
     Arrays.fill(finite, true);
-    if (known.isPresent() && known.get().columns == columns && complete(known.get(), d)) {
+    if (known.isPresent()
+        && known.get().columns == columns
+        && known.get().byProducts == byProducts
+        && complete(known.get(), d)) {
       return;
     }
     if (partial.length < blocks * pairs) {
@@ -222,87 +221,15 @@ public final class PairwiseDistances {
   }
 
   private void block(float[][] rows, int from, int to, int at) {
-    float[] scratch = Segments.scratch();
-    Optional<DistancePanels> panels = takePanels();
+    DistancePanels.Pairs sums = (i, j, distance) -> partial[at + pair(i, j)] += distance;
     for (int start = from, length; start < to; start += length) {
       length = Segments.length(start, to);
-      boolean allFinite;
-      if (length < Kernels.LANES) {
-        allFinite = Double.isFinite(shortSegment(rows, start, length, at, scratch));
-      } else if (panels.isPresent()) {
-        allFinite = panels.get().measure(rows, start, length, (i, j, x) -> add(at + pair(i, j), x));
-      } else {
-        allFinite = Double.isFinite(segment(rows, start, length, at, scratch));
-      }
+      boolean allFinite = SegmentDistances.all(rows, byProducts, start, length, sums);
       // Finite distances prove every row finite; only otherwise is it worth asking which is not
       if (n == 1 || !allFinite) {
         noteNonFinite(rows, start, start + length);
       }
     }
-    panels.ifPresent(IDLE::offer);
-  }
-
-  /** Empty where panels gain nothing. */
-  private Optional<DistancePanels> takePanels() {
-    Optional<PanelKernels> kernels = PanelKernels.forRows(n);
-    if (kernels.isEmpty()) {
-      return Optional.empty();
-    }
-    DistancePanels taken = IDLE.poll();
-    return Optional.of(
-        taken != null && taken.fits(n) ? taken : new DistancePanels(kernels.get(), n));
-  }
-
-  /** Adds a segment's distances to the block's; returns their sum. */
-  private double segment(float[][] rows, int from, int length, int at, float[] scratch) {
-    double sum = 0;
-    for (int first = 0; first < n; first += TILE) {
-      sum += tile(rows, first, from, length, at, scratch);
-    }
-    return sum;
-  }
-
-  /**
-   * The same for the pairs whose later row is in the tile that begins at {@code first}. Two rows by
-   * two rows.
-   */
-  private double tile(float[][] rows, int first, int from, int length, int at, float[] scratch) {
-    int end = Math.min(n, first + TILE);
-    Kernels kernels = Vectors.kernelsFor((long) length * (end - first) * end / 2);
-    double sum = 0;
-    for (int i = 0; i + 1 < end; i += 2) {
-      float[] a = rows[i];
-      float[] b = rows[i + 1];
-      if (i >= first) {
-        sum += add(at + pair(i, i + 1), kernels.squaredDistance(a, from, b, from, length, scratch));
-      }
-      int j = Math.max(first, i + 2);
-      for (; j + 1 < end; j += 2) {
-        kernels.squaredDistances(a, b, rows[j], rows[j + 1], from, length, scratch);
-        sum += add(at + pair(i, j), scratch[0]);
-        sum += add(at + pair(i, j + 1), scratch[1]);
-        sum += add(at + pair(i + 1, j), scratch[2]);
-        sum += add(at + pair(i + 1, j + 1), scratch[3]);
-      }
-      if (j < end) {
-        float[] last = rows[j];
-        sum += add(at + pair(i, j), kernels.squaredDistance(a, from, last, from, length, scratch));
-        sum +=
-            add(at + pair(i + 1, j), kernels.squaredDistance(b, from, last, from, length, scratch));
-      }
-    }
-    return sum;
-  }
-
-  private double shortSegment(float[][] rows, int from, int length, int at, float[] scratch) {
-    double sum = 0;
-    for (int i = 0; i < n; i++) {
-      for (int j = i + 1; j < n; j++) {
-        sum +=
-            add(at + pair(i, j), Segments.squaredDistance(rows[i], rows[j], from, length, scratch));
-      }
-    }
-    return sum;
   }
 
   private void noteNonFinite(float[][] rows, int from, int to) {
@@ -311,11 +238,6 @@ public final class PairwiseDistances {
         finite[i] = false;
       }
     }
-  }
-
-  private double add(int at, float distance) {
-    partial[at] += distance;
-    return distance;
   }
 
   private void addUp(int blocks) {
@@ -380,7 +302,7 @@ public final class PairwiseDistances {
     double sum = 0;
     for (int start = from, length; start < to; start += length) {
       length = Segments.length(start, to);
-      sum += Segments.squaredDistance(a, b, start, length, scratch);
+      sum += SegmentDistances.one(a, b, byProducts, start, length, scratch);
     }
     return sum;
   }

@@ -47,13 +47,18 @@ public final class RowMixtures {
    * @param f how many of the means may be Byzantine
    */
   public void combine(float[][][] groups, int f, float[] out) {
-    combine(new float[0][], groups, false, f, out);
+    combine(new float[0][], groups, f, out);
+  }
+
+  /** The same with the bits of {@link MixingTiles#means} for this order. */
+  public void combine(float[][] order, float[][][] groups, int f, float[] out) {
+    combine(order, groups, false, f, out);
   }
 
   /**
-   * As {@link #combine}, to the same bits, for rows that are known to be finite. If one group comes
-   * so often that the others fit into the sorter's margin, its mean is every value that the sorter
-   * looks at. The other means are then not computed.
+   * As {@link #combine(float[][], float[][][], int, float[])}, to the same bits, for rows that are
+   * known to be finite. If one group comes so often that the others fit into the sorter's margin,
+   * its mean is every value that the sorter looks at. The other means are then not computed.
    *
    * @param order as for {@link MixingTiles#means}
    */

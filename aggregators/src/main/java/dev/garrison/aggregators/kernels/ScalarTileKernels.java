@@ -17,6 +17,11 @@ final class ScalarTileKernels implements TileKernels {
   }
 
   @Override
+  public Optional<DistanceKernels> distances() {
+    return Optional.empty();
+  }
+
+  @Override
   public int columns() {
     return COLUMNS;
   }

@@ -12,13 +12,16 @@ import java.util.stream.IntStream;
 /**
  * The sums of overlapping groups of rows, as additions within one tile. Each row and each partial
  * sum has a place in the tile. Every group is summed in its own order, and groups that begin alike
- * share that part. Immutable.
+ * share that part; or else they share {@link Chunks}. Immutable.
  */
 final class SumPlan {
   /**
    * Terms that all groups add before any goes on, so that their rows stay in the first-level cache.
    */
   private static final int ROUND = 48;
+
+  /** The same for the sums of {@link Chunks}. */
+  private static final int CHUNKS = 17;
 
   /** A shorter common beginning costs more to store than to add again. */
   private static final int WORTH_SHARING = 4;
@@ -47,6 +50,58 @@ final class SumPlan {
     this.size = rows.length * kernels.columns();
     branch(IntStream.range(0, groups.length).boxed().toList(), 0, 0, -1);
     sums.sort(Comparator.comparingInt(Sum::round));
+  }
+
+  /**
+   * @param members as {@link Chunks#of} gives them for these rows
+   */
+  SumPlan(float[][] rows, int[][] members) {
+    this.rows = rows;
+    this.groups = members;
+    this.results =
+        IntStream.range(0, members.length)
+            .map(g -> (rows.length + g) * kernels.columns())
+            .toArray();
+    boolean[] begun = new boolean[members.length];
+    for (int first = 0; first < members[0].length; first += CHUNKS) {
+      addChunks(first, Math.min(CHUNKS, members[0].length - first), begun);
+    }
+  }
+
+  /**
+   * Adds some chunks to all groups. The next ones' sums take the same places, which are in cache.
+   */
+  private void addChunks(int first, int count, boolean[] begun) {
+    int free = (rows.length + groups.length) * kernels.columns();
+    int[][] places = new int[count][1 << Chunks.ROWS];
+    for (int g = 0; g < groups.length; g++) {
+      int[] terms = new int[count + 1];
+      terms[0] = results[g];
+      int used = begun[g] ? 1 : 0;
+      for (int c = 0; c < count; c++) {
+        int members = groups[g][first + c];
+        if (members != 0) {
+          if (places[c][members] == 0) {
+            sums.add(new Sum(first, placesOf(first + c, members), free));
+            places[c][members] = free;
+            free += kernels.columns();
+          }
+          terms[used++] = places[c][members];
+        }
+      }
+      if (used > 0) {
+        sums.add(new Sum(first, Arrays.copyOf(terms, used), results[g]));
+        begun[g] = true;
+      }
+    }
+    size = Math.max(size, free);
+  }
+
+  private int[] placesOf(int chunk, int members) {
+    return IntStream.range(0, Chunks.ROWS)
+        .filter(i -> (members >> i & 1) != 0)
+        .map(i -> (chunk * Chunks.ROWS + i) * kernels.columns())
+        .toArray();
   }
 
   /** Returns empty if the groups overlap too little. */

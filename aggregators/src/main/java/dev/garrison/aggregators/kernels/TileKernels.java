@@ -13,6 +13,9 @@ interface TileKernels {
   /** Empty where the machine has too few registers for them. */
   Optional<PanelKernels> panels();
 
+  /** Empty without vectors or fused multiply-adds. */
+  Optional<DistanceKernels> distances();
+
   /** Columns of a tile. No result depends on it. */
   int columns();
 

@@ -1,8 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
-import com.google.common.base.Suppliers;
 import java.util.Optional;
-import java.util.function.Supplier;
 import jdk.incubator.vector.DoubleVector;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
@@ -20,12 +18,19 @@ final class VectorTileKernels implements TileKernels {
   private static final int WIDTH = FLOATS.length();
   private static final int WIDE_WIDTH = DOUBLES.length();
 
-  private final Supplier<Optional<PanelKernels>> panels =
-      Suppliers.memoize(VectorPanelKernels::forThisMachine);
-
   @Override
   public Optional<PanelKernels> panels() {
-    return panels.get();
+    if (FLOATS.vectorBitSize() == 512) {
+      return Optional.of(new WidePanelKernels());
+    }
+    return FLOATS.vectorBitSize() == 256 && FusedSums.IN_HARDWARE
+        ? Optional.of(new NarrowPanelKernels())
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<DistanceKernels> distances() {
+    return FusedSums.IN_HARDWARE ? Optional.of(new VectorDistanceKernels()) : Optional.empty();
   }
 
   @Override

@@ -181,12 +181,10 @@ class PairwiseDistancesTest {
     assertEquals(odd == 1, fresh.squared(0, 4) == reusing.squared(0, 4));
   }
 
-  /**
-   * With vectors of 256 bits or more, this many rows are measured in panels, and two rows are not.
-   */
+  /** Many rows are measured by inner products, and two rows are not. */
   @ParameterizedTest
-  @ValueSource(ints = {103, 40, 41, 42, 49})
-  void manyRowsGiveTheBitsOfTwo(int n) {
+  @ValueSource(ints = {103, 31, 40, 41, 42, 49})
+  void manyRowsGiveTheDistancesOfTwo(int n) {
     float[][] rows = rows(n, n, 4096 + 2048 + 96 + 5);
     rows[5][4200] = Float.NaN;
     rows[n - 1][17] = n % 2 == 0 ? Float.NEGATIVE_INFINITY : 1e30f;
@@ -199,6 +197,10 @@ class PairwiseDistancesTest {
         if (two.isFinite(0) && two.isFinite(1)) {
           // Distances that overflow a float are summed in blocks that depend on their number
           double tolerance = two.squared(0, 1) > Float.MAX_VALUE ? 1e47 : 0;
+          if (tolerance == 0 && n >= ProductDistances.MINIMUM_ROWS) {
+            // A few roundings of a float on either side
+            tolerance = 0x1p-21 * two.squared(0, 1);
+          }
           assertEquals(two.squared(0, 1), distances.squared(j, i), tolerance, "seed " + n);
         }
       }

@@ -10,13 +10,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only machines with vectors of 256 bits or more use the matrix; on others these test the plan. */
-class MemberMatrixTest {
+class ChunkedSumsTest {
   private static final int D = ColumnBlocks.COLUMNS + 2 * PART + 7;
   private static final int SEED = 20261226;
 
-  /** Groups that are enough at every width. */
   private static final int MANY = 128;
 
   private final SplittableRandom random = new SplittableRandom(SEED);
@@ -40,7 +39,26 @@ class MemberMatrixTest {
     return groups;
   }
 
+  private static float[] meanInChunks(float[][] rows, float[][] group, int from) {
+    float[] means = new float[PART];
+    for (int c = 0; c < PART; c++) {
+      float sum = -0f;
+      for (int first = 0, found = 0; first < rows.length; first += Chunks.ROWS) {
+        float chunk = -0f;
+        for (int i = first; i < Math.min(rows.length, first + Chunks.ROWS); i++) {
+          if (found < group.length && rows[i] == group[found]) {
+            chunk += group[found++][from + c];
+          }
+        }
+        sum += chunk;
+      }
+      means[c] = sum / group.length;
+    }
+    return means;
+  }
+
   private static void assertMeans(float[][] rows, float[][][] groups) {
+    boolean chunked = Chunks.of(rows, groups).isPresent();
     float[][] mixed = new float[groups.length][D];
     new MixingTiles().means(rows, groups, mixed);
     float[][] shifted = new float[groups.length][PART];
@@ -48,29 +66,31 @@ class MemberMatrixTest {
     for (int g = 0; g < groups.length; g++) {
       float[] expected = new float[D];
       RowMeans.mean(groups[g], expected);
+      for (int from = 0; chunked && from + PART <= D; from += PART) {
+        float[] part = meanInChunks(rows, groups[g], from);
+        if (Vectors.allFinite(part)) {
+          System.arraycopy(part, 0, expected, from, PART);
+        }
+      }
       assertArrayEquals(expected, mixed[g], "seed " + SEED + ", group " + g);
       assertArrayEquals(Arrays.copyOfRange(expected, PART, 2 * PART), shifted[g]);
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"40, 40", "50, 129", "192, 130", "193, 131", "400, 128"})
+  @CsvSource({"40, 40", "63, 129", "64, 1", "192, 130", "193, 131", "400, 128"})
   void givesTheBitsOfEachMeanByItself(int n, int count) {
     float[][] rows = rows(n);
     rows[n - 3] = rows[2];
     rows[7] = rows[2];
     float[][][] groups = groups(rows, count, 0.8);
-    boolean narrow =
-        Vectors.implementation().equals("vector-256") && KernelChoice.fusesMultiplyAdd();
-    assertEquals(
-        Vectors.implementation().equals("vector-512") || (narrow && count >= MANY),
-        MemberMatrix.of(rows, groups).isPresent());
+    assertEquals(n >= 64, Chunks.of(rows, groups).isPresent());
     assertMeans(rows, groups);
   }
 
   @Test
   void keepsTheSignOfZeroBesideRowsOfOtherGroups() {
-    float[][] rows = rows(50);
+    float[][] rows = rows(70);
     for (int i = 1; i < rows.length; i++) {
       rows[i][PART + 511] = -0f;
     }
@@ -80,7 +100,7 @@ class MemberMatrixTest {
 
   @Test
   void overflowsAndNonFiniteValuesStayInTheirGroups() {
-    float[][] rows = rows(50);
+    float[][] rows = rows(70);
     rows[3][5] = Float.NaN;
     rows[4][PART + 5] = Float.POSITIVE_INFINITY;
     rows[5][2 * PART] = Float.MAX_VALUE;
@@ -89,34 +109,21 @@ class MemberMatrixTest {
   }
 
   @Test
-  void refusesSmallGroupsAndGroupsInAnotherOrder() {
+  void takesSmallGroupsButNoGroupsInAnotherOrder() {
     float[][] rows = rows(100);
-    assertTrue(MemberMatrix.of(rows, groups(rows, MANY, 0.2)).isEmpty());
+    assertMeans(rows, groups(rows, MANY, 0.2));
     float[][][] groups = groups(rows, MANY, 0.8);
     groups[9] = new float[][] {rows[0], rows[2], rows[1]};
-    assertTrue(MemberMatrix.of(rows, groups).isEmpty());
+    assertTrue(Chunks.of(rows, groups).isEmpty());
     assertMeans(rows, groups);
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "1e-45, false",
-    "-1e-40, false",
-    "0x1.fffffep-101, false",
-    "0x1p-100, true",
-    "-0, true",
-    "0, true"
-  })
-  void leavesColumnsWithTinyValuesToThePlan(float value, boolean fast) {
-    float[][] rows = rows(50);
+  @ValueSource(floats = {Float.MIN_VALUE, -1e-40f, -0f})
+  void tinyValuesAreSummedAlike(float value) {
+    float[][] rows = rows(70);
     rows[9][2 * PART - 1] = value;
     float[][][] groups = groups(rows, MANY, 0.7);
-    MemberMatrix.of(rows, groups)
-        .ifPresent(
-            matrix -> {
-              assertEquals(fast, matrix.isFast(PART));
-              assertTrue(matrix.isFast(2 * PART));
-            });
     assertMeans(rows, groups);
   }
 }
