@@ -20,17 +20,24 @@ import org.tensorflow.proto.ConfigProto;
  */
 public final class RemoteSession implements AutoCloseable {
   private final ModelGraph graph;
-  private final DataShape data;
-  private final Session session;
+  private final GradientSessions sessions;
 
-  RemoteSession(ModelGraph graph, DataShape data, String target, ConfigProto config) {
+  RemoteSession(
+      ModelGraph graph, DataShape data, boolean tuned, String target, ConfigProto config) {
     this.graph = graph;
-    this.data = data;
-    try {
-      this.session = open(graph.graph(), target, config.toByteArray());
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this version of TensorFlow Java has other internals", e);
-    }
+    this.sessions =
+        new GradientSessions(
+            graph,
+            data,
+            tuned,
+            own -> {
+              try {
+                return open(own, target, config.toByteArray());
+              } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(
+                    "this version of TensorFlow Java has other internals", e);
+              }
+            });
   }
 
   /** TensorFlow Java has no public way to give a session a target. */
@@ -56,12 +63,11 @@ public final class RemoteSession implements AutoCloseable {
 
   /** As {@link Replica#lane}. Its gradients throw if the server fails. */
   public GradientComputer lane(int batchSize) {
-    return new GradientComputer(
-        graph, new GraphGradients(graph, session, new BatchTensors(data, batchSize)));
+    return new GradientComputer(graph, sessions.gradients(batchSize));
   }
 
   @Override
   public void close() {
-    session.close();
+    sessions.close();
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.experiments.internal.tuning.TunedGraph;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
@@ -12,11 +13,12 @@ import java.util.OptionalDouble;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.Tensor;
+import org.tensorflow.proto.ConfigProto;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
 /**
- * A model ready to compute: one TensorFlow graph and one session per process, shared by all logical
+ * A model ready to compute: TensorFlow graphs and sessions of one process, shared by all logical
  * workers there and the evaluation. Any thread; every method works in the thread that calls it.
  * Closed when its lanes are closed and no evaluation runs.
  */
@@ -30,6 +32,8 @@ public final class Replica implements AutoCloseable, LaneSource {
   private final ModelGraph graph;
 
   private final Session session;
+  private final boolean tuned;
+  private final GradientSessions sessions;
   private final ReplicaOptions options;
 
   /**
@@ -40,6 +44,11 @@ public final class Replica implements AutoCloseable, LaneSource {
    * @param options how it is computed
    */
   public Replica(Model model, DataShape data, ReplicaOptions options) {
+    this(model, data, options, OneDnn.byDefault());
+  }
+
+  /** As the other constructor, with a choice of the gradients' kernels. */
+  public Replica(Model model, DataShape data, ReplicaOptions options, OneDnn oneDnn) {
     if (!model.fits(data)) {
       throw new IllegalArgumentException(
           "model: %s does not fit %s".formatted(model.getClass().getSimpleName(), data));
@@ -49,10 +58,10 @@ public final class Replica implements AutoCloseable, LaneSource {
     this.options = options;
     graph =
         model instanceof Graphless ? null : new ModelGraph(model, data, options.l1(), options.l2());
-    session =
-        graph == null
-            ? null
-            : new Session(graph.graph(), InOrderExecutor.config(graph.graph(), options));
+ConfigProto config = graph == null ? null : InOrderExecutor.config(graph.graph(), options);
+session = graph == null ? null : new Session(graph.graph(), config);
+tuned = oneDnn == OneDnn.ALWAYS && !options.gpu() && TunedGraph.isAvailable();
+sessions = new GradientSessions(graph, data, tuned, own -> new Session(own, config));
     dimension = model.weights(data).stream().mapToInt(Weight::size).sum();
     stateSize = model.state(data).stream().mapToInt(Weight::size).sum();
   }
@@ -139,7 +148,7 @@ public final class Replica implements AutoCloseable, LaneSource {
         graph(),
         model instanceof JvmModel
             ? new SoftmaxGradients(data, batchSize, options)
-            : new GraphGradients(graph, session, new BatchTensors(data, batchSize)));
+            : sessions.gradients(batchSize));
   }
 
   /**
@@ -155,6 +164,7 @@ public final class Replica implements AutoCloseable, LaneSource {
     return new RemoteSession(
         graph(),
         data,
+        tuned,
         "grpc://" + server,
         options.sessionConfig().toBuilder()
             .clearInterOpParallelismThreads()
@@ -262,7 +272,8 @@ public final class Replica implements AutoCloseable, LaneSource {
   @Override
   public void close() {
     if (graph != null) {
-      session.close();
+sessions.close();
+session.close();
       graph.close();
     }
   }

@@ -1,0 +1,98 @@
+package dev.garrison.experiments.internal.tuning;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.graph.Traverser;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.tensorflow.Graph;
+import org.tensorflow.GraphOperation;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.proto.AttrValue;
+import org.tensorflow.proto.GraphDef;
+import org.tensorflow.proto.NodeDef;
+
+/**
+ * Rewrites a graph for one batch size. Shapes become constants, so TensorFlow folds what depends on
+ * them; wide convolutions become {@link Winograd}'s; and oneDNN computes. Nodes keep their names.
+ * Nothing is timed, so the result is the same on every machine. Any thread.
+ */
+public final class TunedGraph {
+  private TunedGraph() {}
+
+  /** Whether this platform's TensorFlow has the kernels. */
+  public static boolean isAvailable() {
+    return System.getProperty("os.name").equals("Linux")
+        && System.getProperty("os.arch").equals("amd64");
+  }
+
+  /**
+   * Returns the rewritten graph.
+   *
+   * @param kept the nodes that are fed or fetched
+   * @param lengths the first dimension of placeholders, by name
+   * @param scratch an empty graph, in which shapes are inferred
+   */
+  public static GraphDef of(
+      GraphDef graph, Collection<String> kept, Map<String, Long> lengths, Graph scratch) {
+    GraphDef sized = withLengths(pruned(graph, kept), lengths);
+    scratch.importGraphDef(sized);
+    Ops tf = Ops.create(scratch).withSubScope("tuned");
+    Map<String, Operand<?>> replacements = new HashMap<>();
+    for (NodeDef node : sized.getNodeList()) {
+      replacement(tf, node, scratch).ifPresent(value -> replacements.put(node.getName(), value));
+    }
+    GraphDef.Builder tuned = scratch.toGraphDef().toBuilder();
+    for (NodeDef.Builder node : tuned.getNodeBuilderList()) {
+      Operand<?> value = replacements.get(node.getName());
+      if (value != null) {
+        node.setOp("Identity").clearInput().addInput(value.op().name()).clearAttr();
+        node.putAttr("T", AttrValue.newBuilder().setType(value.asOutput().dataType()).build());
+      }
+    }
+    OneDnnNodes.choose(tuned);
+    return tuned.build();
+  }
+
+  private static Optional<? extends Operand<?>> replacement(Ops tf, NodeDef node, Graph graph) {
+    GraphOperation op = graph.operation(node.getName());
+    if (node.getOp().equals("Shape") && !op.input(0).shape().hasUnknownDimension()) {
+      return Optional.of(tf.dtypes.cast(tf.constant(op.input(0).shape()), op.output(0).type()));
+    }
+    return Winograd.of(tf, node, op);
+  }
+
+  private static GraphDef withLengths(GraphDef.Builder graph, Map<String, Long> lengths) {
+    for (NodeDef.Builder node : graph.getNodeBuilderList()) {
+      if (lengths.containsKey(node.getName())) {
+        AttrValue.Builder shape = node.getAttrOrThrow("shape").toBuilder();
+        shape.getShapeBuilder().getDimBuilder(0).setSize(lengths.get(node.getName()));
+        node.putAttr("shape", shape.build());
+      }
+    }
+    return graph.build();
+  }
+
+  private static GraphDef.Builder pruned(GraphDef graph, Collection<String> kept) {
+    Map<String, NodeDef> nodes = Maps.uniqueIndex(graph.getNodeList(), NodeDef::getName);
+    Set<String> needed =
+        ImmutableSet.copyOf(
+            Traverser.<String>forGraph(
+                    name -> Lists.transform(nodes.get(name).getInputList(), TunedGraph::nodeOf))
+                .breadthFirst(kept));
+    return graph.toBuilder()
+        .clearNode()
+        .addAllNode(Maps.filterKeys(nodes, needed::contains).values());
+  }
+
+  /** The node of an input like {@code name:1} or {@code ^name}. */
+  static String nodeOf(String input) {
+    int colon = input.indexOf(':');
+    return input.substring(input.startsWith("^") ? 1 : 0, colon < 0 ? input.length() : colon);
+  }
+}
