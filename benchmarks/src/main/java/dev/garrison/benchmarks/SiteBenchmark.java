@@ -22,6 +22,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.schema.Schema;
@@ -158,6 +159,7 @@ final class SiteBenchmark {
             federation,
             run,
             (Federated) served,
+            OneDnn.byDefault(),
             new SitePool.Patience(
                 FixedTimeout.none(),
                 seats,

@@ -32,6 +32,14 @@ final class BatchTensors implements AutoCloseable {
     targets.asRawTensor().data().asFloats().write(batch.targets());
   }
 
+  TFloat32 inputs() {
+    return inputs;
+  }
+
+  TFloat32 targets() {
+    return targets;
+  }
+
   /** Feeds the tensors to a run. */
   Session.Runner feed(
       Session.Runner runner, Operand<TFloat32> inputsHere, Operand<TFloat32> targetsHere) {

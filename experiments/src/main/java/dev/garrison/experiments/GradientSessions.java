@@ -5,11 +5,11 @@ import dev.garrison.experiments.internal.tuning.TunedGraph;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tensorflow.Graph;
-import org.tensorflow.Operand;
 import org.tensorflow.Session;
 import org.tensorflow.proto.GraphDef;
 
@@ -19,6 +19,7 @@ final class GradientSessions implements AutoCloseable {
   private final DataShape data;
   private final boolean tuned;
   private final Function<Graph, Session> open;
+  private final ReadWriteLock use = new ReentrantReadWriteLock();
   private final Map<Integer, Graph> graphs = new HashMap<>();
   private final Map<Graph, Session> sessions = new HashMap<>();
 
@@ -36,21 +37,16 @@ final class GradientSessions implements AutoCloseable {
   synchronized Gradients gradients(int batchSize) {
     Graph graph = tuned ? graphs.computeIfAbsent(batchSize, this::tune) : model.graph();
     return new GraphGradients(
-        model, graph, sessions.computeIfAbsent(graph, open), new BatchTensors(data, batchSize));
+        model,
+        graph,
+        sessions.computeIfAbsent(graph, open),
+        use.readLock(),
+        new BatchTensors(data, batchSize));
   }
 
   private Graph tune(int batchSize) {
-    Stream<Operand<?>> ends =
-        Stream.of(
-            model.parameters(),
-            model.inputs(),
-            model.targets(),
-            model.seed(),
-            model.loss(),
-            model.statistics());
     List<String> kept =
-        Stream.concat(ends, model.gradient().stream())
-            .filter(Objects::nonNull)
+        Stream.concat(model.feeds().stream(), model.fetches(true, true).stream())
             .map(end -> end.op().name())
             .toList();
     Map<String, Long> lengths =
@@ -69,7 +65,12 @@ final class GradientSessions implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    sessions.values().forEach(Session::close);
-    graphs.values().forEach(Graph::close);
+    use.writeLock().lock();
+    try {
+      sessions.values().forEach(Session::close);
+      graphs.values().forEach(Graph::close);
+    } finally {
+      use.writeLock().unlock();
+    }
   }
 }

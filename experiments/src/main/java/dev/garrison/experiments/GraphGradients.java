@@ -4,93 +4,76 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.locks.Lock;
 import org.tensorflow.Graph;
-import org.tensorflow.Operand;
-import org.tensorflow.Output;
-import org.tensorflow.Result;
 import org.tensorflow.Session;
-import org.tensorflow.ndarray.buffer.FloatDataBuffer;
-import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt64;
-import org.tensorflow.types.family.TType;
 
 /** Gradients by a TensorFlow session. */
 final class GraphGradients implements Gradients {
+  private final ModelGraph model;
+  private final Graph graph;
   private final Session session;
-  private final Output<?> parameters;
-  private final Output<TFloat32> inputs;
-  private final Output<TFloat32> targets;
-  private final Output<?> seed;
-  private final Output<?> loss;
-  private final Output<?> statistics;
-  private final List<Output<?>> gradient;
+  private final Lock inUse;
   private final BatchTensors tensors;
   private final TInt64 seedTensor = TInt64.scalarOf(0);
+  private final float[] loss = new float[1];
+
+  /** With and without the gradient and the statistics; each is made when it is first needed. */
+  private final SessionCall[] calls = new SessionCall[4];
 
   /**
    * @param graph the session's; its nodes have the names of the model's
+   * @param inUse keeps the session from being closed
    */
-  GraphGradients(ModelGraph model, Graph graph, Session session, BatchTensors tensors) {
-    this.parameters = find(graph, model.parameters());
-    this.inputs = find(graph, model.inputs());
-    this.targets = find(graph, model.targets());
-    this.seed = find(graph, model.seed());
-    this.loss = find(graph, model.loss());
-    this.statistics = find(graph, model.statistics());
-    this.gradient = model.gradient().stream().<Output<?>>map(part -> find(graph, part)).toList();
+  GraphGradients(ModelGraph model, Graph graph, Session session, Lock inUse, BatchTensors tensors) {
+    this.model = model;
+    this.graph = graph;
     this.session = session;
+    this.inUse = inUse;
     this.tensors = tensors;
   }
 
-  private static <T extends TType> Output<T> find(Graph graph, Operand<T> value) {
-    return value == null
-        ? null
-        : graph.operation(value.op().name()).output(value.asOutput().index());
-  }
-
   @Override
-  public float gradient(
+  public synchronized float gradient(
       Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
     tensors.set(batch);
-    Session.Runner runner = session.runner().feed(this.parameters, parameters.tensor());
-    tensors.feed(runner, inputs, targets);
-    if (this.seed != null) {
-      seedTensor.setLong(seed.value());
-      runner.feed(this.seed, seedTensor);
-    }
-    runner.fetch(loss);
-    if (out.length > 0) {
-      gradient.forEach(runner::fetch);
-    }
-    if (statistics.length > 0) {
-      runner.fetch(this.statistics);
-    }
-    try (Result result = runner.run()) {
-      if (out.length > 0) {
-        read(result, out);
+    seedTensor.setLong(seed.value());
+    SessionCall call = call(out.length > 0, statistics.length > 0);
+    inUse.lock();
+    try {
+      call.run(parameters.tensor(), tensors.inputs(), tensors.targets(), seedTensor);
+      call.read(0, loss, 0);
+      int parts = out.length > 0 ? model.gradient().size() : 0;
+      int at = 0;
+      for (int k = 1; k <= parts; k++) {
+        at += call.read(k, out, at);
       }
+      checkState(at == out.length, "gradient: expected length %s, got %s", out.length, at);
       if (statistics.length > 0) {
-        result.get(result.size() - 1).asRawTensor().data().asFloats().read(statistics);
+        call.read(parts + 1, statistics, 0);
       }
-      return ((TFloat32) result.get(0)).getFloat();
+      return loss[0];
+    } finally {
+      inUse.unlock();
+      call.release();
     }
   }
 
-  /** Copies the gradient's parts, which follow the loss. */
-  private void read(Result result, float[] out) {
-    int at = 0;
-    for (int k = 1; k <= gradient.size(); k++) {
-      FloatDataBuffer part = result.get(k).asRawTensor().data().asFloats();
-      int length = Math.toIntExact(part.size());
-      part.read(out, at, length);
-      at += length;
+  private SessionCall call(boolean gradient, boolean statistics) {
+    int kind = (gradient ? 2 : 0) + (statistics ? 1 : 0);
+    if (calls[kind] == null) {
+      calls[kind] =
+          new SessionCall(session, graph, model.feeds(), model.fetches(gradient, statistics));
     }
-    checkState(at == out.length, "gradient: expected length %s, got %s", out.length, at);
+    return calls[kind];
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    Arrays.stream(calls).filter(Objects::nonNull).forEach(SessionCall::close);
     tensors.close();
     seedTensor.close();
   }

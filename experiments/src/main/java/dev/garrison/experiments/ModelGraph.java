@@ -182,6 +182,29 @@ final class ModelGraph implements AutoCloseable {
     return Shape.of(sizes);
   }
 
+  /**
+   * What a gradient is computed from: parameters, inputs, targets, and the seed if there is one.
+   */
+  List<Operand<?>> feeds() {
+    return seed == null
+        ? List.of(parameters, inputs, targets)
+        : List.of(parameters, inputs, targets, seed);
+  }
+
+  /**
+   * The {@link #loss}, then the {@link #gradient} and any {@link #statistics} if they are wanted.
+   */
+  List<Operand<?>> fetches(boolean withGradient, boolean withStatistics) {
+    ImmutableList.Builder<Operand<?>> all = ImmutableList.<Operand<?>>builder().add(loss);
+    if (withGradient) {
+      all.addAll(gradient);
+    }
+    if (withStatistics && statistics != null) {
+      all.add(statistics);
+    }
+    return all.build();
+  }
+
   Graph graph() {
     return graph;
   }

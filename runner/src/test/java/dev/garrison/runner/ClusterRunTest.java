@@ -347,4 +347,10 @@ class ClusterRunTest {
         error.startsWith("error: --server: workers:0 at 127.0.0.1:" + port + ": refuses: "), error);
     assertFalse(Files.exists(dir));
   }
+
+  @Test
+  @Tag("long")
+  void nodesFollowTheServersChoiceOfKernels() throws IOException {
+    hasTheBitsOfOneProcess("--experiment digits --aggregator average --onednn auto");
+  }
 }

@@ -6,6 +6,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import java.util.Optional;
@@ -27,7 +28,12 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
    * @param seed of the run
    * @param options how gradients are computed
    */
-  record Need(PluginSpec experiment, DataFingerprint data, Seed seed, ReplicaOptions options) {}
+  record Need(
+      PluginSpec experiment,
+      DataFingerprint data,
+      Seed seed,
+      ReplicaOptions options,
+      OneDnn oneDnn) {}
 
   /**
    * Builds the graph, which may take long.
@@ -45,7 +51,7 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
     return new LoadedExperiment(
         need,
         experiment,
-        new Replica(experiment.model(), experiment.train().shape(), need.options()));
+        new Replica(experiment.model(), experiment.train().shape(), need.options(), need.oneDnn()));
   }
 
   /** Whether the data are unchanged; their files may have been modified. */

@@ -81,7 +81,11 @@ final class NodeRun implements AutoCloseable {
     this.workshop =
         workshops.take(
             new LoadedExperiment.Need(
-                run.experiment(), run.setup().data(), run.workers().seed(), run.replica()),
+                run.experiment(),
+                run.setup().data(),
+                run.workers().seed(),
+                run.replica(),
+                run.oneDnn()),
             run.setup().modelFile().map(ModelFile::received).orElse(ModelFile.HERE));
     this.buffers = new ParameterBuffers(run.dimension());
     try {

@@ -17,6 +17,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.ReplicaOptions;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ record OpenedRun(
     int generation,
     PluginSpec experiment,
     ReplicaOptions replica,
+    OneDnn oneDnn,
     WorkerSettings workers,
     ImmutableSet<Integer> hosted,
     int dimension,
@@ -117,6 +119,7 @@ record OpenedRun(
           open.getGeneration(),
           spec(open.getExperiment()),
           new ReplicaOptions(open.getWorkerThreads(), open.getUseGpu(), open.getL1(), open.getL2()),
+          open.getOnednnAuto() ? OneDnn.AUTO : OneDnn.ALWAYS,
           new WorkerSettings(
               open.getWorkerCount(),
               ids("silent", open.getSilentList(), open),

@@ -7,6 +7,7 @@ import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.internal.PluginMessages;
 import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.proto.Open;
+import dev.garrison.experiments.OneDnn;
 import java.util.Collection;
 
 /**
@@ -23,7 +24,8 @@ record OpenMessage(Open open, ByteSource modelFile) {
    * @param session 16 bytes
    * @param hosted workers of the node
    */
-  static OpenMessage of(RunSetup run, ByteString session, Collection<Integer> hosted) {
+  static OpenMessage of(
+      RunSetup run, ByteString session, Collection<Integer> hosted, OneDnn oneDnn) {
     WorkerSettings workers = run.workers();
     ByteSource modelFile = run.setup().modelFile().orElse(ByteSource.empty());
     Open.Builder open =
@@ -41,6 +43,7 @@ record OpenMessage(Open open, ByteSource modelFile) {
             .setWorkerClip(workers.clip())
             .setSeed(workers.seed().value())
             .setWorkerThreads(run.replica().workerThreads())
+            .setOnednnAuto(oneDnn == OneDnn.AUTO)
             .setUseGpu(run.replica().gpu())
             .setL1(run.replica().l1())
             .setL2(run.replica().l2())

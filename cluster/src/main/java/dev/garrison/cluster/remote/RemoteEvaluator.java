@@ -12,6 +12,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class RemoteEvaluator implements AutoCloseable {
     this.link =
         new NodeLink(
             node,
-            OpenMessage.of(run, Sessions.random(), ImmutableSet.of()),
+            OpenMessage.of(run, Sessions.random(), ImmutableSet.of(), OneDnn.byDefault()),
             run.codec().codec(),
             ImmutableMap.of(),
             new WorkerTallies(run.workers().count()),

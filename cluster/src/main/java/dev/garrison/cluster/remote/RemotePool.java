@@ -32,6 +32,7 @@ import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.OneDnn;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -137,6 +138,31 @@ public final class RemotePool implements WorkerPool {
       BooleanSupplier stopAsked,
       Optional<Duration> longestWait,
       Optional<ArrivalWindow> window) {
+    this(
+        nodes,
+        run,
+        timeout,
+        needed,
+        resync,
+        udp,
+        stopAsked,
+        longestWait,
+        window,
+        OneDnn.byDefault());
+  }
+
+  /** The same with a choice of the kernels that compute gradients on the nodes. */
+  public RemotePool(
+      ImmutableList<Route> nodes,
+      RunSetup run,
+      StepTimeout timeout,
+      int needed,
+      int resync,
+      Optional<UdpOptions> udp,
+      BooleanSupplier stopAsked,
+      Optional<Duration> longestWait,
+      Optional<ArrivalWindow> window,
+      OneDnn oneDnn) {
     this.run = run;
     this.window = window;
     this.board = new PendingAnswers(window.isPresent());
@@ -160,7 +186,7 @@ public final class RemotePool implements WorkerPool {
     ByteString session = Sessions.random();
     this.links =
         IntStream.range(0, Math.min(nodes.size(), count))
-            .mapToObj(i -> link(nodes, i, session))
+            .mapToObj(i -> link(nodes, i, session, oneDnn))
             .filter(link -> !link.receptions().isEmpty())
             .collect(ImmutableList.toImmutableList());
     this.memories = new WorkerStates(run, links);
@@ -186,14 +212,14 @@ public final class RemotePool implements WorkerPool {
                         worker, some, udp.orElseThrow().fill(), codec, run.dimension())));
   }
 
-  private NodeLink link(ImmutableList<Route> nodes, int index, ByteString session) {
+  private NodeLink link(ImmutableList<Route> nodes, int index, ByteString session, OneDnn oneDnn) {
     ImmutableMap<Integer, ProposalReceiver> hosted =
         receptions.values().stream()
             .filter(reception -> reception.worker() % nodes.size() == index)
             .collect(ImmutableMap.toImmutableMap(ProposalReceiver::worker, reception -> reception));
     return new NodeLink(
         nodes.get(index),
-        OpenMessage.of(run, session, hosted.keySet()),
+        OpenMessage.of(run, session, hosted.keySet(), oneDnn),
         codec,
         hosted,
         tallies,

@@ -22,7 +22,7 @@ public final class NodeMethod {
           .build();
 
   /** The version of the protocol both sides must speak. */
-  public static final int PROTOCOL = 6;
+  public static final int PROTOCOL = 7;
 
   private NodeMethod() {}
 

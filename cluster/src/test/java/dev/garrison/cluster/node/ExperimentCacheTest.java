@@ -14,6 +14,7 @@ import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelFile;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.objectives.Objective;
@@ -71,7 +72,8 @@ class ExperimentCacheTest {
   /** What a parameter server with the files as they are now asks for. */
   private LoadedExperiment.Need need(PluginSpec experiment) {
     DataFingerprint data = Experiment.create(registry, experiment, SEED).fingerprint();
-    return new LoadedExperiment.Need(experiment, data, SEED, ReplicaOptions.defaults());
+    return new LoadedExperiment.Need(
+        experiment, data, SEED, ReplicaOptions.defaults(), OneDnn.ALWAYS);
   }
 
   private LoadedExperiment takeAndGive(LoadedExperiment.Need need) {

@@ -29,6 +29,26 @@ public final class Corrections {
               List.of("step-decay"),
               identity ->
                   identity.has("local-steps") && identity.get("local-steps").getAsInt() > 1),
+new Correction(2,              "now sums many rows in another order, so its last bits and near ties may differ",
+              List.of(
+                  "nnm",
+                  "krum",
+                  "multi-krum",
+                  "bulyan",
+                  "minimum-diameter-averaging",
+                  "geometric-median",
+                  "rfa",
+                  "caf",
+                  "smea",
+                  "dnc",
+                  "min-max",
+                  "min-sum",
+                  "mimic",
+                  "adaptive",
+                  "bulyan-attack",
+                  "peer-to-peer"),
+              identity ->
+                  identity.has("nb-workers") && identity.get("nb-workers").getAsInt() >= 32),
           new Correction(
               2,
               "now makes the workers' local steps and clips as they do, so its results differ",

@@ -7,6 +7,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.runner.internal.AddedArguments;
+import dev.garrison.runner.internal.OneDnnSetting;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +84,9 @@ public final class Changes {
       }
       if (key.equals(DATA)) {
         data(first, second).ifPresent(lines::add);
+      } else if (key.equals(Flags.ONEDNN.name())) {
+        line(option(key), OneDnnSetting.of(first).toString(), OneDnnSetting.of(second).toString())
+            .ifPresent(lines::add);
       } else if (isPlugin(first.get(key)) && isPlugin(second.get(key))) {
         Predicate<String> differs =
             name ->

@@ -26,6 +26,7 @@ import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.internal.AddedArguments;
+import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Feature;
@@ -261,6 +262,7 @@ public final class Provenance {
       identity.addProperty("worker-clip", config.numerics().workerClip());
     }
     identity.addProperty("worker-threads", config.numerics().workerThreads());
+    OneDnnSetting.addTo(identity, config.options());
     identity.addProperty("l1-regularize", config.numerics().l1());
     identity.addProperty("l2-regularize", config.numerics().l2());
     identity.addProperty("gpu", config.behaviour().gpu());

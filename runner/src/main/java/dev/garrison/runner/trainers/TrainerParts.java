@@ -23,6 +23,7 @@ import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
@@ -172,7 +173,12 @@ public final class TrainerParts implements AutoCloseable {
    */
   public Replica replica() {
     if (replica == null) {
-      replica = new Replica(experiment().model(), experiment().train().shape(), options());
+      replica =
+          new Replica(
+              experiment().model(),
+              experiment().train().shape(),
+              options(),
+              OneDnnSetting.of(config.options()));
       experiment().tryOut(replica);
     }
     return replica;

@@ -8,6 +8,7 @@ import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Corrections;
+import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.ServerRate;
 import dev.garrison.runner.options.Feature;
@@ -41,7 +42,7 @@ final class UpgradedRun {
     OptionValues options =
         saved
             .map(run -> run.get(json -> ServerRate.asIn(run.identity(), config.options())))
-            .orElse(config.options());
+.map(given -> OneDnnSetting.inherit(given, saved.get().identity())).orElse(config.options());
     if (inherited.isEmpty() && options.equals(config.options())) {
       return config;
     }

@@ -8,6 +8,7 @@ import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.OneDnnSetting;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -55,6 +56,6 @@ final class Clusters {
         config.behaviour().longestWait().or(() -> longest),
         config
             .arrivals()
-            .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)));
+            .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)), OneDnnSetting.of(config.options()));
   }
 }

@@ -91,6 +91,7 @@ final class RunNames {
       case "optimizer" -> value.equals("sgd");
       case "learning-rate" -> value.equals("fixed");
       case "worker-threads" -> value.equals("1");
+      case "onednn" -> true;
       case "gpu" -> value.equals("false");
       case "worker-momentum", "l1-regularize", "l2-regularize" -> value.matches("0\\.0|-.*");
       default -> value.isEmpty();

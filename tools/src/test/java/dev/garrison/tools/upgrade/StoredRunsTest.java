@@ -10,9 +10,11 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
 import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.EvaluationFile;
@@ -250,5 +252,19 @@ class StoredRunsTest {
     assertEquals(StoredFormat.RUN.current(), SavedRun.read(run.dir()).format());
     run.again(0);
     assertResumedLikeItsRelease(run);
+  }
+
+  @Test
+  void aRunKeepsItsKernelsUnlessTheyAreChangedOnPurpose() throws IOException {
+    StoredFolder run = StoredFolder.copy("977222c0/top-k", folder);
+    assertTrue(
+        run.again(2, "--onednn", "always")
+            .err()
+            .contains("--onednn: auto in the checkpoint of step 2, always now"));
+    Path repeated = folder.resolve("repeated");
+    run(0, Main.class, "--from", run.dir(), "--checkpoint-dir", repeated);
+    assertEquals(OneDnn.AUTO, OneDnnSetting.of(SavedRun.read(repeated).identity()));
+    run.again(0, "--onednn", "always", "--resume-with-changes");
+    assertEquals(OneDnn.ALWAYS, OneDnnSetting.of(SavedRun.read(run.dir()).identity()));
   }
 }

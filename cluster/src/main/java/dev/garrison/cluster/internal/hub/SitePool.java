@@ -18,6 +18,7 @@ import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.sites.Federated;
 import io.grpc.Status;
@@ -69,13 +70,14 @@ public final class SitePool implements SeatedPool {
   private Runnable report = () -> {};
 
   /** Prepares the seats. Sites can come after {@link #listen}. */
-  public SitePool(Federation federation, RunSetup run, Federated experiment, Patience patience)
+  public SitePool(
+      Federation federation, RunSetup run, Federated experiment, OneDnn oneDnn, Patience patience)
       throws IOException {
     this.federation = federation;
     this.patience = patience;
     count = run.workers().count();
     seats = new Seats(count);
-    desk = new Desk(federation, TaskOffer.of(run, experiment), seats);
+    desk = new Desk(federation, TaskOffer.of(run, experiment, oneDnn), seats);
     pool =
         new RemotePool(
             IntStream.range(0, count).mapToObj(desk::route).collect(toImmutableList()),
@@ -86,7 +88,8 @@ public final class SitePool implements SeatedPool {
             Optional.empty(),
             patience.stopAsked(),
             patience.longestWait(),
-            patience.window());
+            patience.window(),
+            oneDnn);
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.sites.SiteRecipe;
@@ -33,7 +34,7 @@ record TaskOffer(Task task, ByteString files) {
   /** Room in the task's frame for a seat and a certificate. */
   private static final int RESERVE = 4096;
 
-  static TaskOffer of(RunSetup run, Federated experiment) throws IOException {
+  static TaskOffer of(RunSetup run, Federated experiment, OneDnn oneDnn) throws IOException {
     Task.Builder task =
         Task.newBuilder()
             .setProtocol(SiteMethods.PROTOCOL)
@@ -46,6 +47,7 @@ record TaskOffer(Task task, ByteString files) {
             .setWorkerClip(run.workers().clip())
             .setL1(run.replica().l1())
             .setL2(run.replica().l2())
+            .setOnednnAuto(oneDnn == OneDnn.AUTO)
             .setWorkerThreads(run.replica().workerThreads());
     if (experiment.recipe().isEmpty()) {
       DataShape shape = experiment.train().shape();

@@ -78,6 +78,7 @@ final class AcceptedTask implements AutoCloseable {
             .setWorkerClip(task.getWorkerClip())
             .setSeed(task.getSeed())
             .setWorkerThreads(task.getWorkerThreads())
+            .setOnednnAuto(task.getOnednnAuto())
             .setUseGpu(policy.gpu())
             .setL1(task.getL1())
             .setL2(task.getL2())

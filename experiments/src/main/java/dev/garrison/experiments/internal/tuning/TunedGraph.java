@@ -64,6 +64,10 @@ public final class TunedGraph {
     if (node.getOp().equals("Shape") && !op.input(0).shape().hasUnknownDimension()) {
       return Optional.of(tf.dtypes.cast(tf.constant(op.input(0).shape()), op.output(0).type()));
     }
+    if (node.getOp().equals("OnesLike") && op.input(0).shape().isScalar()) {
+      // Every gradient begins with this
+      return Optional.of(tf.dtypes.cast(tf.constant(1), op.output(0).type()));
+    }
     return Winograd.of(tf, node, op);
   }
 

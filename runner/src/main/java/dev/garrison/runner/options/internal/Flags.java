@@ -352,6 +352,13 @@ public final class Flags {
           .needs(Feature.WORKER_CLIP);
   public static final RunOption<Integer> WORKER_THREADS =
       WORKERS.integer("worker-threads", "T", 1, "TensorFlow threads per logical worker").orElse(1);
+  public static final RunOption<String> ONEDNN =
+      WORKERS
+          .choice(
+              "onednn",
+              "always|auto",
+              "compute gradients with oneDNN, or let TensorFlow decide; default always, or as a resumed run began")
+          .in(Scope.RESOLVED);
   public static final RunOption<Integer> AGGREGATION_THREADS =
       WORKERS
           .integer("aggregation-threads", "T", 1, "threads of the rule; default: one per core")

@@ -21,6 +21,7 @@ import dev.garrison.experiments.internal.sites.SiteRecipe;
 import dev.garrison.experiments.objectives.Objective;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.options.internal.Flags;
@@ -134,6 +135,7 @@ public final class SiteTransport implements Transport {
               federation,
               run.setup(),
               experiment,
+              OneDnnSetting.of(config.options()),
               new SitePool.Patience(
                   config.behaviour().stepWait().timeout(),
                   Math.max(run.needed(), Math.min(least, config.rounds().participants())),

@@ -1,0 +1,127 @@
+package dev.garrison.experiments;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import org.bytedeco.javacpp.FloatPointer;
+import org.bytedeco.javacpp.Pointer;
+import org.bytedeco.javacpp.PointerPointer;
+import org.tensorflow.Graph;
+import org.tensorflow.Operand;
+import org.tensorflow.RawTensor;
+import org.tensorflow.Session;
+import org.tensorflow.Tensor;
+import org.tensorflow.internal.c_api.TF_Output;
+import org.tensorflow.internal.c_api.TF_Session;
+import org.tensorflow.internal.c_api.TF_Status;
+import org.tensorflow.internal.c_api.TF_Tensor;
+import org.tensorflow.internal.c_api.global.tensorflow;
+
+/**
+ * A run of a session with fixed feeds and fetches of floats, through TensorFlow's C interface. A
+ * {@link Session.Runner} allocates its native arguments anew each time, which a small model
+ * notices. One thread at a time; the session is not closed meanwhile.
+ */
+final class SessionCall implements AutoCloseable {
+  private static final Field SESSION = field(Session.class, "nativeHandle");
+  private static final Field TENSOR = field(RawTensor.class, "tensorHandle");
+
+  private final Session session;
+  private final TF_Output feeds;
+  private final TF_Output fetches;
+  private final PointerPointer<TF_Tensor> fed;
+  private final PointerPointer<TF_Tensor> fetched;
+  private final TF_Status status = TF_Status.newStatus();
+  private final TF_Tensor[] results;
+
+  /** Feeds and fetches are found in the session's graph by their names. */
+  SessionCall(Session session, Graph graph, List<Operand<?>> feeds, List<Operand<?>> fetches) {
+    this.session = session;
+    this.feeds = find(graph, feeds);
+    this.fetches = find(graph, fetches);
+    this.fed = new PointerPointer<>(feeds.size());
+    this.fetched = new PointerPointer<>(fetches.size());
+    this.results = new TF_Tensor[fetches.size()];
+  }
+
+  private static TF_Output find(Graph graph, List<Operand<?>> values) {
+    TF_Output outputs = new TF_Output(values.size());
+    for (int k = 0; k < values.size(); k++) {
+      outputs
+          .position(k)
+          .oper(graph.operation(values.get(k).op().name()).getUnsafeNativeHandle())
+          .index(values.get(k).asOutput().index());
+    }
+    return outputs.position(0);
+  }
+
+  /**
+   * Computes the results, which last until {@link #release}. Tensors beyond the feeds are ignored.
+   */
+  void run(Tensor... tensors) {
+    int count = (int) fed.capacity();
+    for (int k = 0; k < count; k++) {
+      fed.put(k, handle(TENSOR, tensors[k].asRawTensor()));
+    }
+    tensorflow.TF_SessionRun(
+        (TF_Session) handle(SESSION, session),
+        null,
+        feeds,
+        fed,
+        count,
+        fetches,
+        fetched,
+        results.length,
+        null,
+        0,
+        null,
+        status);
+    status.throwExceptionIfNotOK();
+    for (int k = 0; k < results.length; k++) {
+      results[k] = new TF_Tensor(fetched.get(k));
+    }
+  }
+
+  /** Copies a result to {@code out[at]} and on; returns its length. */
+  int read(int result, float[] out, int at) {
+    int length = Math.toIntExact(tensorflow.TF_TensorByteSize(results[result]) / Float.BYTES);
+    if (length > 0) {
+      new FloatPointer(tensorflow.TF_TensorData(results[result])).get(out, at, length);
+    }
+    return length;
+  }
+
+  /** Frees the results. */
+  void release() {
+    for (int k = 0; k < results.length && results[k] != null; k++) {
+      tensorflow.TF_DeleteTensor(results[k]);
+      results[k] = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    List.of(feeds, fetches, fed, fetched, status).forEach(Pointer::close);
+  }
+
+  private static Field field(Class<?> type, String name) {
+    try {
+      Field field = type.getDeclaredField(name);
+      field.setAccessible(true);
+      return field;
+    } catch (NoSuchFieldException e) {
+      throw new IllegalStateException("this version of TensorFlow Java has other internals", e);
+    }
+  }
+
+  private static Pointer handle(Field field, Object owner) {
+    try {
+      Pointer handle = (Pointer) field.get(owner);
+      if (Pointer.isNull(handle)) {
+        throw new IllegalStateException(owner.getClass().getSimpleName() + ": is closed");
+      }
+      return handle;
+    } catch (IllegalAccessException e) {
+      throw new LinkageError(field.toString(), e);
+    }
+  }
+}

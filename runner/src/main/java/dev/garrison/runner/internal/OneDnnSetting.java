@@ -1,0 +1,39 @@
+package dev.garrison.runner.internal;
+
+import com.google.gson.JsonObject;
+import dev.garrison.core.OptionValues;
+import dev.garrison.experiments.OneDnn;
+import dev.garrison.runner.options.internal.Flags;
+import java.util.Locale;
+
+/** A run's {@code --onednn}. An identity without it means {@code auto}, as in earlier releases. */
+public final class OneDnnSetting {
+  private OneDnnSetting() {}
+
+  /** What the options ask for. */
+  public static OneDnn of(OptionValues options) {
+    return Flags.ONEDNN
+        .find(options)
+        .map(text -> OneDnn.valueOf(text.toUpperCase(Locale.ROOT)))
+        .orElseGet(OneDnn::byDefault);
+  }
+
+  /** What a stored run used. */
+  public static OneDnn of(JsonObject identity) {
+    return identity.has(Flags.ONEDNN.name()) ? OneDnn.ALWAYS : OneDnn.AUTO;
+  }
+
+  /** Enters it into a run's identity. */
+  public static void addTo(JsonObject identity, OptionValues options) {
+    if (of(options) == OneDnn.ALWAYS) {
+      identity.addProperty(Flags.ONEDNN.name(), OneDnn.ALWAYS.toString());
+    }
+  }
+
+  /** The options with a stored run's setting, unless they have their own. */
+  public static OptionValues inherit(OptionValues options, JsonObject identity) {
+    return Flags.ONEDNN.isGiven(options) || of(options) == of(identity)
+        ? options
+        : options.with(Flags.ONEDNN.name(), of(identity).toString());
+  }
+}
