@@ -1,12 +1,12 @@
 package dev.garrison.experiments;
 
-import dev.garrison.experiments.internal.tuning.TunedGraph;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.Graphless;
+import dev.garrison.experiments.internal.tuning.TunedGraph;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -58,10 +58,10 @@ public final class Replica implements AutoCloseable, LaneSource {
     this.options = options;
     graph =
         model instanceof Graphless ? null : new ModelGraph(model, data, options.l1(), options.l2());
-ConfigProto config = graph == null ? null : InOrderExecutor.config(graph.graph(), options);
-session = graph == null ? null : new Session(graph.graph(), config);
-tuned = oneDnn == OneDnn.ALWAYS && !options.gpu() && TunedGraph.isAvailable();
-sessions = new GradientSessions(graph, data, tuned, own -> new Session(own, config));
+    ConfigProto config = graph == null ? null : InOrderExecutor.config(graph.graph(), options);
+    session = graph == null ? null : new Session(graph.graph(), config);
+    tuned = oneDnn == OneDnn.ALWAYS && !options.gpu() && TunedGraph.isAvailable();
+    sessions = new GradientSessions(graph, data, tuned, own -> new Session(own, config));
     dimension = model.weights(data).stream().mapToInt(Weight::size).sum();
     stateSize = model.state(data).stream().mapToInt(Weight::size).sum();
   }
@@ -272,8 +272,8 @@ sessions = new GradientSessions(graph, data, tuned, own -> new Session(own, conf
   @Override
   public void close() {
     if (graph != null) {
-sessions.close();
-session.close();
+      sessions.close();
+      session.close();
       graph.close();
     }
   }
