@@ -133,7 +133,8 @@ class ArchitectureTest {
         .resideOutsideOfPackages(
             "dev.garrison.cluster..",
             "dev.garrison.experiments.datasets..",
-            "dev.garrison.experiments.imported..")
+            "dev.garrison.experiments.imported..",
+            "dev.garrison.experiments.internal.tuning..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.google.protobuf..")

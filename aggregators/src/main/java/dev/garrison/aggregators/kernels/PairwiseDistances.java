@@ -75,8 +75,20 @@ public final class PairwiseDistances {
     measure(known.isPresent() ? rows : EqualRows.share(rows), NOTHING);
   }
 
+  /**
+   * As {@link #computeInFloat}, with the bits that groups of this size have, so that they can
+   * {@link #reuse} them.
+   */
+  public void computeForGroups(float[][] rows, int size) {
+    accept(rows);
+    byProducts = size >= ProductDistances.MINIMUM_ROWS;
+    measure(EqualRows.share(rows), NOTHING);
+  }
+
   private void accept(float[][] rows) {
     given = List.of(rows);
+    // Copies count, so that bits do not depend on which rows share an array
+    byProducts = rows.length >= ProductDistances.MINIMUM_ROWS;
     int d = rows[0].length;
     for (float[] row : rows) {
       if (row.length != d) {
@@ -91,8 +103,6 @@ public final class PairwiseDistances {
     distinct = arrays.toArray(float[][]::new);
     index = Arrays.stream(rows).mapToInt(arrays::indexOf).toArray();
     n = distinct.length;
-    // Copies count, so that bits do not depend on which rows share an array
-    byProducts = rows.length >= ProductDistances.MINIMUM_ROWS;
     occasion = null;
     pairs = n * (n - 1) / 2;
     int d = rows[0].length;

@@ -144,4 +144,19 @@ class ProductDistancesTest {
       assertEquals(Math.fma(a, b, c), FusedSums.emulated(a, b, c));
     }
   }
+
+  @Test
+  void smallGroupsReuseWhatWasMeasuredForThem() {
+    float[][] rows = rows(N, D, 0, 1);
+    float[][] group = Arrays.copyOf(rows, 5);
+    double[] fresh = table(measured(group));
+    PairwiseDistances all = new PairwiseDistances();
+    all.computeForGroups(rows, group.length);
+    // A change that breaks the promise shows whether the rows are read
+    rows[0][0] += 100;
+    PairwiseDistances reusing = new PairwiseDistances();
+    reusing.reuse(Optional.of(all));
+    reusing.compute(group);
+    assertArrayEquals(fresh, table(reusing));
+  }
 }

@@ -29,7 +29,9 @@ public final class Corrections {
               List.of("step-decay"),
               identity ->
                   identity.has("local-steps") && identity.get("local-steps").getAsInt() > 1),
-new Correction(2,              "now sums many rows in another order, so its last bits and near ties may differ",
+          new Correction(
+              2,
+              "now sums many rows in another order, so its last bits and near ties may differ",
               List.of(
                   "nnm",
                   "krum",

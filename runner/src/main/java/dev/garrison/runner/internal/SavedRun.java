@@ -137,7 +137,9 @@ public final class SavedRun {
     return get(
         run ->
             new AddedArguments(registry)
-                .complete(ServerRate.asIn(identity(), OneDnnSetting.inherit(options(), identity())), identity()));
+                .complete(
+                    ServerRate.asIn(identity(), OneDnnSetting.inherit(options(), identity())),
+                    identity()));
   }
 
   /**

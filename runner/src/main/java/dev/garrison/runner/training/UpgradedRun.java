@@ -42,7 +42,8 @@ final class UpgradedRun {
     OptionValues options =
         saved
             .map(run -> run.get(json -> ServerRate.asIn(run.identity(), config.options())))
-.map(given -> OneDnnSetting.inherit(given, saved.get().identity())).orElse(config.options());
+            .map(given -> OneDnnSetting.inherit(given, saved.get().identity()))
+            .orElse(config.options());
     if (inherited.isEmpty() && options.equals(config.options())) {
       return config;
     }

@@ -56,6 +56,7 @@ final class Clusters {
         config.behaviour().longestWait().or(() -> longest),
         config
             .arrivals()
-            .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)), OneDnnSetting.of(config.options()));
+            .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)),
+        OneDnnSetting.of(config.options()));
   }
 }

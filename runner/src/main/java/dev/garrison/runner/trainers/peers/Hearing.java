@@ -96,7 +96,8 @@ final class Hearing {
       return Optional.empty();
     }
     PairwiseDistances all = new PairwiseDistances();
-    all.computeInFloat(rows);
+    all.computeForGroups(
+        rows, 1 + network.computing().map(network.graph()::degree).max().orElse(0));
     return Optional.of(all);
   }
 }
