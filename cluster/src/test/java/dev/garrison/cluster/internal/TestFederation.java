@@ -33,6 +33,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.sites.SiteData;
@@ -119,6 +120,7 @@ final class TestFederation implements AutoCloseable {
         federation,
         run,
         experiment,
+        OneDnn.byDefault(),
         new SitePool.Patience(
             FixedTimeout.none(), 1, 1, () -> false, Optional.of(LONG), Optional.empty()));
   }
