@@ -13,9 +13,11 @@ TENSORS = {
 }
 
 
-def test_trains_with_a_real_server_after_three_refusals(federation, tmp_path):
+def test_trains_with_a_real_server_after_refusals(federation, tmp_path):
     save_file(TENSORS, tmp_path / "initial.safetensors")
     invitation, home = federation.invite("zurich")
+    with pytest.raises(GarrisonError, match="max_wait"):
+        list(Site(invitation, home, max_wait=0))
     server = federation.train(
         "--aggregator median --nb-workers 1 --max-step 3 --checkpoint-dir run --export-dir out"
     )

@@ -1,6 +1,7 @@
 """A site that brings its own training loop."""
 
 import logging
+import math
 import os
 import queue
 import threading
@@ -35,7 +36,8 @@ class Site:
     `home` keeps the site's key. The names and shapes of `tensors` are compared with the server's
     before the site takes a seat. `evaluate` gets the server's tensors between rounds, and returns
     a loss and an accuracy (or None). `examples` is the size that the site claims for its data.
-    Iterating raises GarrisonError if the site is refused or revoked.
+    Iterating raises GarrisonError if the site is refused or revoked, or has dialled in vain for
+    `max_wait` seconds.
     """
 
     def __init__(
@@ -46,10 +48,11 @@ class Site:
         *,
         evaluate: Evaluate | None = None,
         examples: int = 0,
+        max_wait: float = math.inf,
     ) -> None:
         self._identity = Identity(Path(invitation).expanduser(), Path(home).expanduser())
         self._shapes = None if tensors is None else shapes_of(tensors)
-        self._evaluate, self._examples = evaluate, examples
+        self._evaluate, self._examples, self._max_wait = evaluate, examples, max_wait
         self._session: Session | None = None
 
     @property
@@ -58,13 +61,12 @@ class Site:
         return self._session.latest if self._session else {}
 
     def __iter__(self) -> Iterator[Round]:
-        address, wait = self._identity.address, _FIRST_WAIT
+        address, wait, since = self._identity.address, _FIRST_WAIT, time.monotonic()
         while True:
+            earlier = self._session
             try:
                 with self._identity.connect() as channel:
-                    for current in self._join(channel):
-                        wait = _FIRST_WAIT
-                        yield current
+                    yield from self._join(channel)
                 return
             except wire.Ended:
                 return
@@ -76,6 +78,12 @@ class Site:
                     raise GarrisonError(
                         f"{address} is not the server of this invitation; check the address and"
                         " this machine's clock, or ask for a new invitation"
+                    ) from None
+                if self._session is not earlier:
+                    wait, since = _FIRST_WAIT, time.monotonic()
+                if time.monotonic() - since >= self._max_wait:
+                    raise GarrisonError(
+                        f"{address}: {wire.printable(details)}; check the server, or raise max_wait"
                     ) from None
                 if wait == _FIRST_WAIT:
                     LOG.warning("%s: %s; dialling again", address, wire.printable(details))

@@ -110,7 +110,12 @@ public final class ImportedModel implements ModelWithGradient {
    * @throws UserException if a signature is missing, has another form, or may do more
    */
   public static ImportedModel load(ModelFile from, Path dir, boolean trusted, DataShape data) {
-    return load(from, dir, trusted, data, new ArrayInputs(data.input()));
+    ImportedModel model = load(from, dir, trusted, data, new ArrayInputs(data.input()));
+    if (model.gradient.takes(InputAdapter.RAW)) {
+      throw new UserException(
+          "saved-model " + dir + ": takes raw_inputs; pass the schema's inputs too");
+    }
+    return model;
   }
 
   /** The same for inputs that were scaled, which is undone for a model with {@code raw_inputs}. */

@@ -25,7 +25,7 @@ import org.tensorflow.types.TFloat32;
  * Immutable.
  */
 final class InputAdapter {
-  private static final String RAW = "raw_inputs";
+  static final String RAW = "raw_inputs";
 
   private final String key;
   private final Shape declared;

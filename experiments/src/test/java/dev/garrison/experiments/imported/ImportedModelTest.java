@@ -189,6 +189,7 @@ class ImportedModelTest {
               .removeInputs("inputs");
           return file.putSignatureDef("gradient", signature.build());
         });
+    assertRefused("takes raw_inputs; pass the schema's inputs too");
     ImageInputs images =
         new ImageInputs(
             1,

@@ -38,7 +38,11 @@ public record SiteRecipe(
   public Model build(PluginRegistry registry, boolean trusted) {
     if (graph.isPresent()) {
       return ImportedModel.load(
-          ModelFile.received(graph.get()), Path.of("of the server"), trusted, schema.shape());
+          ModelFile.received(graph.get()),
+          Path.of("of the server"),
+          trusted,
+          schema.shape(),
+          schema.inputs());
     }
     Dataset absent = new AbsentExamples(schema);
     return new Options(batchSize, evalBatchSize, model, PluginSpec.of("iid"), objective)

@@ -73,7 +73,8 @@ public final class Sites implements Federated {
             "sites: a SavedModel brings its own net and loss; leave model and objective out");
       }
       ImportedModel imported =
-          ImportedModel.load(ModelFile.HERE, savedModel.get(), trusted, read.shape());
+          ImportedModel.load(
+              ModelFile.HERE, savedModel.get(), trusted, read.shape(), read.inputs());
       recipe =
           new SiteRecipe(
               read, model, objective, Optional.of(imported.file()), batchSize, evalBatchSize);
