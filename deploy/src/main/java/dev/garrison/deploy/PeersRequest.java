@@ -54,11 +54,7 @@ record PeersRequest(
     ImmutableList<Path> plugins)
     implements Command {
 
-  private static final String TRAINER = "trainer";
-  private static final String TRAINER_ARGS = "trainer-args";
-  private static final String FOLDER = "checkpoint-dir";
-  private static final String STEPS = "max-step";
-  private static final String UNTIL = "until-step";
+  private static final String TRAINER_ARGS = Flags.TRAINER.argsName();
 
   /**
    * Reads a command line.
@@ -108,8 +104,8 @@ record PeersRequest(
         new PeersRequest(
             spec,
             addresses,
-            run.without(ImmutableSet.of(FOLDER)),
-            run.text(FOLDER).orElseGet(PeersRequest::newFolder),
+            run.without(Flags.names(HostFlags.CHECKPOINT_DIR)),
+            run.text(HostFlags.CHECKPOINT_DIR.name()).orElseGet(PeersRequest::newFolder),
             nice,
             arguments.has("insecure"),
             Hosts.read(arguments, choice.launcher()),
@@ -144,11 +140,14 @@ record PeersRequest(
       List<String> args = new ArrayList<>(given.all(TRAINER_ARGS));
       args.add("graph:" + arguments.text("graph").orElseThrow());
       OptionValues run =
-          given.with(TRAINER, given.text(TRAINER).orElse("peer-to-peer")).with(TRAINER_ARGS, args);
+          given
+              .with(Flags.TRAINER.name(), given.text(Flags.TRAINER.name()).orElse("peer-to-peer"))
+              .with(TRAINER_ARGS, args);
       // A node that is started again has to end where the others do. Without a folder it counts
       // from 0 anyway.
-      return run.has(STEPS) && !run.all(FOLDER).contains("-")
-          ? run.with(UNTIL, run.text(STEPS).orElse("")).without(ImmutableSet.of(STEPS))
+      return Flags.MAX_STEP.isGiven(run) && !run.all(HostFlags.CHECKPOINT_DIR.name()).contains("-")
+          ? run.with(Flags.UNTIL_STEP.name(), run.text(Flags.MAX_STEP.name()).orElse(""))
+              .without(Flags.names(Flags.MAX_STEP))
           : run;
     } catch (UserException e) {
       throw e.inOption("runner");
@@ -165,7 +164,7 @@ record PeersRequest(
       try {
         registry.describe(Experiment.KIND, RunConfig.experiment(run).name());
       } catch (UserException e) {
-        throw e.inOption("experiment").inOption("runner");
+        throw e.inOption(Flags.EXPERIMENT.name()).inOption("runner");
       }
     } catch (UserException e) {
       throw e.option().filter("runner"::equals).isPresent() ? e : e.inOption("graph");
@@ -186,18 +185,25 @@ record PeersRequest(
    */
   ImmutableList<String> words(int node, List<String> places) {
     OptionValues own =
-        run.with("peers", spec.canonical())
-            .with("node", node)
-            .with(FOLDER, folder.equals("-") ? folder : folder + "/node" + node);
-    if (!run.all("trace").isEmpty() && run.path("trace").isPresent()) {
+        run.with(HostFlags.PEERS.name(), spec.canonical())
+            .with(HostFlags.NODE.name(), node)
+            .with(
+                HostFlags.CHECKPOINT_DIR.name(),
+                folder.equals("-") ? folder : folder + "/node" + node);
+    if (!run.all(HostFlags.TRACE.name()).isEmpty()
+        && run.path(HostFlags.TRACE.name()).isPresent()) {
       // Nodes may share a disk
-      Path file = Path.of(run.all("trace").get(0));
+      Path file = Path.of(run.all(HostFlags.TRACE.name()).get(0));
       own =
           own.with(
-              "trace", file.resolveSibling("node" + node + "-" + file.getFileName()).toString());
+              HostFlags.TRACE.name(),
+              file.resolveSibling("node" + node + "-" + file.getFileName()).toString());
     }
-    own = insecure ? own.with("insecure", List.of()) : own.with("credentials", "-");
-    own = places.isEmpty() ? own : own.with("plugins", places);
+    own =
+        insecure
+            ? own.with(HostFlags.INSECURE.name(), List.of())
+            : own.with(HostFlags.CREDENTIALS.name(), "-");
+    own = places.isEmpty() ? own : own.with(Flags.PLUGINS.name(), places);
 
     return ImmutableList.of("--" + ConfigFile.OPTION, own.toJson().toString());
   }

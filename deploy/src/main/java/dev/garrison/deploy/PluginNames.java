@@ -13,6 +13,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.training.Kinds;
 import java.util.List;
@@ -24,23 +25,23 @@ import java.util.List;
 public final class PluginNames {
   private static final ImmutableMap<String, PluginKind<?>> KINDS =
       ImmutableMap.of(
-          "experiment",
+          Flags.EXPERIMENT.name(),
           Experiment.KIND,
-          "aggregator",
+          Flags.AGGREGATOR.name(),
           Aggregator.KIND,
-          "pre-aggregators",
+          Flags.PRE_AGGREGATORS.name(),
           PreAggregator.KIND,
-          "attack",
+          Flags.ATTACK.name(),
           Attack.KIND,
-          "local-attack",
+          Flags.LOCAL_ATTACK.name(),
           Attack.KIND,
-          "optimizer",
+          Flags.OPTIMIZER.name(),
           Optimizer.KIND,
-          "codec",
+          Flags.CODEC.name(),
           Codec.KIND,
-          "trainer",
+          Flags.TRAINER.name(),
           Trainer.KIND,
-          "assignment",
+          Flags.ASSIGNMENT.name(),
           BatchAssignment.KIND);
 
   private PluginNames() {}

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandWords;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -43,33 +45,33 @@ final class RunnerArguments {
       List<String> udp) {
     Arguments given = dev.garrison.runner.cli.Request.arguments(words.toArray(String[]::new));
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(words);
-    if (!given.has("server")) {
+    if (!HostFlags.SERVER.isGiven(given)) {
       all.add("--server", roster.spec().canonical());
     }
-    if (!given.has("ps-job-name") && arguments.has("ps-job-name")) {
+    if (!HostFlags.PS_JOB_NAME.isGiven(given) && arguments.has("ps-job-name")) {
       all.add("--ps-job-name", roster.server().job());
     }
-    if (!given.has("insecure") && arguments.has("insecure")) {
+    if (!HostFlags.INSECURE.isGiven(given) && arguments.has("insecure")) {
       all.add("--insecure");
     }
-    if (!given.has("plugins") && !plugins.isEmpty()) {
+    if (!Flags.PLUGINS.isGiven(given) && !plugins.isEmpty()) {
       all.add("--plugins");
       plugins.forEach(place -> all.add(place.toString()));
     }
-    if (given.has("MPI") && !arguments.has("MPI")) {
-      throw UserException.option("MPI", "give it to bin/deploy, too");
+    if (HostFlags.MPI.isGiven(given) && !arguments.has("MPI")) {
+      throw HostFlags.MPI.refusal("give it to bin/deploy, too");
     }
-    if (arguments.has("MPI") && !given.has("MPI")) {
+    if (arguments.has("MPI") && !HostFlags.MPI.isGiven(given)) {
       all.add("--MPI");
     }
-    if (!given.has("transport")) {
+    if (!HostFlags.TRANSPORT.isGiven(given)) {
       arguments.text("transport").ifPresent(name -> all.add("--transport", name));
-    } else if (given.plugin("transport").orElseThrow().name().equals("tensorflow")
+    } else if (given.plugin(HostFlags.TRANSPORT.name()).orElseThrow().name().equals("tensorflow")
         != arguments.text("transport").orElse("").equals("tensorflow")) {
-      throw UserException.option(
-          "transport", "bin/deploy starts nodes for another one; give both the same");
+      throw HostFlags.TRANSPORT.refusal(
+          "bin/deploy starts nodes for another one; give both the same");
     }
-    if (!given.has("no-wait")) {
+    if (!HostFlags.NO_WAIT.isGiven(given)) {
       all.add("--no-wait");
     }
     return all.addAll(udp).build();

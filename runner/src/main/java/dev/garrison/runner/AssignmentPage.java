@@ -7,6 +7,7 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -25,9 +26,9 @@ final class AssignmentPage {
     try {
       copies = registry.create(BatchAssignment.KIND, spec, Bindings.none()).copies(workers);
     } catch (IllegalArgumentException e) {
-      throw UserException.option("assignment", e.getMessage()).because(e);
+      throw Flags.ASSIGNMENT.refusal(e.getMessage()).because(e);
     } catch (UserException e) {
-      throw e.inOption("assignment");
+      throw e.inOption(Flags.ASSIGNMENT.name());
     }
     StringBuilder page = new StringBuilder();
     page.append(

@@ -99,6 +99,29 @@ class ClusterRunTest {
     return words;
   }
 
+  @Test
+  void healthyWorkersOfAnAsynchronousServerAreNeverMissingAlsoAfterAResume() throws IOException {
+    List<String> words =
+        words(
+            "--dataset blobs --model jvm-logistic --trainer asynchronous --aggregator median --staleness-power 1 --nb-workers 7 --max-step 10 --evaluation-delta -1",
+            folder,
+            "--server",
+            secured().canonical(),
+            "--credentials",
+            sharedCredentials.toString());
+    for (int part = 0; part < 2; part++) {
+      Outcome outcome = Runs.run(words);
+      assertEquals(0, outcome.status(), outcome.err());
+      assertFalse(outcome.out().contains("workers:"), outcome.out());
+    }
+    assertEquals(
+        20 * 4,
+        Files.readAllLines(folder.resolve("workers.csv")).stream()
+            .skip(1)
+            .mapToInt(row -> Integer.parseInt(row.split(",", -1)[1]))
+            .sum());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -28,7 +28,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -104,15 +103,15 @@ public record Manifests(
     List.of(HostFlags.CHECKPOINT_DIR, HostFlags.OVERWRITE, Flags.MAX_EPOCH)
         .forEach(option -> option.refuseIfGiven(run, problem));
     String steps =
-        run.text("until-step")
-            .or(() -> run.text("max-step"))
-            .orElseThrow(
-                () ->
-                    UserException.option("until-step", "missing; say at which step the job ends"));
+        run.text(Flags.UNTIL_STEP.name())
+            .or(() -> run.text(Flags.MAX_STEP.name()))
+            .orElseThrow(() -> Flags.UNTIL_STEP.refusal("missing; say at which step the job ends"));
     // Relative to the volume, which is the pod's working folder
     OptionValues whole =
-        run.without(Set.of("max-step")).with("until-step", steps).with("checkpoint-dir", "run");
-    RunConfig.of(whole.with("server", cluster.canonical()));
+        run.without(Flags.names(Flags.MAX_STEP))
+            .with(Flags.UNTIL_STEP.name(), steps)
+            .with(HostFlags.CHECKPOINT_DIR.name(), "run");
+    RunConfig.of(whole.with(HostFlags.SERVER.name(), cluster.canonical()));
     return whole;
   }
 

@@ -53,7 +53,6 @@ record TaskRequest(
 
   private static final String RENDEZVOUS = "rendezvous";
   private static final String LEASE = "lease";
-  private static final String CREDENTIALS = "credentials";
 
   /** Variables that tell one job from another with the same command. */
   private static final ImmutableList<String> JOB =
@@ -109,7 +108,7 @@ record TaskRequest(
           Duration.ofSeconds(given.integer(LEASE, 600, 3)),
           true);
     }
-    refuse(run, "where ranks make their own keys", CREDENTIALS);
+    refuse(run, "where ranks make their own keys", HostFlags.CREDENTIALS.name());
     Rank rank =
         Rank.of(environment)
             .filter(own -> own.size() > 1)
@@ -157,7 +156,8 @@ record TaskRequest(
   }
 
   private static boolean isMpi(OptionValues run) {
-    return run.has("MPI") || run.text("transport").orElse("").equals("mpi");
+    return HostFlags.MPI.isGiven(run)
+        || run.text(HostFlags.TRANSPORT.name()).orElse("").equals("mpi");
   }
 
   boolean isMpi() {
@@ -169,7 +169,7 @@ record TaskRequest(
   }
 
   boolean isInsecure() {
-    return run.has("insecure");
+    return HostFlags.INSECURE.isGiven(run);
   }
 
   ImmutableList<Path> plugins() {
@@ -179,10 +179,15 @@ record TaskRequest(
   /** The runner's command line. */
   ImmutableList<String> runner() {
     OptionValues all =
-        run.with("server", run.text("server").orElse(cluster.canonical()))
-            .with("no-wait", List.of());
-    all = isMpi() || isInsecure() ? all : all.with(CREDENTIALS, "-");
-    all = meeting.isPresent() ? all.with("address-book", meeting.get().toString()) : all;
+        run.with(
+                HostFlags.SERVER.name(),
+                run.text(HostFlags.SERVER.name()).orElse(cluster.canonical()))
+            .with(HostFlags.NO_WAIT.name(), List.of());
+    all = isMpi() || isInsecure() ? all : all.with(HostFlags.CREDENTIALS.name(), "-");
+    all =
+        meeting.isPresent()
+            ? all.with(HostFlags.ADDRESS_BOOK.name(), meeting.get().toString())
+            : all;
     return ImmutableList.of("--" + ConfigFile.OPTION, all.toJson().toString());
   }
 
@@ -194,17 +199,18 @@ record TaskRequest(
     if (isInsecure()) {
       return Optional.empty();
     }
-    String name = slot.fileName(CREDENTIALS);
+    String name = slot.fileName("credentials");
     Path file =
         OptionValues.path(
-                CREDENTIALS,
+                "credentials",
                 run.required(
-                    CREDENTIALS, "name the folder with " + name + ", see docs/schedulers.md"))
+                    HostFlags.CREDENTIALS.name(),
+                    "name the folder with " + name + ", see docs/schedulers.md"))
             .resolve(name);
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(Credentials.read(in));
     } catch (IOException e) {
-      throw UserException.option(CREDENTIALS, file, Reason.of(e)).because(e);
+      throw UserException.option(HostFlags.CREDENTIALS.name(), file, Reason.of(e)).because(e);
     }
   }
 }

@@ -10,6 +10,8 @@ import dev.garrison.runner.Main;
 import dev.garrison.runner.cli.ClientRequest;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.internal.ChildJvm;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -63,10 +65,12 @@ public final class RunnerLauncher implements RunLauncher {
   private OptionValues complete(OptionValues options) {
     OptionValues all =
         options
-            .with("server", cluster)
-            .with("no-wait", List.of())
-            .with("end-with-stdin", List.of())
-            .with("plugins", plugins.stream().map(Path::toString).toList());
-    return credentials.isPresent() ? all.with("credentials", "-") : all.with("insecure", List.of());
+            .with(HostFlags.SERVER.name(), cluster)
+            .with(HostFlags.NO_WAIT.name(), List.of())
+            .with(HostFlags.END_WITH_STDIN.name(), List.of())
+            .with(Flags.PLUGINS.name(), plugins.stream().map(Path::toString).toList());
+    return credentials.isPresent()
+        ? all.with(HostFlags.CREDENTIALS.name(), "-")
+        : all.with(HostFlags.INSECURE.name(), List.of());
   }
 }

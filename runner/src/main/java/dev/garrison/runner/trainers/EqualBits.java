@@ -4,6 +4,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.HostFlags;
 
 /** Keeps what compares gradients bit for bit off GPUs, whose kernels add in varying orders. */
 final class EqualBits {
@@ -42,8 +43,8 @@ final class EqualBits {
   }
 
   private static UserException refusal(String feature, String remedy) {
-    return UserException.option(
-            "use-gpu",
+    return HostFlags.USE_GPU
+        .refusal(
             "honest GPUs differ in their last bits, which " + feature + " would take for faults")
         .withRemedy(remedy);
   }

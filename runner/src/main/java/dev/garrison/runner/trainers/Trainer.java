@@ -5,9 +5,9 @@ import dev.garrison.aggregators.Ledger;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.PluginKind;
-import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
@@ -44,8 +44,8 @@ public interface Trainer extends AutoCloseable {
    * @param averages length s, at least 1; not modified
    */
   default void initializeTrained(float[] parameters, float[] averages) {
-    throw UserException.option(
-        "init-from", "this trainer cannot take over running averages; choose another one");
+    throw HostFlags.INIT_FROM.refusal(
+        "this trainer cannot take over running averages; choose another one");
   }
 
   /**

@@ -17,6 +17,8 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.internal.StoredModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,8 +42,7 @@ final class ModelFiles {
     Schema schema = experiment.schema();
     DataShape data = experiment.train().shape();
     if (!schema.shape().equals(new DataShape(data.input(), data.classes()))) {
-      throw UserException.option(
-          "experiment",
+      throw Flags.EXPERIMENT.refusal(
           "its schema describes %s, but its data are %s; correct its method schema()"
               .formatted(schema.shape(), data));
     }
@@ -54,7 +55,7 @@ final class ModelFiles {
           && Files.exists(fresh.get().resolve(name))
           && !hasCheckpoint(fresh.get())) {
         throw UserException.option(
-            "checkpoint-dir",
+            HostFlags.CHECKPOINT_DIR.name(),
             fresh.get(),
             "the run would replace " + name + " there; move that file, or name another folder");
       }

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.Recording;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.trainers.Trainer;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class ProposalRecorder {
       bytes += Files.size(file);
       if (Files.size(file) > limit) {
         throw UserException.option(
-            "record-limit",
+            HostFlags.RECORD_LIMIT.name(),
             limit / 1_000_000,
             "one step has %d MB; allow more".formatted(Files.size(file) / 1_000_000 + 1));
       }

@@ -6,6 +6,7 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.provenance.Provenance;
@@ -91,7 +92,7 @@ final class RunFolder implements AutoCloseable {
   }
 
   private static UserException refused(Path dir, String problem) {
-    return UserException.option("checkpoint-dir", dir, problem);
+    return UserException.option(HostFlags.CHECKPOINT_DIR.name(), dir, problem);
   }
 
   private void lock(Path dir) {

@@ -35,7 +35,7 @@ final class RunPlugins {
           Transport.KIND, config.transport(), Bindings.none().with(RunConfig.class, config));
     } catch (UserException e) {
       // The error may already name an option of the transport's own
-      throw e.option().isPresent() ? e : e.inOption("transport");
+      throw e.option().isPresent() ? e : e.inOption(HostFlags.TRANSPORT.name());
     }
   }
 
@@ -54,8 +54,8 @@ final class RunPlugins {
               Bindings.none().with(TrainerParts.class, parts));
     } catch (UserException e) {
       // The error may name an option that the trainer reads, in its text alone
-      boolean chosen = parts.config().options().has("trainer");
-      throw e.option().isPresent() || !chosen ? e : e.inOption("trainer");
+      boolean chosen = Flags.TRAINER.isGiven(parts.config().options());
+      throw e.option().isPresent() || !chosen ? e : e.inOption(Flags.TRAINER.name());
     }
   }
 

@@ -17,6 +17,7 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
@@ -104,8 +105,7 @@ public final class Training implements AutoCloseable {
     }
     if (config.outputs().predictions().isPresent()
         && parts.experiment().model() instanceof ModelWithGradient) {
-      throw UserException.option(
-          "predictions", "this model tells its loss and no outputs; leave it out");
+      throw HostFlags.PREDICTIONS.refusal("this model tells its loss and no outputs; leave it out");
     }
     ModelFiles.check(config.outputs(), parts.experiment());
     Optional<String> initialWeights =
@@ -248,7 +248,8 @@ public final class Training implements AutoCloseable {
   }
 
   private UserException inRunDir(String problem) {
-    return UserException.option("checkpoint-dir", config.outputs().runDir().orElseThrow(), problem);
+    return UserException.option(
+        HostFlags.CHECKPOINT_DIR.name(), config.outputs().runDir().orElseThrow(), problem);
   }
 
   private void restore(Checkpoint checkpoint) {
@@ -280,13 +281,13 @@ public final class Training implements AutoCloseable {
   private void restore(Checkpoint checkpoint, boolean withChanges) {
     String what = "the checkpoint of step " + checkpoint.step();
     if (!checkpoint.hasParameters()) {
-      throw UserException.option("checkpoint-dir", what + " is not Garrison's");
+      throw HostFlags.CHECKPOINT_DIR.refusal(what + " is not Garrison's");
     }
     try {
       trainer.restore(checkpoint, withChanges);
     } catch (IllegalArgumentException e) {
-      throw UserException.option(
-              "checkpoint-dir",
+      throw HostFlags.CHECKPOINT_DIR
+          .refusal(
               what
                   + " does not fit this run ("
                   + e.getMessage()

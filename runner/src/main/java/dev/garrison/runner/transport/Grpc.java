@@ -25,6 +25,7 @@ import dev.garrison.runner.config.PeerConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ public final class Grpc implements Transport {
       boolean here =
           spec.nodes().stream().allMatch(node -> NodeAddresses.loopback(node).isPresent());
       throw (here ? e.withRemedy("nodes on one machine can do without, with --insecure") : e)
-          .inOption("credentials");
+          .inOption(HostFlags.CREDENTIALS.name());
     }
   }
 
@@ -108,8 +109,8 @@ public final class Grpc implements Transport {
   private Route route(NodeAddress node) {
     Optional<Path> book = cluster().addressBook();
     if (book.isEmpty() && node.address().getPort() == 0) {
-      throw UserException.option(
-          "server", node + " chooses its own port; give --address-book as bin/deploy prints it");
+      throw HostFlags.SERVER.refusal(
+          node + " chooses its own port; give --address-book as bin/deploy prints it");
     }
     return book.isPresent()
         ? new AddressBook(book.get()).route(node, credentials)
@@ -141,10 +142,10 @@ public final class Grpc implements Transport {
       try {
         throw new UncheckedIOException(ListenProblem.explained(own, e));
       } catch (UserException explained) {
-        throw explained.inOption("peers");
+        throw explained.inOption(HostFlags.PEERS.name());
       }
     } catch (UserException e) {
-      throw e.inOption("peers");
+      throw e.inOption(HostFlags.PEERS.name());
     }
   }
 

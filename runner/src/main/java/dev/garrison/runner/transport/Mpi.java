@@ -8,6 +8,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
@@ -41,14 +42,12 @@ public final class Mpi implements Transport {
     this.config = config;
     this.world = MpiWorld.get();
     if (world.rank().rank() != 0 || config.cluster().isEmpty()) {
-      throw UserException.option(
-          "MPI", "have mpirun start bin/garrison-task in place of bin/runner");
+      throw HostFlags.MPI.refusal("have mpirun start bin/garrison-task in place of bin/runner");
     }
     int nodes = Clusters.of(config).workers().size();
     Clusters.evaluateHere(config);
     if (world.rank().size() != nodes + 1) {
-      throw UserException.option(
-          "server",
+      throw HostFlags.SERVER.refusal(
           "has %d worker nodes, and there are %d ranks; start %d"
               .formatted(nodes, world.rank().size(), nodes + 1));
     }

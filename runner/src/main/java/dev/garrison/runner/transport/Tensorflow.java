@@ -10,6 +10,7 @@ import dev.garrison.experiments.JvmModel;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.time.Duration;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -53,7 +54,9 @@ public final class Tensorflow implements Transport {
   public WorkerPool open(TransportRun run) {
     if (run.experiment().model() instanceof JvmModel) {
       throw UserException.option(
-          "transport", "tensorflow", "its servers cannot compute jvm-logistic; take logistic");
+          HostFlags.TRANSPORT.name(),
+          "tensorflow",
+          "its servers cannot compute jvm-logistic; take logistic");
     }
     return new TensorFlowPool(
         cluster.workers(),

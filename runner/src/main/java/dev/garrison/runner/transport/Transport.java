@@ -3,8 +3,8 @@ package dev.garrison.runner.transport;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.PluginKind;
-import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Path;
 
 /**
@@ -42,7 +42,7 @@ public interface Transport {
    *     to be had
    */
   default Neighbours neighbours(PeerRun run) {
-    throw UserException.option("transport", "does not connect nodes without a server; take grpc");
+    throw HostFlags.TRANSPORT.refusal("does not connect nodes without a server; take grpc");
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -49,7 +50,7 @@ final class Scorer implements AutoCloseable {
                 .formatted(RunConfig.experiment(options)));
       }
       this.batchSize = request.batchSize().orElse(experiment.evalBatchSize());
-      boolean gpu = options.has("use-gpu") || options.has("reuse-gpu");
+      boolean gpu = HostFlags.USE_GPU.isGiven(options) || HostFlags.REUSE_GPU.isGiven(options);
       this.replica = new Replica(experiment.model(), shape, new ReplicaOptions(threads, gpu, 0, 0));
     } catch (RuntimeException e) {
       registry.close();

@@ -9,6 +9,8 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.util.stream.LongStream;
 
 /**
@@ -98,13 +100,13 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks) {
     OptionValues run =
         request
             .shared()
-            .with("seed", key.seed())
-            .with("max-step", steps)
-            .with("checkpoint-dir", "-")
-            .with("no-progress", ImmutableList.of());
+            .with(Flags.SEED.name(), key.seed())
+            .with(Flags.MAX_STEP.name(), steps)
+            .with(HostFlags.CHECKPOINT_DIR.name(), "-")
+            .with(HostFlags.NO_PROGRESS.name(), ImmutableList.of());
     return key.attack().equals(NONE)
         ? run
-        : run.with(request.attacked()).with("attack", key.attack());
+        : run.with(request.attacked()).with(Flags.ATTACK.name(), key.attack());
   }
 
   /**

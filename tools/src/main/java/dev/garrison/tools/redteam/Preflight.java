@@ -8,6 +8,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
@@ -99,8 +100,7 @@ final class Preflight {
   }
 
   private static UserException regression(RunConfig config) {
-    return UserException.option(
-        "experiment",
+    return Flags.EXPERIMENT.refusal(
         "a red team compares accuracies, and a regression has none, got \"%s\""
             .formatted(config.experiment()));
   }

@@ -10,6 +10,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WithoutEffect;
+import dev.garrison.runner.options.internal.Flags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -83,8 +84,8 @@ public record RedTeamRequest(
     Optional<ImmutableList<String>> attacks = arguments.text("attacks").map(AttackList::parse);
     long steps = RunConfig.steps(arguments);
     if (steps < 1) {
-      throw UserException.option(
-          "max-step", "the runs of a red team must end; expected an integer >= 1, got " + steps);
+      throw Flags.MAX_STEP.refusal(
+          "the runs of a red team must end; expected an integer >= 1, got " + steps);
     }
     int seeds = arguments.integer("seeds", 1, 1);
     Path reportDir = Arguments.path("report-dir", arguments.text("report-dir").orElse("redteam"));
@@ -123,9 +124,9 @@ public record RedTeamRequest(
     return arguments.has("evaluation-period")
         ? shared
         : shared
-            .with("evaluation-period", -1)
+            .with(Flags.EVALUATION_PERIOD.name(), -1)
             .with(
-                "evaluation-delta",
+                Flags.EVALUATION_DELTA.name(),
                 arguments.text("evaluation-delta").orElse("" + Math.max(1, steps / EVALUATIONS)));
   }
 
@@ -134,8 +135,7 @@ public record RedTeamRequest(
     int declared = arguments.integer("nb-decl-byz-workers", 0, 0);
     boolean clean = attacks.isPresent() && attacks.get().stream().allMatch(NONE::equals);
     if (declared == 0 && !arguments.has("nb-real-byz-workers") && !clean) {
-      throw UserException.option(
-          "nb-decl-byz-workers",
+      throw Flags.NB_DECL_BYZ_WORKERS.refusal(
           "expected an integer >= 1, got "
               + arguments.text("nb-decl-byz-workers").orElse("nothing")
               + "; without Byzantine workers nobody attacks");
@@ -146,7 +146,7 @@ public record RedTeamRequest(
       }
     }
     int real = arguments.integer("nb-real-byz-workers", Math.max(1, declared), 1);
-    OptionValues attacked = OptionValues.none().with("nb-real-byz-workers", real);
+    OptionValues attacked = OptionValues.none().with(Flags.NB_REAL_BYZ_WORKERS.name(), real);
     for (String option : WHERE) {
       if (arguments.has(option)) {
         attacked = attacked.with(option, arguments.text(option).orElse(""));
@@ -158,8 +158,7 @@ public record RedTeamRequest(
   private static long firstSeed(Arguments arguments, int seeds) {
     long first = arguments.whole("seed", 1);
     if (first > Long.MAX_VALUE - seeds) {
-      throw UserException.option(
-          "seed", "too large for " + seeds + " seeds in a row, got " + first);
+      throw Flags.SEED.refusal("too large for " + seeds + " seeds in a row, got " + first);
     }
     return first;
   }

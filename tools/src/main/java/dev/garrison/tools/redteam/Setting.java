@@ -20,6 +20,7 @@ import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.state.internal.InitialWeights;
 import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
@@ -99,7 +100,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
         }
       }
     } catch (IOException e) {
-      throw UserException.option("plugins", "cannot be read: " + e).because(e);
+      throw Flags.PLUGINS.refusal("cannot be read: " + e).because(e);
     }
     return hasher.hash().toString();
   }

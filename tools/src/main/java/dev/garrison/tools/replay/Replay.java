@@ -97,6 +97,6 @@ public final class Replay {
         .without(RunOptions.ELSEWHERE)
         .without(Flags.in(Scope.EVALUATION, Scope.DEADLINE, Scope.RECORDING, Scope.SAVING))
         .without(Flags.names(Flags.PLUGINS, HostFlags.TRACE))
-        .with("checkpoint-dir", "-");
+        .with(HostFlags.CHECKPOINT_DIR.name(), "-");
   }
 }

@@ -20,6 +20,7 @@ import dev.garrison.runner.figures.Axes;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.Means;
 import dev.garrison.runner.figures.Panel;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.server.Defence;
@@ -61,19 +62,22 @@ final class RuleReplay {
     out = asked.path("out").orElse(dir.resolve("replay"));
     OutputPlace.checkFile("out", Path.of(out + ".csv"));
     RunFileNames.refuse("out", Path.of(out + ".csv"));
-    if (run.text("weights").orElse("").equals("examples")) {
+    if (run.text(Flags.WEIGHTS.name()).orElse("").equals("examples")) {
       System.err.println("warn: the run's weights are not recorded; all rows count the same");
     }
     List<String> rules =
         asked.all("aggregator").isEmpty()
-            ? List.of(run.plugin("aggregator").orElseThrow().toString())
+            ? List.of(run.plugin(Flags.AGGREGATOR.name()).orElseThrow().toString())
             : asked.all("aggregator");
     for (String rule : rules) {
       OptionValues options =
-          run.with(asked).without(Set.of("out", "aggregator-args")).with("aggregator", rule);
+          run.with(asked)
+              .without(Set.of("out", "aggregator-args"))
+              .with(Flags.AGGREGATOR.name(), rule);
       Defence defence = Defences.of(registry, RunConfig.of(options), dimension -> current.spans());
       String name =
-          String.join(" + ", Iterables.concat(options.all("pre-aggregators"), List.of(rule)));
+          String.join(
+              " + ", Iterables.concat(options.all(Flags.PRE_AGGREGATORS.name()), List.of(rule)));
       defences.put(name, defence);
       if (defence.pipeline() instanceof Pipeline all && !all.keepsRowsApart(defence.cohort().n())) {
         System.err.printf("warn: %s merges rows, so no worker counts as excluded%n", name);

@@ -10,6 +10,7 @@ import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
@@ -202,10 +203,10 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
           RunConfig.of(
               options
                   .without(Flags.in(Scope.LENGTH))
-                  .with("until-step", to)
-                  .with("checkpoint-dir", scratch.path())
-                  .with("evaluation-delta", -1)
-                  .with("evaluation-period", -1));
+                  .with(Flags.UNTIL_STEP.name(), to)
+                  .with(HostFlags.CHECKPOINT_DIR.name(), scratch.path())
+                  .with(Flags.EVALUATION_DELTA.name(), -1)
+                  .with(Flags.EVALUATION_PERIOD.name(), -1));
       try (Training training = Training.prepare(registry, config, stop, Terminal.width(0))) {
         training.run();
       } catch (DivergedException e) {

@@ -8,6 +8,7 @@ import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
@@ -178,7 +179,7 @@ final class StudyRun {
             .toRun(request.dataDir())
             .runDir(request.folder())
             .checkpointEvery(request.checkpointPeriod())
-            .option("summary-period", "-1")
+            .option(Flags.SUMMARY_PERIOD.name(), "-1")
             .evaluateEveryEpochs(1);
     return (request.overwrite() ? run.overwrite() : run).build().withEpochsInAll();
   }

@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.peers;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,8 +62,7 @@ final class DualExchange implements Exchange {
             "algorithm: dual variables belong to edges, so it takes 2 nodes; take gossip, or more --nb-workers");
       }
       if (method.pull(degree, localSteps) * degree >= 1) {
-        throw UserException.option(
-            "local-steps",
+        throw Flags.LOCAL_STEPS.refusal(
             "with this algorithm it takes 2 or more between two exchanges, got %d; give --local-steps 2"
                     .formatted(localSteps)
                 + " --local-learning-rate fixed,initial-rate:0.1, for example, or the algorithm's piw");

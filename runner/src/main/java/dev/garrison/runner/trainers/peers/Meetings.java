@@ -2,7 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.core.Seed;
-import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 
@@ -35,8 +35,7 @@ interface Meetings {
     PeerGraph planned = graph.slots().isEmpty() ? graph.withSlots(localSteps) : graph;
     int last = planned.slots().stream().flatMapToInt(own -> own.stream()).max().orElse(0);
     if (last >= localSteps) {
-      throw UserException.option(
-          "local-steps",
+      throw Flags.LOCAL_STEPS.refusal(
           "the graph's file has edges at local steps up to %d, counted from 0, so a round takes at least %d, got %d"
               .formatted(last, last + 1, localSteps));
     }

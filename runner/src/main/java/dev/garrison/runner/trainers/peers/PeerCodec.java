@@ -13,6 +13,7 @@ import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.server.SparseRows;
 
 /** Which codecs go with which algorithm. */
@@ -37,23 +38,20 @@ final class PeerCodec {
         || algorithm instanceof AgreementMethod && (sparse || !codec.isPlain())
         || algorithm instanceof LossMethod && sparse
         || algorithm instanceof DualMethod && !codec.isPlain() && network.only().isEmpty()) {
-      throw UserException.option(
-          "codec",
+      throw Flags.CODEC.refusal(
           "%s does not carry what nodes of %s say in one process; take float32"
               .formatted(spec.name(), named.name()));
     }
     // Their lies are models, and only a whole exchange turns those into dual variables
     if (sparse && algorithm instanceof DualMethod && !network.silent().isEmpty()) {
-      throw UserException.option(
-          "codec",
+      throw Flags.CODEC.refusal(
           "%s does not carry the lies of colluding nodes under %s; take float32"
               .formatted(spec.name(), named.name()));
     }
     if (codec instanceof SparseCodec some
         && !some.sharesMask()
         && isByCoordinate(registry, algorithm)) {
-      throw UserException.option(
-          "codec",
+      throw Flags.CODEC.refusal(
           "neighbours send different coordinates with %s, so %s would hardly mix; take rand-k"
               .formatted(spec.name(), named));
     }

@@ -38,6 +38,7 @@ import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.PeerConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.ModelState;
@@ -112,8 +113,7 @@ final class PeerComponents implements AutoCloseable {
     }
     ImmutableSortedSet<Integer> silent = ImmutableSortedSet.copyOf(settings.silent());
     if (only.isPresent() && !silent.isEmpty()) {
-      throw UserException.option(
-          "attack",
+      throw Flags.ATTACK.refusal(
           "knows the models of all nodes, and with --peers nobody does; take one that a node runs by"
               + " itself, like noise");
     }
@@ -299,8 +299,8 @@ final class PeerComponents implements AutoCloseable {
       throw new UserException("interval: goes with exchange:random");
     }
     if (options.exchange() != Meetings.Kind.ROUND && !config.preAggregators().isEmpty()) {
-      throw UserException.option(
-          "pre-aggregators", "a node has to hear all neighbours at once; take exchange:round");
+      throw Flags.PRE_AGGREGATORS.refusal(
+          "a node has to hear all neighbours at once; take exchange:round");
     }
     if (options.exchange() != Meetings.Kind.ROUND
         && !(algorithm instanceof DualMethod || algorithm instanceof CopyMethod)

@@ -20,6 +20,7 @@ import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
@@ -94,9 +95,9 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public void initialize(float[] parameters) {
-    if (options.torchSeed().isPresent() && run.config().options().has("init-from")) {
-      throw UserException.option(
-          "init-from", "torch-seed draws other initial weights; leave one of the two out");
+    if (options.torchSeed().isPresent() && HostFlags.INIT_FROM.isGiven(run.config().options())) {
+      throw HostFlags.INIT_FROM.refusal(
+          "torch-seed draws other initial weights; leave one of the two out");
     }
     double spread = options.spread();
     Seed seed = run.config().numerics().seed();

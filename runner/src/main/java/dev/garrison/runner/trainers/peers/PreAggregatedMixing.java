@@ -17,6 +17,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,6 @@ import java.util.stream.IntStream;
  * models. Any thread.
  */
 final class PreAggregatedMixing implements MixingRule, Stateful {
-  private static final String OPTION = "pre-aggregators";
 
   private final MixingRule rule;
   private final RuleContext context;
@@ -69,14 +69,14 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
     UnaryOperator<MixingRule> wrap =
         rule ->
             RunRules.inOption(
-                OPTION, () -> new PreAggregatedMixing(rule, context, config.preAggregators()));
+                Flags.PRE_AGGREGATORS.name(),
+                () -> new PreAggregatedMixing(rule, context, config.preAggregators()));
     if (algorithm instanceof MixingRule rule) {
       return wrap.apply(rule);
     } else if (algorithm instanceof AgreementMethod method) {
       return new Agreement(wrap.apply(method.rule()), method);
     }
-    throw UserException.option(
-        OPTION,
+    throw Flags.PRE_AGGREGATORS.refusal(
         "this algorithm needs each neighbour's message as it was sent; take algorithm:robust");
   }
 

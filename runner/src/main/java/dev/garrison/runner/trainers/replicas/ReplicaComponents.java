@@ -22,6 +22,7 @@ import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.optimizers.ServerGraph;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.Adversary;
 import dev.garrison.runner.trainers.internal.Colluders;
@@ -81,7 +82,7 @@ final class ReplicaComponents implements AutoCloseable {
     int declared = population.declared();
     if (workers < 3 * declared + 1) {
       throw UserException.option(
-          "nb-workers",
+          Flags.NB_WORKERS.name(),
           workers,
           "servers that do not wait for the slowest need %d or more for f=%d; take more, or a smaller f"
               .formatted(3 * declared + 1, declared));
@@ -153,8 +154,7 @@ final class ReplicaComponents implements AutoCloseable {
 
   private void register(int server, String name, Object part) {
     if (part instanceof Kardam) {
-      throw UserException.option(
-          "pre-aggregators",
+      throw Flags.PRE_AGGREGATORS.refusal(
           "kardam must know the model behind each gradient, and a replicated server does not;"
               + " take another");
     }
@@ -176,7 +176,7 @@ final class ReplicaComponents implements AutoCloseable {
     if (attack instanceof ColludingAttack forging) {
       return forging;
     }
-    throw UserException.option("trainer", "does not forge what several send; take another attack");
+    throw Flags.TRAINER.refusal("does not forge what several send; take another attack");
   }
 
   @Override

@@ -3,6 +3,8 @@ package dev.garrison.runner.trainers.server;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 
 /** Where audits work. */
 final class AuditConditions {
@@ -27,8 +29,7 @@ final class AuditConditions {
               .formatted(declared, Audit.fewest(declared), present));
     }
     if (config.audit().excludeAfter() > 0 && present < config.population().workers()) {
-      throw UserException.option(
-          "exclude-after",
+      throw Flags.EXCLUDE_AFTER.refusal(
           "does not go with --participation, which would still draw the workers left out; leave out one"
               + " of the two");
     }
@@ -46,12 +47,12 @@ final class AuditConditions {
           "the workers' momentum (--worker-momentum, or of --optimizer) differs from one to the other;"
               + " take --optimizer momentum at the server");
     }
-    if (config.options().has("udp")) {
+    if (HostFlags.UDP.isGiven(config.options())) {
       throw refusal("datagrams may be lost on the way; leave out --udp");
     }
   }
 
   private static UserException refusal(String reason) {
-    return UserException.option("audit", reason);
+    return Flags.AUDIT.refusal(reason);
   }
 }

@@ -13,6 +13,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
@@ -108,7 +109,7 @@ abstract class ServerTrainer implements Trainer {
     try {
       parts.pool.awaitReady(patience);
     } catch (UserException e) {
-      throw e.inOption("server");
+      throw e.inOption(HostFlags.SERVER.name());
     }
   }
 

@@ -18,6 +18,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ public final class SparseRows {
             .toList();
     if (codec.sharesMask() && remembers(defence) && before.indexOf("server-momentum") != 0) {
       throw UserException.option(
-          "codec",
+          Flags.CODEC.name(),
           config.codec(),
           "the defence remembers coordinates that change at every step; begin --pre-aggregators with server-momentum");
     }
@@ -65,7 +66,7 @@ public final class SparseRows {
         && isByCoordinate(registry, config.aggregator())
         && Collections.disjoint(before, List.of("nnm", "bucketing", "server-momentum"))) {
       throw UserException.option(
-          "codec",
+          Flags.CODEC.name(),
           config.codec(),
           "workers send different coordinates, so %s would see mostly zeros; add --pre-aggregators nnm, or take rand-k"
               .formatted(config.aggregator().name()));

@@ -7,6 +7,8 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.stream.Collectors;
 
@@ -20,9 +22,8 @@ final class UnusedOptions {
    * @throws UserException naming the option
    */
   static void refuse(RunConfig config, boolean sendsVotes) {
-    if (config.options().has("resync") && !sendsVotes) {
-      throw UserException.option(
-          "resync",
+    if (HostFlags.RESYNC.isGiven(config.options()) && !sendsVotes) {
+      throw HostFlags.RESYNC.refusal(
           "the parameters are sent in full at every step, unless with --codec sign, a"
               + " rule that votes and an optimizer that moves by signs; leave it out");
     }
@@ -34,8 +35,7 @@ final class UnusedOptions {
    */
   static void refuseWeights(PluginRegistry registry, RunConfig config) {
     if (!RunRules.asks(registry, config.aggregator(), Weights.class)) {
-      throw UserException.option(
-          "weights",
+      throw Flags.WEIGHTS.refusal(
           "--aggregator %s counts all workers alike; leave it out, or take a rule of: %s"
               .formatted(
                   config.aggregator().name(),
@@ -50,8 +50,7 @@ final class UnusedOptions {
         .findFirst()
         .ifPresent(
             name -> {
-              throw UserException.option(
-                  "weights",
+              throw Flags.WEIGHTS.refusal(
                   "--pre-aggregators %s mixes rows, whatever they weigh; leave one of the two out"
                       .formatted(name));
             });

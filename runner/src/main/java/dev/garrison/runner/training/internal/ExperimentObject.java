@@ -46,7 +46,7 @@ public final class ExperimentObject implements Experiment {
             .set("model", className(experiment.model()))
             .set("batch-size", Integer.toString(experiment.batchSize()))
             .set("partition", className(experiment.partition()));
-    RunConfig named = RunConfig.of(config.options().with("experiment", spec));
+    RunConfig named = RunConfig.of(config.options().with(Flags.EXPERIMENT.name(), spec));
     named = config.epochs().total() ? named.withEpochsInAll() : named;
     return config.outputs().isNew() ? named : named.writing(config.outputs());
   }

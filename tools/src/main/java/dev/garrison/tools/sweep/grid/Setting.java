@@ -13,6 +13,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -123,19 +124,20 @@ public record Setting(Map<String, String> values) {
       words.addAll(words(option));
     }
     OptionValues options = RunOptions.check(Arguments.parse(RUNNER, words.toArray(String[]::new)));
-    if (options.text("attack").orElse("").equals(NONE)) {
+    if (options.text(Flags.ATTACK.name()).orElse("").equals(NONE)) {
       options =
           options.without(
-              Set.of(
-                  "attack",
-                  "attack-args",
-                  "nb-real-byz-workers",
-                  "byzantine-ids",
-                  "byzantine-placement"));
-    } else if (options.has("attack")
-        && !options.has("nb-real-byz-workers")
-        && options.has("nb-decl-byz-workers")) {
-      options = options.with("nb-real-byz-workers", options.all("nb-decl-byz-workers"));
+              Flags.names(
+                  Flags.ATTACK,
+                  Flags.NB_REAL_BYZ_WORKERS,
+                  Flags.BYZANTINE_IDS,
+                  Flags.BYZANTINE_PLACEMENT));
+    } else if (Flags.ATTACK.isGiven(options)
+        && !Flags.NB_REAL_BYZ_WORKERS.isGiven(options)
+        && Flags.NB_DECL_BYZ_WORKERS.isGiven(options)) {
+      options =
+          options.with(
+              Flags.NB_REAL_BYZ_WORKERS.name(), options.all(Flags.NB_DECL_BYZ_WORKERS.name()));
     }
     return options;
   }

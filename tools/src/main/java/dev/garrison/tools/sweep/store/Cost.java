@@ -6,6 +6,9 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginBlame;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Machine;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.ObservedRun;
@@ -20,7 +23,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,10 +70,10 @@ public record Cost(double seconds, double disk) {
                       name ->
                           name.matches(
                               "(evaluation|checkpoint|summary|record)-.*|until-step|max-epoch")))
-              .with("max-step", 2)
-              .with("checkpoint-dir", "-")
-              .with("evaluation-delta", -1)
-              .with("evaluation-period", -1);
+              .with(Flags.MAX_STEP.name(), 2)
+              .with(HostFlags.CHECKPOINT_DIR.name(), "-")
+              .with(Flags.EVALUATION_DELTA.name(), -1)
+              .with(Flags.EVALUATION_PERIOD.name(), -1);
       tryOut(manifests, RunConfig.of(options), stop, new RunObserver() {});
     }
     return Machine.peakMemory().orElse(1 << 30);
@@ -94,15 +96,15 @@ public record Cost(double seconds, double disk) {
    * A run that evaluates only at both ends, where that can be timed, and only if the real one does.
    */
   static RunConfig trial(OptionValues options, Path folder) {
-    OptionValues plain = options.without(Set.of("record-proposals", "record-limit"));
+    OptionValues plain = options.without(Flags.in(Scope.RECORDING));
     RunConfig real = Manifests.config(plain, folder);
     if (!real.evaluates()) {
       return real;
     }
     return Manifests.config(
         plain
-            .without(Set.of("evaluation-epoch", "evaluation-period"))
-            .with("evaluation-delta", Integer.MAX_VALUE),
+            .without(Flags.in(Scope.EVALUATION))
+            .with(Flags.EVALUATION_DELTA.name(), Integer.MAX_VALUE),
         folder);
   }
 

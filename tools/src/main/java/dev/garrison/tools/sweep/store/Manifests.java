@@ -30,6 +30,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
@@ -121,19 +122,19 @@ public final class Manifests implements AutoCloseable {
             option, "a sweep gives each run one process and a folder; leave it out");
       }
     }
-    if (options.has("attack") && !options.has("nb-real-byz-workers")) {
-      throw UserException.option("nb-decl-byz-workers", "missing; a grid with an attack needs f");
+    if (Flags.ATTACK.isGiven(options) && !Flags.NB_REAL_BYZ_WORKERS.isGiven(options)) {
+      throw Flags.NB_DECL_BYZ_WORKERS.refusal("missing; a grid with an attack needs f");
     }
     if (!RunConfig.plugins(options).equals(places)) {
-      throw UserException.option(
-          "plugins", "all cells share them; write several as [[\"a.jar\", \"b.jar\"]]");
+      throw Flags.PLUGINS.refusal(
+          "all cells share them; write several as [[\"a.jar\", \"b.jar\"]]");
     }
-    if (!options.has("until-step") && !options.has("max-epoch")) {
+    if (!Flags.UNTIL_STEP.isGiven(options) && !Flags.MAX_EPOCH.isGiven(options)) {
       long steps = RunConfig.steps(options);
       if (steps < 1) {
-        throw UserException.expected("max-step", "an integer >= 1", steps);
+        throw UserException.expected(Flags.MAX_STEP.name(), "an integer >= 1", steps);
       }
-      options = options.without(Flags.in(Scope.LENGTH)).with("until-step", steps);
+      options = options.without(Flags.in(Scope.LENGTH)).with(Flags.UNTIL_STEP.name(), steps);
     }
     String share = setting.get(Setting.VALIDATION);
     if (!share.matches("[0.]*")) {
@@ -142,7 +143,7 @@ public final class Manifests implements AutoCloseable {
           options
               .without(Sets.union(Set.of(Flags.EXPERIMENT.argsName()), Flags.SHORTHANDS))
               .with(
-                  "experiment",
+                  Flags.EXPERIMENT.name(),
                   experiment.set(
                       "partition",
                       PluginSpec.of("holdout")
@@ -150,16 +151,18 @@ public final class Manifests implements AutoCloseable {
                           .set("of", experiment.args().getOrDefault("partition", "iid"))
                           .toString()));
     }
-    return options.with("seed", seed);
+    return options.with(Flags.SEED.name(), seed);
   }
 
   /** A run's configuration. Evaluations are never put off, so that all runs have the same ones. */
   static RunConfig config(OptionValues options, Path folder) {
-    OptionValues placed = options.with("checkpoint-dir", folder);
+    OptionValues placed = options.with(HostFlags.CHECKPOINT_DIR.name(), folder);
     RunConfig config = RunConfig.of(placed);
     RunConfig waiting =
-        config.evaluates() ? RunConfig.of(placed.with("evaluation-wait", List.of())) : config;
-    return options.has("max-epoch") ? waiting.withEpochsInAll() : waiting;
+        config.evaluates()
+            ? RunConfig.of(placed.with(Flags.EVALUATION_WAIT.name(), List.of()))
+            : config;
+    return Flags.MAX_EPOCH.isGiven(options) ? waiting.withEpochsInAll() : waiting;
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.DivergedException;
@@ -116,7 +117,7 @@ public final class SweepWorker {
       logged(run, () -> command(run, options.all(Manifest.COMMAND)));
       return;
     }
-    boolean files = !options.text("checkpoint-dir").equals(Optional.of("-"));
+    boolean files = !options.text(HostFlags.CHECKPOINT_DIR.name()).equals(Optional.of("-"));
     RunConfig config = files ? Manifests.config(options, run.folder()) : RunConfig.of(options);
     Manifests manifests =
         byPlugins.computeIfAbsent(RunConfig.plugins(options), first -> new Manifests(options));
