@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,7 @@ class LocalStepDefaultsTest {
     assertTrue(outcome.err().contains(said), outcome.err());
   }
 
-  /** Blobs has 10,000 examples and batches of 32: five epochs are ⌈50000 / (32 K m)⌉ steps. */
+  /** Digits has 10,000 examples and batches of 32: five epochs are ⌈50000 / (32 K m)⌉ steps. */
   @ParameterizedTest
   @CsvSource({
     "6, --nb-workers 10 --local-steps 30 --aggregator average",
@@ -46,17 +47,20 @@ class LocalStepDefaultsTest {
     "11, --nb-workers 10 --local-steps 30 --aggregator average --trainer asynchronous",
     "6, --nb-workers 10 --local-steps 30 --trainer peer-to-peer"
   })
+  @QuickCases(1)
   void epochsAreRoundedOnce(int steps, String more) {
     assertEquals(
         steps,
         Runs.run(
                 RunFiles.words(
-                    "--dataset blobs,features:4,classes:3 --model jvm-logistic --local-learning-rate 0.1 --epochs 5 --evaluation-delta -1 --checkpoint-dir - "
+                    "--model jvm-logistic --local-learning-rate 0.1 --epochs 5 --evaluation-delta -1 --checkpoint-dir - "
                         + more))
             .result("step"));
   }
 
-  /** A step is 0.96 epochs, so the fourth is the first to begin after two of them. */
+  /**
+   * A step is 0.8 epochs of 12,000 blobs, so the fourth is the first to begin after two of them.
+   */
   @Test
   void aScheduleCountsTheSameEpochs() {
     try (Stepper run =

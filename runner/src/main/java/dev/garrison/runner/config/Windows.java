@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.math.LongMath;
 import dev.garrison.runner.internal.StoredCounts;
+import dev.garrison.runner.internal.VirtualWorkers;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -36,15 +37,6 @@ public final class Windows implements Participation {
    */
   public record Window(
       ImmutableSortedMap<Integer, Long> versions, long time, ImmutableSet<Long> needed) {}
-
-  /** The workers behind the clock. */
-  public interface Workers {
-    /** Has workers compute at their versions, by id; returns those that sent nothing. */
-    Set<Integer> ask(Map<Integer, Long> versions);
-
-    /** Hears of a proposal that is too old to count. */
-    default void dropped(int worker) {}
-  }
 
   private final Arrivals arrivals;
   private final WorkerRoles population;
@@ -95,7 +87,7 @@ public final class Windows implements Participation {
   }
 
   /** Makes a step. The next workers take the places of those that send nothing. */
-  public Window make(long step, Workers workers) {
+  public Window make(long step, VirtualWorkers workers) {
     if (step < next) {
       begin();
     }
@@ -106,7 +98,7 @@ public final class Windows implements Participation {
     return latest.get();
   }
 
-  private Window fill(long step, Workers workers) {
+  private Window fill(long step, VirtualWorkers workers) {
     SortedMap<Integer, Long> came = new TreeMap<>();
     population.byzantine().forEach(worker -> came.put(worker, step));
     Map<Integer, Long> unasked = new TreeMap<>(came);

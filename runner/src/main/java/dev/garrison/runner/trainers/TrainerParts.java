@@ -86,9 +86,9 @@ public final class TrainerParts implements AutoCloseable {
           .create(BatchAssignment.KIND, config.assignment(), Bindings.none())
           .copies(config.population().workers());
     } catch (IllegalArgumentException e) {
-      throw UserException.option("assignment", e.getMessage()).because(e);
+      throw Flags.ASSIGNMENT.refusal(e.getMessage()).because(e);
     } catch (UserException e) {
-      throw e.inOption("assignment");
+      throw e.inOption(Flags.ASSIGNMENT.name());
     }
   }
 
@@ -127,7 +127,7 @@ public final class TrainerParts implements AutoCloseable {
       try {
         experiment = Experiment.create(registry, config.experiment(), config.numerics().seed());
       } catch (UserException e) {
-        throw e.inOption("experiment");
+        throw e.inOption(Flags.EXPERIMENT.name());
       }
       DataCheck.quick(experiment);
     }

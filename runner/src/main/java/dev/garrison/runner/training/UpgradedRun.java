@@ -13,6 +13,7 @@ import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.ServerRate;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Changes;
 import java.util.LinkedHashMap;
@@ -50,8 +51,8 @@ final class UpgradedRun {
     Map<String, List<PluginSpec>> plugins = plugins(config);
     if (inherited.contains(SavedRun.RFA) && config.aggregator().name().equals(SavedRun.RFA)) {
       PluginSpec rule = new PluginSpec("geometric-median", config.aggregator().args());
-      options = options.without(Set.of("aggregator-args")).with("aggregator", rule);
-      plugins.put("aggregator", List.of(rule));
+      options = options.without(Set.of("aggregator-args")).with(Flags.AGGREGATOR.name(), rule);
+      plugins.put(Flags.AGGREGATOR.name(), List.of(rule));
     }
     for (Map.Entry<String, List<PluginSpec>> plugin : plugins.entrySet()) {
       String option = plugin.getKey();
@@ -102,19 +103,21 @@ final class UpgradedRun {
 
   private static Map<String, List<PluginSpec>> plugins(RunConfig config) {
     Map<String, List<PluginSpec>> plugins = new LinkedHashMap<>();
-    plugins.put("experiment", List.of(config.experiment()));
+    plugins.put(Flags.EXPERIMENT.name(), List.of(config.experiment()));
 
     if (Abilities.ofTrainer(config.options()).allows(Feature.SERVER_RULE)) {
-      plugins.put("aggregator", List.of(config.aggregator()));
-      plugins.put("optimizer", List.of(config.optimizer()));
+      plugins.put(Flags.AGGREGATOR.name(), List.of(config.aggregator()));
+      plugins.put(Flags.OPTIMIZER.name(), List.of(config.optimizer()));
     }
-    plugins.put("pre-aggregators", config.preAggregators());
-    plugins.put("learning-rate", List.of(config.learningRate()));
-    plugins.put("local-learning-rate", config.rounds().localLearningRate().stream().toList());
-    plugins.put("codec", List.of(config.codec()));
-    plugins.put("attack", config.attack().stream().toList());
-    plugins.put("local-attack", config.localAttack().stream().toList());
-    for (String option : List.of("assignment", "state-aggregator", "trainer")) {
+    plugins.put(Flags.PRE_AGGREGATORS.name(), config.preAggregators());
+    plugins.put(Flags.LEARNING_RATE.name(), List.of(config.learningRate()));
+    plugins.put(
+        Flags.LOCAL_LEARNING_RATE.name(), config.rounds().localLearningRate().stream().toList());
+    plugins.put(Flags.CODEC.name(), List.of(config.codec()));
+    plugins.put(Flags.ATTACK.name(), config.attack().stream().toList());
+    plugins.put(Flags.LOCAL_ATTACK.name(), config.localAttack().stream().toList());
+    for (String option :
+        List.of(Flags.ASSIGNMENT.name(), Flags.STATE_AGGREGATOR.name(), Flags.TRAINER.name())) {
       plugins.put(option, config.options().plugin(option).stream().toList());
     }
     return plugins;

@@ -9,6 +9,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.tools.translated.Spelling;
 import java.math.RoundingMode;
 import java.nio.file.Path;
@@ -125,7 +127,7 @@ final class Translation {
       attack(run);
     }
     keep(run, steps(dataset, batchSize));
-    hosts.ifPresent(cluster -> run.option("server", cluster.source()));
+    hosts.ifPresent(cluster -> run.option(HostFlags.SERVER.name(), cluster.source()));
     return run.build();
   }
 
@@ -162,7 +164,7 @@ final class Translation {
 
   private void defend(RunConfigBuilder run) {
     Pipeline pipeline = Pipeline.of(approach, mode, crew.groupSize(), buckets, failing);
-    pipeline.assignment().ifPresent(groups -> run.option("assignment", groups));
+    pipeline.assignment().ifPresent(groups -> run.option(Flags.ASSIGNMENT.name(), groups));
     if (!pipeline.preAggregators().isEmpty()) {
       run.preAggregators(pipeline.preAggregators().toArray(String[]::new));
     }
@@ -171,7 +173,7 @@ final class Translation {
 
   /** Adversaries, other ones at every step. */
   private void attack(RunConfigBuilder run) {
-    run.attack(simulated.orElse(errMode), failing).option("byzantine-placement", "anew");
+    run.attack(simulated.orElse(errMode), failing).option(Flags.BYZANTINE_PLACEMENT.name(), "anew");
   }
 
   /** All steps, of which a worker makes as many per epoch as it has batches in the whole data. */
@@ -189,11 +191,11 @@ final class Translation {
     Path dir = arguments.path(TRAIN_DIR).orElse(Path.of("output", "models"));
     OutputPlace.checkFolder(TRAIN_DIR, dir);
     int every = arguments.integer("eval-freq", 50, 1);
-    run.option("until-step", Long.toString(steps))
+    run.option(Flags.UNTIL_STEP.name(), Long.toString(steps))
         .evaluateEvery(every)
-        .option("checkpoint-delta", Integer.toString(every))
-        .option("checkpoint-period", "-1")
-        .option("checkpoint-keep", Long.toString(steps / every + 2))
+        .option(Flags.CHECKPOINT_DELTA.name(), Integer.toString(every))
+        .option(Flags.CHECKPOINT_PERIOD.name(), "-1")
+        .option(HostFlags.CHECKPOINT_KEEP.name(), Long.toString(steps / every + 2))
         .runDir(dir);
     if (arguments.has("overwrite")) {
       run.overwrite();

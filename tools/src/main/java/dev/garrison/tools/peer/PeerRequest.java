@@ -7,6 +7,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.tools.translated.OwnWords;
 import dev.garrison.tools.translated.Spelling;
 import java.math.RoundingMode;
@@ -151,9 +153,9 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
       among(arguments, run, rule, data, files);
       steps = LongMath.divide(steps, files.round(), RoundingMode.CEILING);
     }
-    run.option("until-step", Long.toString(steps))
+    run.option(Flags.UNTIL_STEP.name(), Long.toString(steps))
         .runDir(dir)
-        .option("predictions", dir.resolve("predictions.csv").toString());
+        .option(HostFlags.PREDICTIONS.name(), dir.resolve("predictions.csv").toString());
     if (arguments.has("overwrite")) {
       run.overwrite();
     }
@@ -165,24 +167,26 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
     int nodes = files.cluster().nodes().size();
     run.workers(nodes)
         .option(
-            "trainer",
+            Flags.TRAINER.name(),
             "peer-to-peer,graph:(file,path:(%s)),algorithm:%s,exchange:schedule,weight-decay:%s"
                 .formatted(operand(arguments, 4), rule.algorithm(), rule.decay()))
-        .option("local-steps", Integer.toString(files.round()))
+        .option(Flags.LOCAL_STEPS.name(), Integer.toString(files.round()))
         .option(
-            "local-learning-rate",
+            Flags.LOCAL_LEARNING_RATE.name(),
             schedule(arguments, rule.rate(files.round(), files.degree()), data, nodes))
-        .option("peers", files.cluster().canonical())
-        .option("node", Integer.toString(files.node()));
+        .option(HostFlags.PEERS.name(), files.cluster().canonical())
+        .option(HostFlags.NODE.name(), Integer.toString(files.node()));
     if (rule.momentum() > 0) {
       run.workerMomentum(rule.momentum());
     }
     if (arguments.has("credentials")) {
-      run.option("credentials", arguments.required("credentials", ""));
+      run.option(HostFlags.CREDENTIALS.name(), arguments.required("credentials", ""));
     } else if (files.areHere()) {
-      run.option("insecure");
+      run.option(HostFlags.INSECURE.name());
     }
-    arguments.text("swap-timeout").ifPresent(seconds -> run.option("swap-timeout", seconds));
+    arguments
+        .text("swap-timeout")
+        .ifPresent(seconds -> run.option(HostFlags.SWAP_TIMEOUT.name(), seconds));
   }
 
   /** Their epochs have a length of their own; those of a schedule here are a node's examples. */

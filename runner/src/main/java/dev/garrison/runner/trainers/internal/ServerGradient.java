@@ -51,8 +51,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   public ServerGradient(Replica replica, Dataset train, int examples, float clip, Seed seed) {
     this.clip = clip;
     if (examples > train.size()) {
-      throw UserException.option(
-          "trusted-examples",
+      throw Flags.TRUSTED_EXAMPLES.refusal(
           "expected at most the " + train.size() + " training examples, got " + examples);
     }
     batch = new Batch(train.shape(), examples);

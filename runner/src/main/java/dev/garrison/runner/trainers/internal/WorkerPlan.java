@@ -26,6 +26,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.Windows;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -43,7 +44,6 @@ import java.util.stream.Stream;
  * examples, and the optimizer and schedules that depend on these. One thread.
  */
 public final class WorkerPlan implements StepsPerEpoch {
-  private static final String LOCAL_ATTACK = "local-attack";
 
   private final TrainerParts parts;
   private final RunConfig config;
@@ -65,25 +65,30 @@ public final class WorkerPlan implements StepsPerEpoch {
     this.parts = parts;
     this.participation = participation;
     config = parts.sending();
-    learningRate = schedule("learning-rate", config.learningRate());
+    learningRate = schedule(Flags.LEARNING_RATE.name(), config.learningRate());
     localRate =
-        config.rounds().localLearningRate().map(spec -> schedule("local-learning-rate", spec));
+        config
+            .rounds()
+            .localLearningRate()
+            .map(spec -> schedule(Flags.LOCAL_LEARNING_RATE.name(), spec));
     optimizer =
         RunRules.inOption(
-            "optimizer",
+            Flags.OPTIMIZER.name(),
             () -> parts.registry().create(Optimizer.KIND, config.optimizer(), Bindings.none()));
     float momentum =
         config.numerics().workerMomentum(config.optimizer().name(), optimizer.workerMomentum());
     WorkerRoles roles = config.population();
     roles.trusted().forEach(this::refuseAttackedTrust);
-    Optional<Attack> attack = config.attack().map(spec -> attack("attack", spec));
+    Optional<Attack> attack = config.attack().map(spec -> attack(Flags.ATTACK.name(), spec));
     forging = attack.filter(one -> !(one instanceof LocalAttack));
     boolean attackIsLocal = attack.isPresent() && forging.isEmpty();
     if (attackIsLocal) {
       refuseBesideLocalAttack(config.attack().orElseThrow().name());
     }
     local =
-        (attackIsLocal ? attack : config.localAttack().map(spec -> attack(LOCAL_ATTACK, spec)))
+        (attackIsLocal
+                ? attack
+                : config.localAttack().map(spec -> attack(Flags.LOCAL_ATTACK.name(), spec)))
             .map(LocalAttack.class::cast);
     // Nobody runs these, but their names and arguments are checked
     config.idleAttacks().forEach(this::attack);
@@ -110,9 +115,8 @@ public final class WorkerPlan implements StepsPerEpoch {
 
   private Attack attack(String option, PluginSpec spec) {
     Attack built = parts.attack(option, spec);
-    if (option.equals(LOCAL_ATTACK) && !(built instanceof LocalAttack)) {
-      throw UserException.option(
-          LOCAL_ATTACK,
+    if (option.equals(Flags.LOCAL_ATTACK.name()) && !(built instanceof LocalAttack)) {
+      throw Flags.LOCAL_ATTACK.refusal(
           spec.name()
               + " is not local, it forges the rows of several workers; give it as"
               + " --attack, with --nb-real-byz-workers");
@@ -122,13 +126,11 @@ public final class WorkerPlan implements StepsPerEpoch {
 
   private void refuseBesideLocalAttack(String name) {
     if (config.placement() == Placement.ANEW) {
-      throw UserException.option(
-          "byzantine-placement",
+      throw Flags.BYZANTINE_PLACEMENT.refusal(
           "anew goes with attacks that forge rows; %s is in fixed workers".formatted(name));
     }
     if (config.localAttack().isPresent()) {
-      throw UserException.option(
-          LOCAL_ATTACK,
+      throw Flags.LOCAL_ATTACK.refusal(
           "--attack %s is a local attack too, and a run has one; give --attack one".formatted(name)
               + " that forges rows, or leave it out");
     }
@@ -137,8 +139,7 @@ public final class WorkerPlan implements StepsPerEpoch {
   private void refuseAttackedTrust(int id) {
     Optional<PluginSpec> attack = parts.experiment().attackOn(id);
     if (attack.isPresent()) {
-      throw UserException.option(
-          "trusted-workers",
+      throw Flags.TRUSTED_WORKERS.refusal(
           "the experiment puts %s into worker %d; trust another"
               .formatted(attack.get().name(), id));
     }
@@ -150,8 +151,7 @@ public final class WorkerPlan implements StepsPerEpoch {
       return ImmutableIntArray.of();
     }
     if (momentum > 0) {
-      throw UserException.option(
-          "assignment",
+      throw Flags.ASSIGNMENT.refusal(
           "the workers' momentum (--worker-momentum, or of --optimizer) would differ for ever where"
               + " one of them missed a step; take --optimizer momentum at the server");
     }
@@ -202,8 +202,7 @@ public final class WorkerPlan implements StepsPerEpoch {
    */
   public Optional<Adversary> adversary(Cohort cohort, Supplier<KnownDefence> defence, Codec codec) {
     if (forging.filter(NeighbourhoodAttack.class::isInstance).isPresent()) {
-      throw UserException.option(
-          "attack",
+      throw Flags.ATTACK.refusal(
           "%s tells every neighbour something else, and a server is the only one; it goes with --trainer peer-to-peer"
               .formatted(config.attack().orElseThrow().name()));
     }

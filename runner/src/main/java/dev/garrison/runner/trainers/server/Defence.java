@@ -25,6 +25,7 @@ import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +83,7 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
     AtomicInteger minimum = new AtomicInteger();
     List<PreAggregator> before =
         RunRules.inOption(
-            "pre-aggregators",
+            Flags.PRE_AGGREGATORS.name(),
             () ->
                 context
                     .with(RowsNeeded.class, minimum::get)
@@ -92,8 +93,7 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
       PreAggregator step = before.get(k);
       PluginSpec spec = config.preAggregators().get(k);
       if (step instanceof Vote && k > 0) {
-        throw UserException.option(
-            "pre-aggregators",
+        throw Flags.PRE_AGGREGATORS.refusal(
             "vote compares what workers sent, so it must come first, before %s"
                 .formatted(config.preAggregators().get(0).name()));
       }
@@ -101,7 +101,7 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
       if (step instanceof Ledger
           && (rows != cohort.n() || context.get(Copies.class).replication() > 1)) {
         throw UserException.option(
-            "pre-aggregators",
+            Flags.PRE_AGGREGATORS.name(),
             spec,
             "needs one row for each worker; put it first, and leave --assignment out");
       }
@@ -110,7 +110,9 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
           .provided()
           .contains(TrustedGradient.class)) {
         throw UserException.option(
-            "pre-aggregators", spec, "only a rule gets the server's own gradient; make it one");
+            Flags.PRE_AGGREGATORS.name(),
+            spec,
+            "only a rule gets the server's own gradient; make it one");
       }
       if (step instanceof Kardam) {
         checkKardam(config, k == 0);
@@ -120,16 +122,15 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
     RuleContext seeded = context.with(Seed.class, seed);
     Aggregator rule =
         RunRules.inOption(
-            "aggregator", () -> RunRules.rule(config, config.aggregator(), seeded, before));
+            Flags.AGGREGATOR.name(),
+            () -> RunRules.rule(config, config.aggregator(), seeded, before));
     if (rule instanceof Decode && !before.isEmpty()) {
-      throw UserException.option(
-          "pre-aggregators",
+      throw Flags.PRE_AGGREGATORS.refusal(
           "--aggregator decode needs the rows as workers sent them; leave it out");
     }
     if (before.stream().anyMatch(Ledger.class::isInstance)
         && RunRules.asks(registry, config.aggregator(), PluginRegistry.class)) {
-      throw UserException.option(
-          "pre-aggregators",
+      throw Flags.PRE_AGGREGATORS.refusal(
           "evictions could leave the rule inside %s too few rows; take a plain rule"
               .formatted(config.aggregator().name()));
     }
@@ -145,8 +146,8 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
    */
   private static void checkKardam(RunConfig config, boolean first) {
     if (!first) {
-      throw UserException.option(
-          "pre-aggregators", "kardam compares what workers sent, so it must come first");
+      throw Flags.PRE_AGGREGATORS.refusal(
+          "kardam compares what workers sent, so it must come first");
     }
     for (String option : List.of("max-staleness", "staleness-power", "participation")) {
       if (config.options().has(option)) {

@@ -12,7 +12,6 @@ import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.internal.sites.Federated;
@@ -23,6 +22,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.optimizers.ServerGraph;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.Adversary;
 import dev.garrison.runner.trainers.internal.ModelState;
@@ -86,11 +86,10 @@ final class ServerComponents implements AutoCloseable {
     Cohort cohort = new Cohort(rounds.participants(), rounds.declared());
     Defence unweighted = defence(parts, cohort, Weights.equal());
     participation = Participation.of(config);
-    codec = RunRules.inOption("codec", () -> ChosenCodec.of(registry, config.codec()));
+    codec = RunRules.inOption(Flags.CODEC.name(), () -> ChosenCodec.of(registry, config.codec()));
     unweighted.check(registry, config);
     if (!parts.copies().code().isEmpty() && !codec.codec().isPlain()) {
-      throw UserException.option(
-          "codec",
+      throw Flags.CODEC.refusal(
           "%s would spoil the coded rows of --assignment %s; leave it out"
               .formatted(config.codec().name(), config.assignment().name()));
     }

@@ -17,6 +17,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.Windows;
+import dev.garrison.runner.internal.VirtualWorkers;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,8 +86,8 @@ final class StaleWorkers implements WorkerPool {
     return StepResults.join(parts);
   }
 
-  private Windows.Workers answering(StepRequest request, List<StepResults> parts) {
-    return new Windows.Workers() {
+  private VirtualWorkers answering(StepRequest request, List<StepResults> parts) {
+    return new VirtualWorkers() {
       @Override
       public Set<Integer> ask(Map<Integer, Long> versions) {
         List<WorkerCounts> before = workers.counts();
