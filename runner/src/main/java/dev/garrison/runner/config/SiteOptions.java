@@ -26,7 +26,7 @@ final class SiteOptions {
     if (!Flags.SCHEMA.isGiven(options)) {
       if (HostFlags.SITES.isGiven(options) && !Flags.EXPERIMENT.isGiven(options)) {
         throw Flags.SCHEMA.refusal(
-            "missing; garrison data --write-schema makes the file by which sites read their data");
+            "missing; garrison data --write-schema makes the file by which --sites read their data");
       }
       return given;
     }

@@ -149,7 +149,8 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
       throw Flags.PRE_AGGREGATORS.refusal(
           "kardam compares what workers sent, so it must come first");
     }
-    for (String option : List.of("max-staleness", "staleness-power", "participation")) {
+    for (String option :
+        Flags.names(Flags.MAX_STALENESS, Flags.STALENESS_POWER, Flags.PARTICIPATION)) {
       if (config.options().has(option)) {
         throw UserException.option(
             option,
