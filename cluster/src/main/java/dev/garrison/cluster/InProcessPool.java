@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableIntArray;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.aggregators.kernels.Helpers;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.core.PluginRegistry;
@@ -21,10 +22,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,6 +44,7 @@ public final class InProcessPool implements WorkerPool {
   private final RowBuffers<Payload> rows;
   private final Optional<CodedParameters> coded;
   private final Computing slots;
+  private final int parallelism;
   private final ExecutorService threads;
   private final ScheduledExecutorService later;
   private final StepTimeout timeout;
@@ -96,6 +101,7 @@ public final class InProcessPool implements WorkerPool {
             ? Optional.of(new CodedParameters(codec, replica.dimension()))
             : Optional.empty();
     this.timeout = timeout;
+    this.parallelism = parallelism;
     this.tallies = new WorkerTallies(settings.count());
     this.threads =
         Executors.newFixedThreadPool(
@@ -146,10 +152,16 @@ public final class InProcessPool implements WorkerPool {
         computing.add(task);
       }
     }
+    boolean here = computesHere();
+    if (here) {
+      computeHere(computing);
+    }
     for (WorkerStep task : computing) {
       // First, since this throws if there is no memory for a thread: nothing may await the task
       // then
-      threads.execute(task);
+      if (!here) {
+        threads.execute(task);
+      }
       running.put(task.worker(), task);
       task.twins().forEach(twin -> running.put(twin.worker(), twin));
     }
@@ -165,6 +177,28 @@ public final class InProcessPool implements WorkerPool {
       count(round, request);
     }
     return round;
+  }
+
+  /**
+   * Whether the rule's threads compute the gradients too. Handing the cores to other threads and
+   * back takes a third of a small model's step, but only a thread that waits can keep a deadline.
+   */
+  private boolean computesHere() {
+    return timeout.equals(FixedTimeout.none())
+        && slots.isOneMachine()
+        && ForkJoinTask.inForkJoinPool()
+        && Helpers.threads() >= parallelism;
+  }
+
+  private void computeHere(List<WorkerStep> tasks) {
+    Queue<WorkerStep> left = new ConcurrentLinkedQueue<>(tasks);
+    Helpers.share(
+        Math.min(parallelism, tasks.size()),
+        () -> {
+          for (WorkerStep task = left.poll(); task != null; task = left.poll()) {
+            task.run();
+          }
+        });
   }
 
   /**
