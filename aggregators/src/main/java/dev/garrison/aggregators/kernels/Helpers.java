@@ -6,12 +6,16 @@ import java.util.Deque;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.RecursiveAction;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets other threads help the caller: those of its fork-join pool, or else those of the common
  * pool. Any thread.
  */
 public final class Helpers {
+  /** How long a thread stays awake for another. Waking it takes as long as a small rule does. */
+  private static final long AWAKE_NANOS = 300_000;
+
   private Helpers() {}
 
   /** Number of threads that can work together, with the caller. */
@@ -44,6 +48,18 @@ public final class Helpers {
     helpers.forEach(Helper::report);
   }
 
+  /** Not in the common pool, whose threads have other work. */
+  @SuppressWarnings("ThreadPriorityCheck")
+  private static void stayAwake(BooleanSupplier done) {
+    if (ForkJoinTask.inForkJoinPool()
+        && !ForkJoinTask.getPool().equals(ForkJoinPool.commonPool())) {
+      long start = System.nanoTime();
+      while (!done.getAsBoolean() && System.nanoTime() - start < AWAKE_NANOS) {
+        Thread.yield();
+      }
+    }
+  }
+
   private static final class Helper extends RecursiveAction {
     private static final long serialVersionUID = 1L;
 
@@ -63,10 +79,14 @@ public final class Helpers {
       } catch (Throwable e) {
         failure = e;
       }
+      quietlyComplete();
+      // The next phase of a step follows at once
+      stayAwake(() -> getPool().getQueuedTaskCount() > 0);
     }
 
     void await() {
       if (!tryUnfork()) {
+        stayAwake(this::isDone);
         quietlyJoin();
       }
     }
