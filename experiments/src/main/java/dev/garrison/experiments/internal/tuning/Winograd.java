@@ -24,8 +24,14 @@ final class Winograd {
   /** Of the direct multiplications. Above it, the copies cost more than is saved. */
   private static final double MAXIMUM_SHARE = 0.75;
 
-  /** Floats of a transformed tensor. Larger ones would cost memory, and fall out of the cache. */
+  /**
+   * Floats of a transformed tensor. Larger ones would leave large holes in the native heap, and
+   * fall out of the cache.
+   */
   private static final long MAXIMUM_SIZE = 6 << 20;
+
+  /** Floats of transformed images that are kept for the gradient; more are transformed again. */
+  private static final long MAXIMUM_KEPT = 300_000;
 
   private final Ops tf;
   private final ToomCook matrices;
@@ -116,7 +122,10 @@ final class Winograd {
   }
 
   private Operand<TFloat32> byFilter(Operand<TFloat32> x, Operand<TFloat32> slopes) {
-    Operand<TFloat32> products = times(ofImages(x), true, ofSlopes(slopes), false);
+    // TensorFlow finds that the forward pass has these tiles, and keeps them, unless they must wait
+    boolean kept = points * images.get(3) * tiles <= MAXIMUM_KEPT;
+    Operand<TFloat32> again = kept ? x : tf.withControlDependencies(slopes).identity(x);
+    Operand<TFloat32> products = times(ofImages(again), true, ofSlopes(slopes), false);
     return tf.reshape(back(matrices.ofFilter(), products), tf.constant(filter));
   }
 

@@ -47,6 +47,7 @@ class TunedGraphTest {
     // Batch, height, width, channels, filters, their side, stride, padding, whether it is
     // Winograd's
     "4, 16, 16, 40, 48, 3, 1, SAME, true",
+    "9, 16, 16, 64, 40, 3, 1, SAME, true",
     "6, 15, 11, 48, 64, 3, 1, SAME, true",
     "6, 13, 18, 64, 48, 3, 1, VALID, true",
     "16, 4, 4, 96, 96, 3, 1, SAME, true",
