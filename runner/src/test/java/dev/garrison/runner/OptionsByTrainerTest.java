@@ -92,6 +92,7 @@ class OptionsByTrainerTest {
       Set.of(
           Flags.TRAINER,
           Flags.WORKER_THREADS,
+          Flags.ONEDNN,
           HostFlags.USE_GPU,
           HostFlags.REUSE_GPU,
           Flags.SCHEMA,

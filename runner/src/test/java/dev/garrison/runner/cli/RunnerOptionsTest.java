@@ -1,6 +1,7 @@
 package dev.garrison.runner.cli;
 
 import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.internal.InitialWeights;
 import org.junit.jupiter.api.Test;
@@ -156,6 +157,7 @@ class RunnerOptionsTest {
     return request.action() instanceof Request.Run run
         ? request.toString().replace(run.config().options().toString(), "")
             + InitialWeights.of(run.config())
+            + OneDnnSetting.of(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.MIN_SITES.find(run.config().options())
         : request.toString();

@@ -85,6 +85,7 @@ class RedTeamOptionsTest {
                 --weight-cap 3 | --weights examples
                 --worker-momentum 0.5
                 --worker-threads 2
+                --onednn auto
                 --aggregation-threads 77
                 --step-timeout 5
                 --max-wait 5m
