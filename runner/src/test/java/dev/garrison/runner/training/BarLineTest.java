@@ -1,8 +1,11 @@
 package dev.garrison.runner.training;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
 
 class BarLineTest {
@@ -35,5 +38,15 @@ class BarLineTest {
   void saysNothingThatNobodyKnowsYet() {
     assertEquals("step 0/300", line.text(0, Double.NaN, Double.NaN, "", 20));
     assertEquals("step 1/300  loss 2.3000", line.text(1, Double.NaN, 2.3, "", 32));
+  }
+
+  @Test
+  void aTerminalEndsWithTheLastStep() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ProgressView view = new ProgressLines(new PrintStream(bytes, true, UTF_8), 0, 4, 60)) {
+      view.step(4, 0.5);
+    }
+    String text = bytes.toString(UTF_8);
+    assertTrue(text.strip().endsWith("#] step 4/4  loss 0.5000"), text);
   }
 }

@@ -26,7 +26,8 @@ final class RedTeamOptions {
   private static final String IN_STEPS =
       "its runs are as long as --max-step, evaluated every --evaluation-delta steps";
   private static final String ONE_ATTACK = "its runs have one attack each; leave it out";
-  private static final String THIS_MACHINE = "its runs are made on this machine; leave it out";
+  private static final String THIS_MACHINE =
+      "its runs are made on this machine, or where --on says; leave it out";
 
   /**
    * The runner's options that are refused, with the reason. Values that turn an option off are
