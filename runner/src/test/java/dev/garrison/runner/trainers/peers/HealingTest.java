@@ -75,6 +75,20 @@ class HealingTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"gossip", "pdmm", "admm"})
+  void anOldModelDoesNotJoltTheOthers(String algorithm) {
+    VirtualRing ring = new VirtualRing(3, algorithm);
+    ring.rate = 0.001f;
+    ring.train(atNodeOne(node -> node.kill(Duration.ofSeconds(70))));
+    long back = ring.nodes.get(1).missing.higherKey(VirtualRing.FAULT + 1L);
+    float before = ring.nodes.get(0).weight.get(back - 1);
+    // Ten rounds of learning move it by a few percent; mixing in the old model, by over a tenth
+    for (float after : ring.nodes.get(0).weight.subMap(back, back + 10).values()) {
+      assertEquals(1, after / before, 0.1);
+    }
+  }
+
   @Test
   void aQuickRestartCostsNoExchange() {
     assertEquals("", disturbed(3, "gossip", "kill", 8).nodes.get(0).tally.line());

@@ -34,6 +34,7 @@ final class VirtualRing {
   private static final int FEATURES = 3;
   private static final Seed SEED = new Seed(1);
 
+  float rate = 0.1f;
   final VirtualLines lines;
   final List<Node> nodes;
   private final String algorithm;
@@ -74,6 +75,9 @@ final class VirtualRing {
 
     /** The neighbours that were missing, by the rounds that the node has made. */
     final TreeMap<Long, List<Integer>> missing = new TreeMap<>();
+
+    /** The first weight after each round. It grows while the model learns. */
+    final TreeMap<Long, Float> weight = new TreeMap<>();
 
     Duration roundTime = Duration.ofMillis(250);
     ExchangeTally tally;
@@ -134,8 +138,9 @@ final class VirtualRing {
         long next = course.rejoin(round, new Rejoining(0, ROUNDS - 1), models);
         Course.Round made =
             course.round(
-                next, models, (node, model, slope) -> exchange.descend(node, model, slope, 0.1f));
+                next, models, (node, model, slope) -> exchange.descend(node, model, slope, rate));
         missing.put(next, made.missing());
+        weight.put(next, models[id][0]);
         tally.note(next - round, made.missing(), course.isAlone());
         round = next + 1;
       }
