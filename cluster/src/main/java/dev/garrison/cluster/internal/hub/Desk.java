@@ -139,9 +139,9 @@ final class Desk {
     thread.execute(logged(work));
   }
 
-  /** Does work in the desk's thread, and waits for it. */
+  /** Does work in the desk's thread, and waits for it; does nothing once the desk is closed. */
   void await(Runnable work) {
-    CompletableFuture.runAsync(work, thread).join();
+    if (!thread.isShutdown()) { CompletableFuture.runAsync(work, thread).join(); }
   }
 
   private static Runnable logged(Runnable work) {

@@ -70,7 +70,7 @@ final class AcceptedTask implements AutoCloseable {
             .setProtocol(NodeMethod.PROTOCOL)
             .setSession(ByteString.copyFrom(new byte[16]))
             .setGeneration(++generation)
-            .setExperiment(PluginMessages.of(PluginSpec.of("site")))
+            .setExperiment(PluginMessages.of(PluginSpec.of("joined")))
             .setData(fingerprint)
             .addWorkers(seat)
             .setWorkerCount(task.getSeats())
