@@ -30,6 +30,9 @@ import java.util.stream.Stream;
 final class SitesSection {
   private static final List<String> EVENTS = List.of("missing", "late", "malformed", "excluded");
 
+  /** Malformed messages are among the findings. */
+  private static final List<String> SHOWN = List.of("missing", "late", "excluded");
+
   private record Site(Tenure tenure, Multiset<String> events) {
     long stepsUpTo(long step) {
       return Math.max(0, Math.min(step, tenure.until().orElse(step)) - tenure.from());
@@ -39,6 +42,7 @@ final class SitesSection {
   private final Path dir;
   private final ListMultimap<Integer, Site> bySeat = LinkedListMultimap.create();
   private final List<UserJson> awaited;
+  private final long scored;
   private long steps;
 
   private SitesSection(Path dir) throws IOException {
@@ -47,6 +51,12 @@ final class SitesSection {
     UserJson json = SiteFiles.parse(file, Files.readString(file));
     Tenure.all(json)
         .forEach(tenure -> bySeat.put(tenure.seat(), new Site(tenure, HashMultiset.create())));
+    scored =
+        bySeat.values().stream()
+            .flatMap(site -> site.tenure().scores().stream())
+            .mapToLong(Tenure.Scores::step)
+            .max()
+            .orElse(0);
     awaited = json.get("awaited").items();
   }
 
@@ -87,8 +97,8 @@ final class SitesSection {
     List<String> columns =
         Streams.concat(
                 Stream.of("site", "status", "seat", "steps"),
-                EVENTS.stream(),
-                Stream.of("examples", "accuracy", "loss", "scored at"))
+                SHOWN.stream(),
+                Stream.of("examples", "accuracy", "loss"))
             .toList();
     Stream<List<?>> rows =
         Stream.concat(
@@ -137,7 +147,7 @@ final class SitesSection {
             tenure.until().isPresent() ? "revoked" : tenure.present() ? "present" : "absent",
             tenure.seat(),
             held == 0 ? "none" : "%d–%d".formatted(tenure.from() + 1, tenure.from() + held));
-    EVENTS.forEach(event -> cells.add(site.events().count(event)));
+    SHOWN.forEach(event -> cells.add(site.events().count(event)));
     cells.add(tenure.examples() == 0 ? "" : tenure.examples());
     tenure
         .scores()
@@ -148,8 +158,9 @@ final class SitesSection {
                   accuracy.isEmpty()
                       ? ""
                       : String.format(Locale.ROOT, "%.4f", accuracy.getAsDouble()));
-              cells.add(String.format(Locale.ROOT, "%.4g", scores.evaluation().loss()));
-              cells.add(scores.step());
+              cells.add(
+                  String.format(Locale.ROOT, "%.4g", scores.evaluation().loss())
+                      + (scores.step() < scored ? " at step " + scores.step() : ""));
             });
     return cells;
   }

@@ -141,7 +141,9 @@ final class Desk {
 
   /** Does work in the desk's thread, and waits for it; does nothing once the desk is closed. */
   void await(Runnable work) {
-    if (!thread.isShutdown()) { CompletableFuture.runAsync(work, thread).join(); }
+    if (!thread.isShutdown()) {
+      CompletableFuture.runAsync(work, thread).join();
+    }
   }
 
   private static Runnable logged(Runnable work) {

@@ -64,7 +64,7 @@ class SiteTest extends SiteCommands {
 
     String page = Files.readString(dir.resolve("real/report.html")).replaceAll("(<[^>]*>)+", " ");
     assertTrue(page.contains("Site b looks faulty: excluded at 20 of 20 steps"));
-    assertTrue(page.contains(" b present 1 1–20 0 0 0 20 28 "));
+    assertTrue(page.contains(" b present 1 1–20 0 0 20 28 "));
     for (Path file :
         MoreFiles.fileTraverser().breadthFirst(List.of(dir.resolve("real"), dir.resolve("fed")))) {
       assertFalse(
@@ -145,8 +145,7 @@ class SiteTest extends SiteCommands {
     federate(options + 2, TABLE);
     assertTrue(Files.readAllLines(dir.resolve("real/workers.csv")).get(2).contains("active"));
     String page = Files.readString(dir.resolve("real/report.html")).replaceAll("(<[^>]*>)+", " ");
-    assertTrue(
-        page.contains(" b revoked 1 1–20 0 0 0 20 ") && page.contains(" b present 1 21–22 "));
+    assertTrue(page.contains(" b revoked 1 1–20 0 0 20 ") && page.contains(" b present 1 21–22 "));
   }
 
   private void assertRefused(String reason, int status) {
