@@ -1,7 +1,9 @@
 import os
 import re
+import signal
 import socket
 import subprocess
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -28,22 +30,24 @@ def result(output):
 
 @pytest.fixture
 def start():
-    """Starts processes that do not outlive the test."""
+    """Starts processes that end with the test, as do their children."""
     started = []
 
     def start(*command, **options):
-        options = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, **options}
+        options = {
+            "stdout": subprocess.PIPE,
+            "stderr": subprocess.STDOUT,
+            "process_group": 0,
+            **options,
+        }
         started.append(subprocess.Popen(list(map(str, command)), text=True, **options))
         return started[-1]
 
     yield start
     for process in started:
-        process.terminate()
-    for process in started:
-        try:
-            process.wait(20)
-        except subprocess.TimeoutExpired:
-            process.kill()
+        with suppress(ProcessLookupError):
+            os.killpg(process.pid, signal.SIGKILL)
+        process.wait()
 
 
 def read_until(process, pattern):

@@ -9,9 +9,9 @@ import numpy as np
 import pytest
 from conftest import free_port, read_until, result
 from flwr.app import ArrayRecord, Message, MetricRecord, RecordDict
-from flwr.client import NumPyClient
+from flwr.client import NumPyClient, start_client
 from flwr.common import ndarrays_to_parameters, parameters_to_ndarrays
-from flwr.server import Server, SimpleClientManager
+from flwr.server import Server, ServerConfig, SimpleClientManager, start_server
 from flwr.supercore.task_identity import TaskIdentity
 
 from garrison import Rule
@@ -85,8 +85,38 @@ def test_nor_with_the_legacy_server(lie):
     assert "1" in strategy.excluded[3]
 
 
+def test_a_legacy_app_trains_over_grpc_against_a_liar():
+    truth, address = np.array([1.0, -2.0, 3.0]), f"127.0.0.1:{free_port()}"
+
+    def join(k):
+        x = np.random.default_rng(k).normal(size=(200, 3))
+
+        class Client(NumPyClient):
+            def fit(self, parameters, config):
+                gradient = x.T @ x @ (parameters[0] - truth) / len(x)
+                return [parameters[0] - (0.5 if k else -50) * gradient], len(x), {}
+
+        start_client(server_address=address, client=Client().to_client(), insecure=True)
+
+    def evaluate(server_round, arrays, config):
+        # The server listens by now
+        for k in range(5 if server_round == 0 else 0):
+            Thread(target=join, args=[k], daemon=True).start()
+        return np.linalg.norm(arrays[0] - truth), {}
+
+    strategy = LegacyRobustFedAvg(
+        Rule("nnm trimmed-mean", 5, 1),
+        initial_parameters=ndarrays_to_parameters([np.zeros(3)]),
+        fraction_evaluate=0.0,
+        evaluate_fn=evaluate,
+    )
+    history = start_server(server_address=address, config=ServerConfig(10), strategy=strategy)
+    # Each round about halves the error
+    assert history.losses_centralized[-1][1] < 0.02
+
+
 def test_a_deployed_app_trains_against_a_liar(start, tmp_path, monkeypatch):
-    """Takes a minute, since Flower starts a process for each message."""
+    """Takes a minute, and idle processors: Flower starts a process for each message."""
     monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=os.pathsep)
     monkeypatch.setenv("FLWR_HOME", str(tmp_path))
     monkeypatch.setenv("FLWR_DISABLE_RUNTIME_DEPENDENCY_INSTALLATION", "1")

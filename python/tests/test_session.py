@@ -36,7 +36,7 @@ def test_answers_the_recorded_server_with_the_recorded_frames():
     assert work == [(4, 0.5), (None, None)]
     assert session.latest["w"].tolist() == [[2, 3]]
     with pytest.raises(GarrisonError, match="step 8 is over"):
-        round.send(round.tensors)
+        round.send(round.tensors, 0)
 
 
 def test_every_field_is_that_of_the_proto_files():
