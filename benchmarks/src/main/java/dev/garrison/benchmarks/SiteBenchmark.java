@@ -276,11 +276,12 @@ final class SiteBenchmark {
     LongAccumulator resident = new LongAccumulator(Math::max, 0);
     Runnable sample =
         () -> {
+          // Netty counts its own buffers, and the JVM may count the same ones
+          buffers.accumulate(PlatformDependent.usedDirectMemory());
           buffers.accumulate(
-              Math.max(0, PlatformDependent.usedDirectMemory())
-                  + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                      .mapToLong(BufferPoolMXBean::getMemoryUsed)
-                      .sum());
+              ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                  .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                  .sum());
           resident.accumulate(Machine.memory().orElse(0L));
         };
     try (Closer closer = Closer.create()) {

@@ -249,9 +249,12 @@ class SitePoolTest {
         Status.Code.UNAVAILABLE, new Call(channel, HELLO, JOINED, new byte[] {7}, HELLO).code());
     assertEquals(2, pool.counts().get(1).malformed());
     assertEquals(Long.MAX_VALUE, pool.claims()[1]);
-    assertEquals(
-        Status.Code.CANCELLED,
-        new Call(channel, HELLO, JOINED, new byte[FrameMarshaller.LONGEST + 1]).code());
+    // gRPC's reset of the stream may overtake the server's status
+    Status.Code oversized =
+        new Call(channel, HELLO, JOINED, new byte[FrameMarshaller.LONGEST + 1]).code();
+    assertTrue(
+        Set.of(Status.Code.RESOURCE_EXHAUSTED, Status.Code.CANCELLED).contains(oversized),
+        oversized::name);
     assertEquals(
         "all 2 seats are taken",
         new Call(member("third", 0), HELLO).status.join().getDescription());
