@@ -25,7 +25,7 @@ final class Winograd {
   private static final double MAXIMUM_SHARE = 0.75;
 
   /**
-   * Floats of a transformed tensor. Larger ones would leave large holes in the native heap, and
+   * Floats of a transformed tensor. Larger ones would cost memory, and
    * fall out of the cache.
    */
   private static final long MAXIMUM_SIZE = 6 << 20;
