@@ -24,10 +24,7 @@ final class Winograd {
   /** Of the direct multiplications. Above it, the copies cost more than is saved. */
   private static final double MAXIMUM_SHARE = 0.75;
 
-  /**
-   * Floats of a transformed tensor. Larger ones would cost memory, and
-   * fall out of the cache.
-   */
+  /** Floats of a transformed tensor. Larger ones would cost memory, and fall out of the cache. */
   private static final long MAXIMUM_SIZE = 6 << 20;
 
   /** Floats of transformed images that are kept for the gradient; more are transformed again. */

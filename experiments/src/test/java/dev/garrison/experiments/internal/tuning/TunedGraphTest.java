@@ -101,6 +101,18 @@ class TunedGraphTest {
         types.toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 1", "2, 3"})
+  void depthwiseConvolutionsStayTheSame(long stride, int multiplier) {
+    Operand<TFloat32> images = input(2, 7, 6, 5);
+    Operand<TFloat32> filter = input(3, 3, 5, multiplier);
+    List<String> types =
+        assertSameResults(
+            tf.nn.depthwiseConv2dNative(images, filter, List.of(1L, stride, stride, 1L), "SAME"),
+            List.of(images, filter));
+    assertEquals(3, types.stream().filter(type -> type.startsWith("_MklNativeDepthwise")).count());
+  }
+
   private Operand<TFloat32> input(long... sizes) {
     Shape shape = Shape.of(sizes);
     Operand<TFloat32> input = tf.placeholder(TFloat32.class, Placeholder.shape(shape));
