@@ -29,11 +29,19 @@ final class ModelGraph implements AutoCloseable {
   private final Placeholder<TFloat32> parameters;
   private final Placeholder<TFloat32> inputs;
   private final Placeholder<TFloat32> targets;
+
+  /** Scalar that decides what is drawn for {@link #gradient}; null if nothing is. */
   private final Placeholder<TInt64> seed;
+
   private final Placeholder<TFloat32> state;
   private final int stateSize;
+
+  /** The same statistics of the training batch at hand, shape [s]; null if there are none. */
   private final Output<?> statistics;
+
+  /** Mean loss of the batch with regularization, a scalar. */
   private final Output<?> loss;
+
   private final ImmutableList<Output<?>> gradient;
   private final Output<?> lossSum;
   private final Output<?> correct;
@@ -225,11 +233,6 @@ final class ModelGraph implements AutoCloseable {
     return targets;
   }
 
-  /** Scalar that decides what is drawn for {@link #gradient}; null if nothing is. */
-  Operand<TInt64> seed() {
-    return seed;
-  }
-
   /** Running averages that evaluations use, shape [s]; null if there are none. */
   Operand<TFloat32> state() {
     return state;
@@ -238,16 +241,6 @@ final class ModelGraph implements AutoCloseable {
   /** Their number s. */
   int stateSize() {
     return stateSize;
-  }
-
-  /** The same statistics of the training batch at hand, shape [s]; null if there are none. */
-  Output<?> statistics() {
-    return statistics;
-  }
-
-  /** Mean loss of the batch with regularization, a scalar. */
-  Output<?> loss() {
-    return loss;
   }
 
   /** Gradient of {@link #loss}, as vectors of d values in all. */
