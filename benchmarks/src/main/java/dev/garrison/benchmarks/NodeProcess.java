@@ -45,7 +45,7 @@ final class NodeProcess implements AutoCloseable {
    */
   NodeProcess(int index, Optional<CertificateAuthority> authority) throws IOException {
     TaskId slot = new TaskId("workers", index);
-    process = start(Main.class, List.of(Boolean.toString(authority.isPresent())));
+    process = start(List.of(), Main.class, List.of(Boolean.toString(authority.isPresent())));
     if (authority.isPresent()) {
       OutputStream in = process.getOutputStream();
       authority.get().issue(slot).write(in);
@@ -57,10 +57,12 @@ final class NodeProcess implements AutoCloseable {
   }
 
   /** Starts a program with this process's JVM, options and classes. */
-  static Process start(Class<?> main, List<String> words) throws IOException {
+  static Process start(List<String> moreOptions, Class<?> main, List<String> words)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(moreOptions);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(words);
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -104,7 +104,7 @@ final class SiteBenchmark {
                 BenchmarkProgram.one(
                     "steps",
                     "STEPS",
-                    "of each of the " + ROUNDS + " alternating rounds; default 100"))
+                    "of each of the " + ROUNDS + " alternating rounds; default 50"))
             .addOption(
                 BenchmarkProgram.one(
                     "seats", "N", "sites in one process, for the memory; default 200, 0 skips it"))
@@ -113,7 +113,7 @@ final class SiteBenchmark {
                     "d", "D", "parameters for the memory, roughly; default 500000")),
         given -> {
           int nodes = given.integer("nodes", 2, 0);
-          int steps = given.integer("steps", 100, 1);
+          int steps = given.integer("steps", 50, 1);
           int seats = given.integer("seats", 200, 0);
           int hidden = given.integer("d", 500_000, PER_UNIT) / PER_UNIT;
           Path dir = Files.createTempDirectory("garrison-sites-");
@@ -178,9 +178,12 @@ final class SiteBenchmark {
       invitations.add(file.toString());
     }
     for (List<String> some : Lists.partition(invitations, perProcess)) {
+      // Sites that share a process are not timed, and start faster without the optimizing compiler
       Process process =
           NodeProcess.start(
-              SiteProcess.class, Lists.asList(table.toString(), some.toArray(String[]::new)));
+              perProcess > 1 ? List.of("-XX:TieredStopAtLevel=1") : List.of(),
+              SiteProcess.class,
+              Lists.asList(table.toString(), some.toArray(String[]::new)));
       closer.register(() -> process.destroyForcibly().onExit().join());
     }
     pool.awaitReady(PATIENCE);
