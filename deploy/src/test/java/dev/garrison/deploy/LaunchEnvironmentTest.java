@@ -155,7 +155,7 @@ class LaunchEnvironmentTest {
   void largePagesUnlessTheUserTunesGlibc() throws Exception {
     tree.script("tools/bin/java", "echo \"java $GLIBC_TUNABLES\"; cat");
     assertEquals(
-        "java glibc.malloc.hugetlb=1:glibc.malloc.mmap_threshold=8000000:glibc.malloc.trim_threshold=64000000",
+        "java glibc.malloc.hugetlb=1:glibc.malloc.mmap_threshold=4000000:glibc.malloc.trim_threshold=64000000",
         called(Map.of()));
     assertEquals(
         "java glibc.malloc.hugetlb=0", called(Map.of("GLIBC_TUNABLES", "glibc.malloc.hugetlb=0")));
