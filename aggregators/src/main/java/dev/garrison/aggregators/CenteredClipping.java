@@ -39,8 +39,10 @@ import java.util.function.IntToDoubleFunction;
     paper = "Karimireddy et al. 2021, Learning from History, ICML")
 @Requires(perF = 2, plus = 1)
 @Caution(
-    "The default tau of 10 is too large for small models, where the attack reverse drives"
-        + " accuracy down to chance. Choose tau near the norm of an honest gradient.")
+    unlessChanged = "tau",
+    value =
+        "The default tau of 10 is too large for small models, where the attack reverse drives"
+            + " accuracy down to chance. Give tau:auto, or the norm of an honest proposal.")
 public final class CenteredClipping implements Aggregator, Stateful {
   private static final String CENTRE = "centre";
   private static final float[] NONE = {};
@@ -59,17 +61,17 @@ public final class CenteredClipping implements Aggregator, Stateful {
   /**
    * @param cohort n ≥ 2f + 1
    * @param weights of the workers; no f hold half
-   * @param tau τ, more than 0
+   * @param tau τ, more than 0; NaN for the lower median of ‖x_i − v‖ at each iteration
    * @param iterations per step, at least 1
    */
   public CenteredClipping(
       Cohort cohort,
       Weights weights,
-      @Arg(name = "tau", value = "10", min = 0, help = "clipping radius") double tau,
+      @Arg(name = "tau", value = "10", min = 0, auto = true, help = ClippingRadius.HELP) double tau,
       @Arg(name = "iterations", value = "1", min = 1, help = "iterations per step")
           int iterations) {
     this.rows = new FiniteRows(CenteredClipping.class, cohort, weights);
-    if (!(tau > 0)) {
+    if (tau <= 0) {
       throw new IllegalArgumentException("centered-clipping: needs tau > 0, got " + tau);
     }
     this.tau = tau;
@@ -134,8 +136,9 @@ public final class CenteredClipping implements Aggregator, Stateful {
     float[][] terms = new float[n + 1][];
     double[] weights = new double[n + 1];
     terms[0] = centre;
+    double radius = Double.isNaN(tau) ? ClippingRadius.median(n, squared) : tau;
     for (int i = 0; i < n; i++) {
-      double share = Math.min(1, tau / Math.sqrt(squared.applyAsDouble(i)));
+      double share = ClippingRadius.share(radius, squared.applyAsDouble(i));
       terms[i + 1] = finite[i];
       weights[i + 1] = share * counts[i] / total;
       weights[0] += (1 - share) * counts[i] / total;

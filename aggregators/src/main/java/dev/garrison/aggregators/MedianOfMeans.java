@@ -37,9 +37,11 @@ import java.util.OptionalInt;
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
 @Caution(
-    "With the default of 2f + 1 groups, attackers can spoil nearly half of them, and the"
-        + " median becomes the most extreme honest mean. Simple attacks like reverse can then"
-        + " cost much accuracy; take more buckets, or median.")
+    unlessChanged = "buckets",
+    value =
+        "With the default of 2f + 1 groups, attackers can spoil nearly half of them, and the"
+            + " median becomes the most extreme honest mean. Simple attacks like reverse can then"
+            + " cost much accuracy; take more buckets, or median.")
 public final class MedianOfMeans implements Aggregator {
   private final Requirement requirement = Requirement.of(MedianOfMeans.class);
   private final int f;

@@ -48,11 +48,12 @@ public final class Scc implements Aggregator, Stateful {
   private final ReferenceProducts products = new ReferenceProducts();
   private final CentreDistances distances = new CentreDistances();
 
-  /** The first centre is zero. */
+  /** The first centre is zero. A τ of NaN is the lower median of ‖x_i − v‖ as each step begins. */
   public Scc(
       Cohort cohort,
       Seed seed,
-      @Arg(name = "tau", value = "1", min = 1e-30, help = "clipping radius") double tau,
+      @Arg(name = "tau", value = "1", min = 1e-30, auto = true, help = ClippingRadius.HELP)
+          double tau,
       @Arg(name = "size", value = "3", min = 1, help = "proposals in a bucket") int size,
       @Arg(
               name = "average",
@@ -79,13 +80,18 @@ public final class Scc implements Aggregator, Stateful {
                 .mapToDouble(products::cosine)
                 .toArray(),
             rows.count());
+    double radius = tau;
+    if (Double.isNaN(tau)) {
+      distances.compute(rows.all(), kept);
+      radius = ClippingRadius.median(rows.count(), distances::squared);
+    }
     float[] centre = kept;
     for (int[] bucket : deal(order, products.squaredReference() == 0, proposals.step())) {
       float[][] members = members(bucket, out.length);
       distances.compute(members, centre);
       double[] weights = new double[members.length + 1];
       for (int k = 0; k < members.length; k++) {
-        double share = Math.min(1, tau / Math.sqrt(distances.squared(k)));
+        double share = ClippingRadius.share(radius, distances.squared(k));
         weights[k + 1] = share / members.length;
         weights[0] += (1 - share) / members.length;
       }

@@ -38,6 +38,9 @@ public @interface Arg {
   /** What the argument does, with its unit; for an optional one, what happens without it. */
   String help();
 
+  /** Whether a {@code double} may also be given as {@code auto}, which is passed as NaN. */
+  boolean auto() default false;
+
   /** Least value of a number, inclusive. */
   double min() default Double.NEGATIVE_INFINITY;
 

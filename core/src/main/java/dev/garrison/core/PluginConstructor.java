@@ -166,6 +166,9 @@ final class PluginConstructor {
       }
       text = arg.value();
     }
+    if (arg.auto() && parameter.getType() == double.class && text.equals("auto")) {
+      return Double.NaN;
+    }
     Object parsed = parse(name, arg, argType, text);
     if (parsed == null || !inRange(argType, arg, text)) {
       throw new UserException(
