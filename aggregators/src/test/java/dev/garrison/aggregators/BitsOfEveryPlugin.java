@@ -83,12 +83,12 @@ final class BitsOfEveryPlugin {
         // A vote hands rows on, and a rule made of others has their bits
         continue;
       }
-      specs.add(PluginSpec.of(plugin.name()));
+      specs.add(HostBindings.spec(plugin.name()));
       for (ArgDescription argument : plugin.arguments()) {
         String choices = "one of ";
         if (argument.type().startsWith(choices)) {
           for (String choice : argument.type().substring(choices.length()).split(", ", -1)) {
-            specs.add(PluginSpec.parse(plugin.name() + "," + argument.name() + ":" + choice));
+            specs.add(HostBindings.spec(plugin.name()).set(argument.name(), choice));
           }
         }
       }

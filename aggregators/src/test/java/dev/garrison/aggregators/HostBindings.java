@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.core.Bindings;
 import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 
 /**
@@ -30,5 +31,10 @@ final class HostBindings {
         .with(Weights.class, weights)
         .with(TrustedGradient.class, Rows::trusted)
         .with(TrustedWorkers.class, TrustedWorkers.of(workers, TRUSTED));
+  }
+
+  /** A plugin with the arguments that have no default. */
+  static PluginSpec spec(String name) {
+    return PluginSpec.parse(name.equals("robust-learning-rate") ? name + ",theta:1" : name);
   }
 }

@@ -149,7 +149,7 @@ class HostileRowsTest {
   }
 
   private static Aggregator rule(List<String> pipeline, int n) {
-    PluginSpec rule = PluginSpec.of(pipeline.get(pipeline.size() - 1));
+    PluginSpec rule = HostBindings.spec(pipeline.get(pipeline.size() - 1));
     Cohort seen = Pipeline.after(new Cohort(n, F), steps(pipeline, n));
     return REGISTRY.create(Aggregator.KIND, rule, HostBindings.of(n, seen));
   }

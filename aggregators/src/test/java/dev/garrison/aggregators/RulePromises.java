@@ -4,6 +4,7 @@ import static dev.garrison.aggregators.Promise.nearGoodMean;
 import static dev.garrison.aggregators.Promise.noLongerThan;
 import static dev.garrison.aggregators.Promise.withinGoodValues;
 
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -21,6 +22,16 @@ final class RulePromises {
       Map.ofEntries(
           // Not resilient to finite values: within those that came
           Map.entry("average-nan", CoordinatePromises::withinFiniteValues),
+          // Nor is this: a mean with some signs changed is no longer than the longest row
+          Map.entry(
+              "robust-learning-rate",
+              noLongerThan(
+                  seen ->
+                      Arrays.stream(seen.rows())
+                          .mapToDouble(SeenRows::norm)
+                          .filter(Double::isFinite)
+                          .max()
+                          .orElseThrow())),
           // Fewer than half of the values are bad: the middle ones lie between good ones
           Map.entry("median", withinGoodValues(seen -> 0)),
           // At most f bad values lie outside the good ones on either side, and f go

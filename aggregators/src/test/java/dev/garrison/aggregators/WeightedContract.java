@@ -66,6 +66,11 @@ interface WeightedContract {
     return all;
   }
 
+  /** The result if rows count as often as their weights say. */
+  default double[] weightedOracle(double[][] rows, long[] weights) {
+    return suite().oracle(repeat(rows, weights), (int) heaviest(weights, F));
+  }
+
   @Property(tries = 60, seed = "20261120")
   default void isAsIfRowsCameAsOftenAsTheirWeightsSay(
       @ForAll @IntRange(max = 1_000_000) int seed,
@@ -73,9 +78,8 @@ interface WeightedContract {
       @ForAll @IntRange(min = 2, max = 9) int most) {
     float[][] rows = Rows.random(seed, n, 70);
     long[] weights = draw(seed, n, most);
-    double[][] repeated = repeat(Rows.wide(rows), weights);
     AggregatorContract.assertClose(
-        suite().oracle(repeated, (int) heaviest(weights, F)),
+        weightedOracle(Rows.wide(rows), weights),
         aggregate(Weights.of(weights), rows),
         suite().tolerance(n),
         "weights " + Arrays.toString(weights));

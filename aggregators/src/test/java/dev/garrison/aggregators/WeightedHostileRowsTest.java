@@ -6,7 +6,6 @@ import com.google.common.primitives.Booleans;
 import dev.garrison.aggregators.HostileScenarios.Scenario;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,7 +48,7 @@ class WeightedHostileRowsTest {
       Aggregator rule =
           REGISTRY.create(
               Aggregator.KIND,
-              PluginSpec.of(name),
+              HostBindings.spec(name),
               HostBindings.of(N, new Cohort(N, F), Weights.of(weights)));
       double[] before = new double[D];
       for (Scenario scenario : SCENARIOS) {
