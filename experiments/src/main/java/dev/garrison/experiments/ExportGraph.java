@@ -1,10 +1,9 @@
 package dev.garrison.experiments;
 
-import com.google.protobuf.CodedOutputStream;
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.imported.internal.StableBytes;
 import dev.garrison.experiments.schema.Schema;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -90,21 +89,11 @@ final class ExportGraph {
 
   /** The contents of {@code saved_model.pb}. */
   byte[] toBytes() {
-    SavedModel saved =
+    return StableBytes.of(
         SavedModel.newBuilder()
             .setSavedModelSchemaVersion(1)
             .addMetaGraphs(meta.setGraphDef(graph.toGraphDef()))
-            .build();
-    byte[] bytes = new byte[saved.getSerializedSize()];
-    CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-    // TensorFlow lists a node's attributes in a different order each time
-    out.useDeterministicSerialization();
-    try {
-      saved.writeTo(out);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes;
+            .build());
   }
 
   /**
