@@ -4,6 +4,7 @@ import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.internal.Caution;
+import dev.garrison.core.internal.YieldsName;
 import java.util.stream.IntStream;
 
 /**
@@ -36,6 +37,7 @@ import java.util.stream.IntStream;
         "It defends against backdoors only: one long proposal still steers the mean. Give"
             + " base:median to bound that.",
     unlessChanged = "base")
+@YieldsName
 public final class RobustLearningRate implements Aggregator {
   /** What the vote gives its sign to. */
   public enum Base {

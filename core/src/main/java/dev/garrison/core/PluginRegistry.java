@@ -3,6 +3,7 @@ package dev.garrison.core;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.internal.KerasFiles;
+import dev.garrison.core.internal.YieldsName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -347,8 +348,10 @@ public final class PluginRegistry implements AutoCloseable {
     List<String> names = new ArrayList<>(List.of(plugin.aliases()));
     names.add(plugin.name());
     for (String name : names) {
-      Class<?> other = byAnyName.get(kind).putIfAbsent(name, type);
-      if (other != null && other != type) {
+      Class<?> other = byAnyName.get(kind).put(name, type);
+      if (other != null && other.isAnnotationPresent(YieldsName.class)) {
+        byName.get(kind).remove(name);
+      } else if (other != null && other != type) {
         throw new UserException(
             "two %s are called \"%s\": %s and %s"
                 .formatted(kind.plural(), name, other.getName(), type.getName()));

@@ -10,6 +10,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Model;
@@ -26,6 +27,7 @@ import java.util.Optional;
     name = "sites",
     summary =
         "the examples of sites, known by their schema; --schema selects it; default model logistic, for values linregnet")
+@YieldsName
 public final class Sites implements Federated {
   private final SiteRecipe recipe;
   private final Model model;

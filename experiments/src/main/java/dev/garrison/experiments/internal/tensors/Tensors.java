@@ -7,6 +7,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Model;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 @Plugin(
     name = Tensors.NAME,
     summary = "named tensors, for --sites that bring their own code, as in PyTorch")
+@YieldsName
 public final class Tensors implements Federated {
   /** The experiment's name. */
   public static final String NAME = "tensors";

@@ -1,0 +1,14 @@
+package dev.garrison.core.internal;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a bundled plugin whose name was free in a release. A user's plugin of that name takes its
+ * place, so that the user's commands keep their meaning.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface YieldsName {}
