@@ -70,9 +70,18 @@ public final class Pipeline implements Aggregator {
     return rule;
   }
 
+  /** The parts of a rule or pipeline that have state, in order. */
+  public static ImmutableList<Stateful> statefulParts(Aggregator defence) {
+    Iterable<?> parts =
+        defence instanceof Pipeline all
+            ? Iterables.concat(all.before, statefulParts(all.rule))
+            : ImmutableList.of(defence);
+    return ImmutableList.copyOf(Iterables.filter(parts, Stateful.class));
+  }
+
   /** Whether the rule or a pre-aggregator remembers something from one step to the next. */
   public boolean hasMemory() {
-    return rule instanceof Stateful || before.stream().anyMatch(Stateful.class::isInstance);
+    return !statefulParts(this).isEmpty();
   }
 
   /** Whether a rule, or every part of a pipeline, is {@link RotationEquivariant}. */

@@ -1,8 +1,11 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Bulyan;
 import dev.garrison.aggregators.Krum;
+import dev.garrison.aggregators.Median;
 import dev.garrison.aggregators.MultiKrum;
+import dev.garrison.aggregators.TrimmedMean;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -74,6 +77,10 @@ public final class Adaptive implements ColludingAttack {
     if (against.orElseGet(() -> kind(view)) == Against.KRUM) {
       krum.forge(view, spread.mean(), forged);
     } else {
+      Aggregator rule = view.defence().rule();
+      if (against.isEmpty() && !(rule instanceof TrimmedMean || rule instanceof Median)) {
+        view.defence().remark("tailored to the trimmed mean, not to this rule");
+      }
       trimmedMean.forge(view.honest(), spread.mean(), forged);
     }
   }

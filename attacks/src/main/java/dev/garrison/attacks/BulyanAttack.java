@@ -25,8 +25,8 @@ import java.util.OptionalInt;
  * 2^{evaluations − 1} diameters. So does Bulyan in effect: in its last rounds, where one neighbour
  * counts, it selects copies of each other at any distance, and leaves it to its last stage to drop
  * the value. A step that the defence would skip is one at which nothing is used. A defence with
- * memory is not run, since it would remember made-up rows: then γ is the largest with no honest row
- * farther away than the honest diameter.
+ * state is run on a copy of it; where there is no copy, γ is the largest with no honest row farther
+ * away than the honest diameter.
  *
  * <p>Non-finite honest values propagate: NaN where an honest row has NaN. Where the diameter is
  * zero or not finite, the search starts at 1. The view is not modified. One call at a time; the
@@ -168,7 +168,7 @@ public final class BulyanAttack implements ColludingAttack {
   private double greatest(AdversaryView view, float[][] forged, int from, int to) {
     distances.compute(view.honest().rows());
     double squaredDiameter = MinMax.squaredDiameter(distances);
-    return view.defence().mayBeRun()
+    return view.defence().allowsSearch()
         ? searched(view, forged, from, to, Math.sqrt(squaredDiameter))
         : withinDiameter(view.honest(), from, to, squaredDiameter);
   }

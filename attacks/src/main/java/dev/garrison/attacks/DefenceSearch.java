@@ -81,7 +81,7 @@ final class DefenceSearch {
   void forge(
       AdversaryView view, HonestSpread spread, double fallback, Line line, float[][] forged) {
     double x = fallback;
-    if (view.defence().mayBeRun()) {
+    if (view.defence().allowsSearch()) {
       DoubleUnaryOperator harm = real.along(line, view, spread, forged[0]);
       LineSearch.Best best =
           onShortRows(view, spread, fallback, line, harm)
@@ -131,9 +131,12 @@ final class DefenceSearch {
             evaluations);
     double done = harm.applyAsDouble(predicted.x());
     double rounding = ROUNDING * (norm(rows[h]) + norm(rows[h + 1]));
-    return done + rounding >= (exact ? CONFIRMED : SAMPLE_CONFIRMED) * predicted.value()
-        ? Optional.of(new LineSearch.Best(predicted.x(), done))
-        : Optional.empty();
+    boolean confirmed =
+        done + rounding >= (exact ? CONFIRMED : SAMPLE_CONFIRMED) * predicted.value();
+    if (confirmed && !exact) {
+      view.defence().remark("searched on a sample of the coordinates");
+    }
+    return confirmed ? Optional.of(new LineSearch.Best(predicted.x(), done)) : Optional.empty();
   }
 
   private Optional<float[][]> withSample(float[][] whole, HonestSpread spread) {

@@ -1,5 +1,7 @@
 package dev.garrison.attacks;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.CoordinateWise;
 import dev.garrison.aggregators.LongSearch;
@@ -7,7 +9,11 @@ import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RotationEquivariant;
 import dev.garrison.core.Stateful;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -17,7 +23,14 @@ import java.util.function.Supplier;
 public final class KnownDefence implements Aggregator {
   private final Aggregator defence;
   private final Optional<KnownDefence> twin;
+
+  /**
+   * Builds the copy that a trial runs on; empty if the defence has no state, or cannot be copied.
+   */
+  private final Optional<Supplier<Aggregator>> copies;
+
   private long runs;
+  private final Set<String> remarks = new LinkedHashSet<>();
 
   /**
    * @param defence the rule, pre-aggregators included
@@ -25,18 +38,23 @@ public final class KnownDefence implements Aggregator {
   public KnownDefence(Aggregator defence) {
     this.defence = defence;
     this.twin = Optional.empty();
+    this.copies = Optional.empty();
   }
 
   /**
-   * A defence that may have a {@link #twin}.
+   * A defence that may have a {@link #twin}, and whose state trials leave unchanged.
    *
    * @param defence the rule, pre-aggregators included
-   * @param another builds the same defence from new parts; called here if a twin can serve
+   * @param another builds the same defence from new parts; called here if a twin can serve, and for
+   *     each trial if the defence has state
    */
   public KnownDefence(Aggregator defence, Supplier<Aggregator> another) {
     this.defence = defence;
+    this.copies =
+        Pipeline.statefulParts(defence).isEmpty() ? Optional.empty() : Optional.of(another);
     this.twin =
-        Pipeline.isRotationEquivariant(defence) || Pipeline.endsCoordinateWise(defence)
+        copies.isEmpty()
+                && (Pipeline.isRotationEquivariant(defence) || Pipeline.endsCoordinateWise(defence))
             ? Optional.of(new KnownDefence(another.get()))
             : Optional.empty();
   }
@@ -51,12 +69,47 @@ public final class KnownDefence implements Aggregator {
   }
 
   /**
-   * Whether an attack may run the defence on rows of its own making: not when a part of it is
-   * {@link Stateful}, since what it remembers would then be made up too.
+   * Whether an attack may run the defence on rows of its own making. A {@link Stateful} one must be
+   * known well enough to be copied.
    */
   public boolean mayBeRun() {
-    return !(defence instanceof Stateful)
-        && !(defence instanceof Pipeline pipeline && pipeline.hasMemory());
+    return copies.isPresent() || Pipeline.statefulParts(defence).isEmpty();
+  }
+
+  /** A new object each time, since {@link Stateful#restore} is only defined before a first step. */
+  private Aggregator forTrial() {
+    if (copies.isEmpty()) {
+      return defence;
+    }
+    Aggregator copy = copies.get().get();
+    Streams.forEachPair(
+        Pipeline.statefulParts(defence).stream(),
+        Pipeline.statefulParts(copy).stream(),
+        (real, part) ->
+            part.restore(new HashMap<>(Maps.transformValues(real.state(), float[]::clone))));
+    return copy;
+  }
+
+  /**
+   * Lets an attack say in a few words that it fell short of its full strength. Reports show each
+   * text once.
+   */
+  public void remark(String text) {
+    remarks.add(text);
+  }
+
+  /** The texts given to {@link #remark}. */
+  public List<String> remarks() {
+    return List.copyOf(remarks);
+  }
+
+  /** As {@link #mayBeRun}, with a remark if not. */
+  boolean allowsSearch() {
+    boolean allowed = mayBeRun();
+    if (!allowed) {
+      remark("could not search: the defence's state cannot be copied");
+    }
+    return allowed;
   }
 
   /** Whether the {@link #twin} needs nothing of the rows but their inner products. */
@@ -79,13 +132,13 @@ public final class KnownDefence implements Aggregator {
     // An attack may run it again and again
     LongSearch.checkInterrupt();
     runs++;
-    defence.aggregate(proposals, out);
+    forTrial().aggregate(proposals, out);
   }
 
   @Override
   public void select(Proposals proposals, float[] scratch) {
     LongSearch.checkInterrupt();
     runs++;
-    defence.select(proposals, scratch);
+    forTrial().select(proposals, scratch);
   }
 }

@@ -3,16 +3,29 @@ package dev.garrison.attacks;
 import dev.garrison.core.Batch;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A fault or a lie inside one real worker. Each Byzantine worker has its own object.
  *
  * <p>Constructor parameters provided: {@link dev.garrison.core.Seed} (this worker's own), {@link
- * dev.garrison.core.DataShape}. One call at a time; {@code poison} comes before {@code tamper} at
- * every step, the other two after it. Attacks with memory also implement {@link
- * dev.garrison.core.Stateful}.
+ * dev.garrison.core.DataShape}, {@link InputEncoding}, {@link Attacker}. One call at a time; {@code
+ * poison} comes before {@code tamper} at every step, the other two after it. Attacks with memory
+ * also implement {@link dev.garrison.core.Stateful}.
  */
 public non-sealed interface LocalAttack extends Attack {
+  /**
+   * Called first at each step that the worker takes part in.
+   *
+   * @param step number of the step, from 0
+   * @param cleanGradient computes the gradient on the step's unpoisoned batches, at the parameters
+   *     that the step starts from; valid during this call
+   */
+  default void begin(long step, Supplier<float[]> cleanGradient) {}
+
+  /** Changes the gradient of each batch in place, before a local step follows it. */
+  default void steer(float[] gradient) {}
+
   /**
    * Changes the batch a gradient is about to be computed on, in place.
    *

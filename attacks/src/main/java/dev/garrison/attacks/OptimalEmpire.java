@@ -13,8 +13,8 @@ import dev.garrison.core.Plugin;
  * honest spread ‖σ‖, within {@code evaluations} runs of the whole defence, pre-aggregators
  * included.
  *
- * <p>A defence with memory is not run, since it would remember made-up rows: then, and where no ε
- * moves the defence, ε is {@link Empire}'s 1.1. A step the defence would skip counts as no gain.
+ * <p>A defence with state is run on a copy of it. Where there is no copy, and where no ε moves the
+ * defence, ε is {@link Empire}'s 1.1. A step the defence would skip counts as no gain.
  *
  * <p>Non-finite honest values propagate: NaN where an honest row has NaN. The view is not modified.
  * One call at a time; the same bits for every number of threads. Cost: {@code evaluations} times

@@ -13,8 +13,8 @@ import dev.garrison.core.Plugin;
  * μ‖₂ in a line search on both sides of μ, within {@code evaluations} runs of the whole defence,
  * pre-aggregators included.
  *
- * <p>A defence with memory is not run, since it would remember made-up rows: then, and where no z
- * moves the defence, z is that of {@link Little}. A step the defence would skip counts as no gain.
+ * <p>A defence with state is run on a copy of it. Where there is no copy, and where no z moves the
+ * defence, z is that of {@link Little}. A step the defence would skip counts as no gain.
  *
  * <p>Non-finite honest values propagate: NaN where an honest row has NaN. The view is not modified.
  * One call at a time; the same bits for every number of threads. Cost: {@code evaluations} times

@@ -21,10 +21,16 @@ final class AttackPlugins {
   private AttackPlugins() {}
 
   static Attack create(String spec, Seed seed, DataShape shape) {
+    return create(spec, seed, shape, new Attacker(0, 1));
+  }
+
+  static Attack create(String spec, Seed seed, DataShape shape, Attacker attacker) {
     Bindings bindings =
         Bindings.none()
             .with(ParameterRanges.class, ParameterRanges.whole())
             .with(Seed.class, seed)
+            .with(Attacker.class, attacker)
+            .with(InputEncoding.class, new PlainEncoding(shape))
             .with(DataShape.class, shape);
     try (PluginRegistry registry = PluginRegistry.load(List.of(Attack.KIND), List.of())) {
       return registry.create(Attack.KIND, PluginSpec.parse(spec), bindings);

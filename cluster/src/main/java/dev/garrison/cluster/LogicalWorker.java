@@ -148,6 +148,9 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       ComputeSlot bench,
       float[] row,
       float[] averages) {
+    for (LocalAttack attack : attacks) {
+      attack.begin(step, () -> cleanGradient(batches, step, work, parameters, bench));
+    }
     if (batches.size() == 1) {
       return compute(batches.get(0), step, work, parameters, bench, row, averages);
     }
@@ -226,9 +229,42 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
     for (LocalAttack attack : attacks) {
       attack.poison(number, batch);
     }
-    return bench
-        .lane()
-        .gradient(parameters, batch, source.draws().derive("step", number), row, averages);
+    float loss =
+        bench
+            .lane()
+            .gradient(parameters, batch, source.draws().derive("step", number), row, averages);
+    for (LocalAttack attack : attacks) {
+      attack.steer(row);
+    }
+    return loss;
+  }
+
+  /** The mean gradient over all batches of a step, as they are before any attack. */
+  private static float[] cleanGradient(
+      List<BatchSource> sources,
+      long step,
+      LocalWork work,
+      Parameters parameters,
+      ComputeSlot bench) {
+    int steps = Math.max(1, work.steps());
+    float[] row = new float[parameters.dimension()];
+    float[] averages = new float[bench.lane().stateSize()];
+    bench.sum().clear(row.length);
+    for (BatchSource source : sources) {
+      for (long number = step * steps; number < (step + 1) * steps; number++) {
+        bench
+            .lane()
+            .gradient(
+                parameters,
+                source.take(number, bench.batch()),
+                source.draws().derive("step", number),
+                row,
+                averages);
+        bench.sum().add(1.0 / steps / sources.size(), row);
+      }
+    }
+    bench.sum().writeTo(row);
+    return row;
   }
 
   /** The parameters as this worker's machine has them. */

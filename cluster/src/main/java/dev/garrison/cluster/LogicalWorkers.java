@@ -1,19 +1,22 @@
 package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.Attacker;
 import dev.garrison.attacks.LocalAttack;
-import dev.garrison.core.Bindings;
-import dev.garrison.core.DataShape;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Builds the logical workers of a run from plugin names, identically in every process. */
 public final class LogicalWorkers {
@@ -79,21 +82,19 @@ public final class LogicalWorkers {
   private static List<LocalAttack> attacks(
       PluginRegistry registry, Experiment experiment, WorkerSettings settings, int id) {
     Seed seed = settings.seed().derive("worker", id);
-    List<PluginSpec> specs = new ArrayList<>();
-    experiment.attackOn(id).ifPresent(specs::add);
-    if (settings.attacked().contains(id)) {
-      settings.localAttack().ifPresent(specs::add);
-    }
     List<LocalAttack> attacks = new ArrayList<>();
-    for (PluginSpec spec : specs) {
-      Bindings bindings =
-          Bindings.none()
-              .with(Seed.class, seed.derive("attack", attacks.size()))
-              .with(DataShape.class, experiment.train().shape());
-      if (!(registry.create(Attack.KIND, spec, bindings) instanceof LocalAttack attack)) {
-        throw new UserException(spec.name() + ": not a local attack");
-      }
-      attacks.add(attack);
+    BiConsumer<PluginSpec, IntPredicate> add =
+        (spec, attacking) -> {
+          int[] fellows = IntStream.range(0, settings.count()).filter(attacking).toArray();
+          Attacker place = new Attacker(Arrays.binarySearch(fellows, id), fellows.length);
+          attacks.add(
+              LocalAttacks.create(
+                  registry, spec, experiment, seed.derive("attack", attacks.size()), place));
+        };
+    Optional<PluginSpec> own = experiment.attackOn(id);
+    own.ifPresent(spec -> add.accept(spec, other -> experiment.attackOn(other).equals(own)));
+    if (settings.attacked().contains(id)) {
+      settings.localAttack().ifPresent(spec -> add.accept(spec, settings.attacked()::contains));
     }
     return attacks;
   }

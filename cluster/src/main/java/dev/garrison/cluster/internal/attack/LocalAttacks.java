@@ -1,0 +1,77 @@
+package dev.garrison.cluster.internal.attack;
+
+import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.Attacker;
+import dev.garrison.attacks.InputEncoding;
+import dev.garrison.attacks.LocalAttack;
+import dev.garrison.attacks.TargetedAttack;
+import dev.garrison.core.Batch;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import java.util.Collections;
+import java.util.List;
+
+/** Builds local attacks with all that they may ask for. */
+public final class LocalAttacks {
+  private LocalAttacks() {}
+
+  /**
+   * Builds the attack of one worker.
+   *
+   * @throws UserException if it is not local, or does not fit the data
+   */
+  public static LocalAttack create(
+      PluginRegistry registry,
+      PluginSpec spec,
+      Experiment experiment,
+      Seed seed,
+      Attacker attacker) {
+    Bindings bindings = bindings(experiment, seed, attacker);
+    if (registry.create(Attack.KIND, spec, bindings) instanceof LocalAttack attack) {
+      return attack;
+    }
+    throw new UserException(spec.name() + ": not a local attack");
+  }
+
+  /** What a local attack may ask for. */
+  public static Bindings bindings(Experiment experiment, Seed seed, Attacker attacker) {
+    return Bindings.none()
+        .with(Seed.class, seed)
+        .with(DataShape.class, experiment.train().shape())
+        .with(InputEncoding.class, new SchemaEncoding(experiment))
+        .with(Attacker.class, attacker);
+  }
+
+  /** Whether a spec names a {@link TargetedAttack}. */
+  public static boolean isTargeted(PluginRegistry registry, PluginSpec spec) {
+    return TargetedAttack.class.isAssignableFrom(
+        registry.describe(Attack.KIND, spec.name()).type());
+  }
+
+  /** Whether an attack cannot be built without the training examples or its fellows. */
+  public static boolean needsRun(PluginRegistry registry, PluginSpec spec) {
+    return !Collections.disjoint(
+        registry.describe(Attack.KIND, spec.name()).provided(),
+        List.of(InputEncoding.class, Attacker.class));
+  }
+
+  /**
+   * Tries an attack on an empty batch, so that a mistake shows before a run begins.
+   *
+   * @param attackers how many workers run it; 0 if it is only measured
+   * @throws UserException if it does not fit the data, the batch size or that number
+   */
+  public static void check(
+      PluginRegistry registry, PluginSpec spec, Experiment experiment, int attackers) {
+    LocalAttack attack =
+        create(registry, spec, experiment, new Seed(0), new Attacker(0, attackers));
+    if (attackers > 0) {
+      attack.poison(0, new Batch(experiment.train().shape(), experiment.batchSize()));
+    }
+  }
+}
