@@ -33,6 +33,8 @@ public final class PluginNames {
           PreAggregator.KIND,
           Flags.ATTACK.name(),
           Attack.KIND,
+          Flags.MEASURE_ATTACK.name(),
+          Attack.KIND,
           Flags.LOCAL_ATTACK.name(),
           Attack.KIND,
           Flags.OPTIMIZER.name(),

@@ -109,7 +109,9 @@ class ReferencePagesIT {
     train(
         0,
         "--aggregator median --assignment groups --pre-aggregators vote --nb-real-byz-workers 1 --attack zero --checkpoint-dir @b");
-    train(0, "--trainer peer-to-peer --checkpoint-dir @c");
+    train(
+        0,
+        "--trainer peer-to-peer --nb-real-byz-workers 1 --attack false-averages --checkpoint-dir @c");
     Map<String, Path> files = new TreeMap<>();
     for (String dir : List.of("c", "b", "a")) {
       MoreFiles.listFiles(folder.resolve(dir))

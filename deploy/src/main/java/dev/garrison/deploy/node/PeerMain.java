@@ -11,6 +11,7 @@ import dev.garrison.runner.internal.EndSignals;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -66,7 +67,8 @@ public final class PeerMain {
         deployer.println("@garrison up " + run.config().peers().get().slot());
         up = true;
         endWithDeployer(stop);
-        String report = training.run().report();
+        RunResult result = training.run();
+        String report = result.report(training.scores(result));
         deployer.println("@garrison done " + summary(report));
       }
       return 0;

@@ -1,6 +1,7 @@
 package dev.garrison.runner.internal;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
 import java.util.List;
@@ -21,8 +22,26 @@ public final class Corrections {
     }
   }
 
+  private static final ImmutableSet<String> WITH_STATE =
+      ImmutableSet.of(
+          "centered-clipping",
+          "scc",
+          "foolsgold",
+          "fldetector",
+          "in-parts",
+          "server-momentum",
+          "kardam");
+
   private static final ImmutableList<Correction> ALL =
       ImmutableList.of(
+          new Correction(
+              2,
+              "now searches against a defence with state too, so its results differ",
+              List.of("optimal-little", "optimal-empire", "bulyan-attack"),
+              identity ->
+                  identity.has("aggregator")
+                      && used(identity).stream()
+                          .anyMatch(spec -> WITH_STATE.contains(spec.name()))),
           new Correction(
               2,
               "now counts epochs exactly under local steps, so its rates may differ",
@@ -86,11 +105,7 @@ public final class Corrections {
 
   /** A sentence for each correction that affects a run of a format. */
   public static List<String> since(int format, JsonObject identity) {
-    List<PluginSpec> used =
-        identity.asMap().values().stream()
-            .flatMap(value -> PluginTree.plugins(value).stream())
-            .map(PluginTree::spec)
-            .toList();
+    List<PluginSpec> used = used(identity);
     return ALL.stream()
         .filter(
             correction -> format <= correction.lastFormat() && correction.settings().test(identity))
@@ -108,6 +123,13 @@ public final class Corrections {
     return format <= 2 && (local || identity.has("weights"))
         ? Optional.of("running averages now follow local steps and weights, so evaluations differ")
         : Optional.empty();
+  }
+
+  private static List<PluginSpec> used(JsonObject identity) {
+    return identity.asMap().values().stream()
+        .flatMap(value -> PluginTree.plugins(value).stream())
+        .map(PluginTree::spec)
+        .toList();
   }
 
   private static boolean isAmong(PluginSpec plugin, List<PluginSpec> used) {

@@ -10,9 +10,11 @@ import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
+import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.RunChange;
@@ -87,6 +89,7 @@ public final class RunPage {
                         : sites.isPresent() ? identity.get("nb-workers") + " seats" : "no attack"));
     RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
     result(curves).ifPresent(page::lead);
+    attackNotes(page);
     page.paragraph(Html.text(progress()));
     if (sites.isPresent()) {
       sites.get().addTo(page);
@@ -129,7 +132,24 @@ public final class RunPage {
       return Optional.of("The model diverged at step %d.".formatted(curves.diverged().getAsLong()));
     }
     return Streams.findLast(EvaluationFile.read(dir.resolve("eval")).stream())
-        .flatMap(line -> line.evaluation().map(scores -> scores(scores, line.step())));
+        .flatMap(
+            line -> line.evaluation().map(scores -> scores(scores, line.step()) + success(line)));
+  }
+
+  private static String success(EvaluationLine line) {
+    Double success = line.metrics().get(EvaluationLine.ATTACK_SUCCESS);
+    return success == null ? "" : String.format(Locale.ROOT, " Attack success %.4f.", success);
+  }
+
+  private void attackNotes(Html page) throws IOException {
+    try {
+      List<String> lines = AttackNotes.read(dir).lines();
+      if (run.has(Provenance.ENDED) && !lines.isEmpty()) {
+        page.paragraph(Html.text("Attack: " + String.join("; ", lines) + "."));
+      }
+    } catch (UserException e) {
+      page.note(e.getMessage());
+    }
   }
 
   private String scores(Evaluation scores, long step) {
@@ -167,6 +187,7 @@ public final class RunPage {
     }
     try {
       new Plots(dir, "", RunChange.all(run))
+          .withAttackSuccess(Optional.of(dir.resolve("eval")))
           .figures(curves)
           .forEach((name, figure) -> page.figure(name, FigureFile.svg(name, figure)));
     } catch (UserException e) {

@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.experiments.Evaluation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -21,6 +22,9 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
 
   /** Mean loss on the test examples. */
   public static final String LOSS = "loss";
+
+  /** Share of the test examples that a targeted attack aims at, for which it gets its target. */
+  public static final String ATTACK_SUCCESS = "attack-success";
 
   /** Begins the names of the same metrics on the examples that the partition holdout keeps back. */
   public static final String VALIDATION = "validation-";
@@ -99,5 +103,13 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
         .metrics
         .forEach((name, value) -> all.put(VALIDATION + name, value));
     return new EvaluationLine(wallTime, step, all.buildOrThrow());
+  }
+
+  /** This line, and metrics of other names. */
+  public EvaluationLine with(Map<String, Double> more) {
+    return new EvaluationLine(
+        wallTime,
+        step,
+        ImmutableMap.<String, Double>builder().putAll(metrics).putAll(more).buildOrThrow());
   }
 }

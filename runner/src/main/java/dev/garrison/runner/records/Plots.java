@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import org.jfree.chart.axis.ValueAxis;
@@ -29,6 +30,7 @@ public final class Plots {
   private final Path folder;
   private final String title;
   private final ImmutableList<RunChange> changes;
+  private final List<Point> success;
 
   /**
    * @param folder created if necessary
@@ -36,9 +38,26 @@ public final class Plots {
    * @param changes marked in the figures and described below them
    */
   public Plots(Path folder, String title, List<RunChange> changes) {
+    this(folder, title, changes, List.of());
+  }
+
+  private Plots(Path folder, String title, List<RunChange> changes, List<Point> success) {
+    this.success = success;
     this.folder = folder;
     this.title = title;
     this.changes = ImmutableList.copyOf(changes);
+  }
+
+  /** The same plots, with the success of a targeted attack if an evaluation file has it. */
+  public Plots withAttackSuccess(Optional<Path> evaluations) throws IOException {
+    return evaluations.isEmpty()
+        ? this
+        : new Plots(
+            folder,
+            title,
+            changes,
+            RunCurves.points(
+                EvaluationFile.read(evaluations.get()), EvaluationLine.ATTACK_SUCCESS));
   }
 
   /**
@@ -131,8 +150,12 @@ public final class Plots {
   Figure accuracy(RunCurves run) {
     YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
     add(curves, "test examples", Curves.percent(run.testAccuracy()), 1, run.last());
+    add(curves, "attack success", Curves.percent(success), 1, run.last());
     return figure(
-        Axes.percent("Test accuracy (%)", List.of(curves), Axes.upTo(run.last())),
+        Axes.percent(
+            success.isEmpty() ? "Test accuracy (%)" : "Test accuracy and attack success (%)",
+            List.of(curves),
+            Axes.upTo(run.last())),
         curves,
         run,
         notes(run));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -32,19 +33,27 @@ public record RunCurves(
   public static RunCurves read(Path metrics, Optional<Path> evaluations) throws IOException {
     ImmutableList.Builder<Point> training = ImmutableList.builder();
     ImmutableList.Builder<Long> diverged = ImmutableList.builder();
+    AtomicLong endsWithoutLoss = new AtomicLong();
     if (Files.exists(metrics)) {
       MetricsFile.read(
           metrics,
           row -> {
             // The loss belongs to the parameters from before the step
             training.add(new Point(row.step() - 1, row.meanHonestLoss()));
-            if (row.isDiverged()) {
+            boolean lacksLoss =
+                Double.isNaN(row.meanHonestLoss()) && Double.isFinite(row.gradientNorm());
+            endsWithoutLoss.set(lacksLoss && row.isDiverged() ? row.step() : 0);
+            if (row.isDiverged() && !lacksLoss) {
               diverged.add(row.step());
             }
           });
     }
     List<EvaluationLine> lines =
         evaluations.isPresent() ? EvaluationFile.read(evaluations.get()) : List.of();
+    // A step of attackers alone has no loss either, but training or an evaluation follows it
+    if (endsWithoutLoss.get() > lines.stream().mapToLong(EvaluationLine::step).max().orElse(0)) {
+      diverged.add(endsWithoutLoss.get());
+    }
     // Prefer the step at which training noticed it; an evaluation may have shown it earlier
     OptionalLong found = diverged.build().stream().mapToLong(step -> step).min();
     OptionalLong evaluated =
@@ -68,7 +77,7 @@ public record RunCurves(
         .orElse(-1);
   }
 
-  private static ImmutableList<Point> points(List<EvaluationLine> lines, String metric) {
+  static ImmutableList<Point> points(List<EvaluationLine> lines, String metric) {
     return Curves.finite(
         lines.stream()
             .filter(line -> line.metrics().containsKey(metric))

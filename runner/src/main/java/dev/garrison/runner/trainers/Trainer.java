@@ -13,6 +13,7 @@ import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -143,6 +144,11 @@ public interface Trainer extends AutoCloseable {
   /** What else there is to say at the end of the run, in lines; empty if nothing. */
   default String note() {
     return "";
+  }
+
+  /** Why the run's attack may have been weaker than its name suggests, in a few words each. */
+  default List<String> attackRemarks() {
+    return List.of();
   }
 
   /** What may not be intended in the run's options, a line each. */

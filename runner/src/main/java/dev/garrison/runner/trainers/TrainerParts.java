@@ -4,14 +4,15 @@ import dev.garrison.aggregators.redundancy.BatchAssignment;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.Attacker;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
@@ -142,10 +143,9 @@ public final class TrainerParts implements AutoCloseable {
    */
   public Attack attack(String option, PluginSpec spec) {
     Bindings bindings =
-        Bindings.none()
-            .with(Seed.class, config.numerics().seed().derive("attack"))
-            .with(ParameterRanges.class, ranges())
-            .with(DataShape.class, experiment().train().shape());
+        LocalAttacks.bindings(
+                experiment(), config.numerics().seed().derive("attack"), new Attacker(0, 0))
+            .with(ParameterRanges.class, ranges());
     try {
       Attack attack = registry.create(Attack.KIND, spec, bindings);
       if (attack instanceof AggregateWatcher && !config.hasOneServer()) {

@@ -34,6 +34,7 @@ final class RunPlots {
     try {
       List<RunChange> changes = SavedRun.read(dir).get(RunChange::all);
       new Plots(folder(dir), title(config) + since(changes), changes)
+          .withAttackSuccess(evaluations)
           .draw(RunCurves.read(metrics, evaluations));
     } catch (PlotException e) {
       LOG.warn("no plots: {}", e.getMessage());

@@ -59,8 +59,9 @@ final class RunPlugins {
     }
   }
 
-  /** Says what options imply, and which are ignored. */
-  static void noteOptions(RunConfig config) {
+  /** Says what options imply, which are ignored, and which do not protect. */
+  static void noteOptions(PluginRegistry registry, RunConfig config) {
+    Cautions.of(registry, config).forEach(LOG::warn);
     if (config.rounds().localSteps() > 0
         && Flags.LEARNING_RATE.names().stream().anyMatch(config.options()::has)
         && !Abilities.ofTrainer(config.options()).allows(Feature.SERVER_RULE)) {

@@ -45,6 +45,7 @@ final class RunRecorder implements AutoCloseable {
   private final long firstStep;
   private final boolean restored;
   private final Trainer trainer;
+  private final AttackTracker attack;
   private final ChecksumChain checksums = new ChecksumChain();
   private final Background background = new Background("records");
   private final Trigger summaryTrigger;
@@ -62,8 +63,11 @@ final class RunRecorder implements AutoCloseable {
    * @param firstStep updates made before this run
    * @param restored whether the run resumes from a checkpoint of that step
    * @param trainer tells the parameters and how the workers do
+   * @param attack is shown all steps and evaluations
    */
-  RunRecorder(RunConfig config, long firstStep, boolean restored, Trainer trainer) {
+  RunRecorder(
+      RunConfig config, long firstStep, boolean restored, Trainer trainer, AttackTracker attack) {
+    this.attack = attack;
     this.config = config;
     this.firstStep = firstStep;
     this.restored = restored;
@@ -109,6 +113,7 @@ final class RunRecorder implements AutoCloseable {
         path,
         row -> {
           workers.add(row);
+          attack.step(row);
           checksums.resume(row.checksum());
         });
     return Optional.of(file);
@@ -129,7 +134,12 @@ final class RunRecorder implements AutoCloseable {
     boolean isInRuns = config.outputs().runDir().filter(path.get()::startsWith).isPresent();
     if (restored || isInRuns) {
       EvaluationFile.cutBack(path.get(), stepsKept());
-      EvaluationFile.read(path.get()).forEach(line -> evaluated = line.step());
+      EvaluationFile.read(path.get())
+          .forEach(
+              line -> {
+                evaluated = line.step();
+                attack.evaluated(line.step(), line.metrics());
+              });
     }
     return Optional.of(new EvaluationFile(path.get()));
   }
@@ -159,6 +169,7 @@ final class RunRecorder implements AutoCloseable {
   void step(StepReport report, Supplier<Map<String, Float>> details, boolean last) {
     background.check();
     StepMetrics row = row(report);
+    attack.step(row);
     workers.add(row);
     metrics.ifPresent(file -> background.submit(() -> append(file, row)));
     if (!report.disagreements().isEmpty()) {
@@ -180,7 +191,8 @@ final class RunRecorder implements AutoCloseable {
    * Records an evaluation, unless the run recorded one of that step before it was resumed. Called
    * by the evaluation thread; returns when it is in the files.
    */
-  void evaluation(long step, Evaluation evaluation, Optional<Evaluation> validation) {
+  void evaluation(long step, Evaluation evaluation, Map<String, Double> further) {
+    attack.evaluated(step, further);
     if (step <= evaluated) {
       return;
     }
@@ -188,13 +200,12 @@ final class RunRecorder implements AutoCloseable {
     evaluations.ifPresent(
         file -> {
           try {
-            EvaluationLine line = EvaluationLine.of(now(), step, evaluation);
-            file.append(validation.map(line::withValidation).orElse(line));
+            file.append(EvaluationLine.of(now(), step, evaluation).with(further));
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
         });
-    summaries.ifPresent(file -> summarize(file, step, SummaryScalars.of(evaluation)));
+    summaries.ifPresent(file -> summarize(file, step, SummaryScalars.of(evaluation, further)));
   }
 
   /** The totals of every worker's proposals since the run's first step. */

@@ -3,10 +3,12 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.pages.RunPage;
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.WorkerTotals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -60,7 +62,20 @@ public record RunResult(
 
   /** What a program prints at the end of the run. */
   public String report() {
-    return timing + faults() + pageLine(dir) + line() + "\n";
+    return report(Map.of());
+  }
+
+  /** The same, with the attack's success if it is among the {@link Training#scores}. */
+  public String report(Map<String, Double> scores) {
+    return timing + faults() + pageLine(dir) + line(scores) + "\n";
+  }
+
+  /** The name and value of the attack's success in a format; empty if the scores have none. */
+  static String success(Map<String, Double> scores, String format) {
+    String name = EvaluationLine.ATTACK_SUCCESS;
+    return scores.containsKey(name)
+        ? String.format(Locale.ROOT, format, name, scores.get(name))
+        : "";
   }
 
   /** The line that points to a run's page; empty if it has none. */
@@ -73,8 +88,12 @@ public record RunResult(
 
   /** The last line on standard output, for scripts. */
   public String line() {
+    return line(Map.of());
+  }
+
+  private String line(Map<String, Double> further) {
     StringBuilder line = new StringBuilder("result: step=" + step);
-    line.append(scores(evaluation));
+    line.append(scores(evaluation)).append(success(further, " %s=%.4f"));
     if (text) {
       line.append(String.format(Locale.ROOT, " perplexity=%.3f", Math.exp(evaluation.loss())));
     }

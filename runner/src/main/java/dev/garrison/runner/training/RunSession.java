@@ -1,10 +1,9 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.Timeline;
-import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
-import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.DivergedException;
@@ -18,9 +17,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -38,6 +39,8 @@ final class RunSession {
   private final RunConfig config;
   private final TrainerParts parts;
   private final LocalEvaluator here;
+  private final AttackTracker attack;
+  private final FurtherScores further;
   private final StopSignal stop;
   private final long last;
   private final boolean restored;
@@ -57,6 +60,7 @@ final class RunSession {
 
   private Optional<Evaluation> evaluation = Optional.empty();
   private String ofNodes = "";
+  private AttackNotes notes = AttackNotes.NONE;
 
   /**
    * Opens the run's files.
@@ -76,6 +80,8 @@ final class RunSession {
       Trainer trainer,
       Evaluator evaluator,
       LocalEvaluator here,
+      AttackTracker attack,
+      FurtherScores further,
       StopSignal stop,
       Optional<RunObserver> observer,
       ProgressView progress,
@@ -86,6 +92,8 @@ final class RunSession {
     this.config = config;
     this.parts = parts;
     this.here = here;
+    this.attack = attack;
+    this.further = further;
     this.stop = stop;
     this.progress = progress;
     this.last = last;
@@ -93,7 +101,7 @@ final class RunSession {
     this.trainer = trainer;
     this.timing = new TimingReport();
     long firstStep = trainer.step();
-    this.records = new RunRecorder(config, firstStep, restored, trainer);
+    this.records = new RunRecorder(config, firstStep, restored, trainer, attack);
     this.proposals =
         config
             .behaviour()
@@ -102,11 +110,6 @@ final class RunSession {
                 recording ->
                     new ProposalRecorder(
                         config.outputs().runDir().orElseThrow(), recording, firstStep));
-    Experiment experiment = parts.experiment();
-    Optional<Dataset> validation =
-        experiment.partition().holdsOut() && config.outputs().evaluationFile().isPresent()
-            ? trainer.assignments().unused(experiment.train())
-            : Optional.empty();
     Optional<NodeLog> nodes = NodeLog.of(config, parts, trainer, progress);
     this.nodeLog = nodes;
     this.evaluations =
@@ -120,15 +123,12 @@ final class RunSession {
                 : Evaluations.room(parts.replica().dimension()),
             firstStep,
             (step, parameters, result) -> {
-              records.evaluation(
-                  step,
-                  result,
-                  validation.map(
-                      data ->
-                          parts.replica().evaluate(parameters, data, experiment.evalBatchSize())));
+              Map<String, Double> more = further.at(step, parameters);
+              records.evaluation(step, result, more);
               observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
               if (step > 0 && nodes.filter(NodeLog::showsProgress).isEmpty()) {
-                progress.evaluation(step, RunResult.quality(result));
+                progress.evaluation(
+                    step, RunResult.quality(result) + RunResult.success(more, "  %s %.4f"));
               }
             });
     this.latest = new LatestState(trainer, store.isPresent());
@@ -205,7 +205,12 @@ final class RunSession {
     if (config.behaviour().trace()) {
       System.err.println("step " + report.step() + ": " + report.times());
     }
-    DivergedException.refuse(report);
+    // A server has no honest loss at a step in which only simulated attackers took part
+    if (!(Double.isNaN(report.loss())
+        && Double.isFinite(report.gradientNorm())
+        && config.hasOneServer())) {
+      DivergedException.refuse(report);
+    }
     nodeLog.ifPresent(log -> log.round(report, over));
     return !over;
   }
@@ -238,11 +243,33 @@ final class RunSession {
       }
       evaluation = Optional.of(result);
       ofNodes = nodes();
+      noteAttack(left);
       config
           .outputs()
           .runDir()
           .ifPresent(dir -> here.writeClassScores(dir, left.step(), left.model()));
     }
+  }
+
+  private void noteAttack(Moment left) {
+    attack.evaluated(left.step(), further.at(left.step(), left.model()));
+    notes = attack.notes(trainer.attackRemarks());
+    try {
+      if (config.outputs().runDir().isPresent()) {
+        notes.write(config.outputs().runDir().get());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The remarks on the attack of a run that succeeded. */
+  List<String> attackRemarks() {
+    return notes.remarks();
+  }
+
+  double defenceMillis() {
+    return timing.defenceMillis();
   }
 
   private String nodes() {
@@ -308,7 +335,10 @@ final class RunSession {
         proposals.map(ProposalRecorder::text).orElse("")
             + (config.behaviour().trace() ? timing.text() : timing.brief())
             + trainer.note()
-            + ofNodes,
+            + ofNodes
+            + notes.lines().stream()
+                .map(line -> "attack: " + line + "\n")
+                .collect(Collectors.joining()),
         records.workers());
   }
 

@@ -26,12 +26,13 @@ final class SummaryScalars {
   }
 
   /** The values of an evaluation. */
-  static Map<String, Float> of(Evaluation evaluation) {
+  static Map<String, Float> of(Evaluation evaluation, Map<String, Double> further) {
     ImmutableMap.Builder<String, Float> values = ImmutableMap.builder();
     values.put("evaluation/" + EvaluationLine.LOSS, (float) evaluation.loss());
     evaluation
         .accuracy()
         .ifPresent(share -> values.put("evaluation/" + EvaluationLine.ACCURACY, (float) share));
+    further.forEach((name, value) -> values.put("evaluation/" + name, value.floatValue()));
     return values.buildOrThrow();
   }
 }

@@ -47,6 +47,10 @@ final class TimingReport {
     return steps == 1 ? 1e9 / total : (steps - 1) * 1e9 / (total - first.total());
   }
 
+  double defenceMillis() {
+    return aggregate / 1e6 / steps;
+  }
+
   /** Number of steps at which no update was applied. */
   long skipped() {
     return skipped;

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.garrison.core.PluginBlame;
@@ -69,6 +70,9 @@ public final class Training implements AutoCloseable {
   private final boolean restored;
   private final LocalEvaluator here;
   private final Evaluator evaluator;
+  private final AttackTracker attack;
+  private final FurtherScores further;
+  private Optional<RunSession> finished = Optional.empty();
   private Optional<Ending> ending = Optional.empty();
 
   private Training(
@@ -87,6 +91,8 @@ public final class Training implements AutoCloseable {
     this.trainer = trainer;
     this.folder = folder;
 
+    this.attack = new AttackTracker(parts);
+    this.further = new FurtherScores(parts, trainer, attack.measured());
     this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
     folder.claim();
     boolean saving = config.checkpoint().isEnabled();
@@ -167,7 +173,7 @@ public final class Training implements AutoCloseable {
                 0,
                 Optional.empty())) {
       training.trainer.warnings().forEach(LOG::warn);
-      RunPlugins.noteOptions(named);
+      RunPlugins.noteOptions(registry, named);
       return training.fit();
     }
   }
@@ -198,7 +204,7 @@ public final class Training implements AutoCloseable {
         prepare(
             new TrainerParts(registry, config, transport, stop), terminalWidth, Optional.empty());
     training.trainer.warnings().forEach(LOG::warn);
-    RunPlugins.noteOptions(config);
+    RunPlugins.noteOptions(registry, config);
     return training;
   }
 
@@ -330,7 +336,28 @@ public final class Training implements AutoCloseable {
       Throwables.throwIfUnchecked(failure.get());
       throw new IllegalStateException(failure.get());
     }
+    finished = Optional.of(session);
     return session.result();
+  }
+
+  /**
+   * All scores of the result that {@link #run} returned, named as in {@code eval}: also those on
+   * held-out examples, and the success of a targeted attack.
+   */
+  public ImmutableMap<String, Double> scores(RunResult result) {
+    return EvaluationLine.of(0, result.step(), result.evaluation())
+        .with(further.latest())
+        .metrics();
+  }
+
+  /** Why the attack of the steps just made may have been weaker than its name suggests. */
+  public List<String> attackRemarks() {
+    return finished.map(RunSession::attackRemarks).orElse(List.of());
+  }
+
+  /** The mean time of the defence in the steps just made; NaN if there were none. */
+  public double defenceMillis() {
+    return finished.map(RunSession::defenceMillis).orElse(Double.NaN);
   }
 
   /**
@@ -357,6 +384,7 @@ public final class Training implements AutoCloseable {
   /** The result of a run that already has all its steps. Writes only a missing export. */
   private RunResult done() {
     Evaluation evaluation = recorded().orElseGet(this::evaluateHere);
+    further.at(firstStep, trainer.parameters());
     config
         .outputs()
         .exportDir()
@@ -428,6 +456,8 @@ public final class Training implements AutoCloseable {
         trainer,
         evaluator,
         here,
+        attack,
+        further,
         stop,
         observer,
         progress(last),

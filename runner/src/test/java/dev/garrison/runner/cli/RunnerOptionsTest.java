@@ -2,6 +2,7 @@ package dev.garrison.runner.cli;
 
 import dev.garrison.runner.EveryOption;
 import dev.garrison.runner.internal.OneDnnSetting;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.internal.InitialWeights;
 import org.junit.jupiter.api.Test;
@@ -124,6 +125,8 @@ class RunnerOptionsTest {
             --evaluation-period 3
             --evaluation-epoch 3
             --evaluation-wait
+            --measure-attack backdoor
+            --measure-attack-args target:1 | --measure-attack backdoor
             --checkpoint-delta 3
             --checkpoint-period 3
             --summary-delta 3
@@ -158,6 +161,7 @@ class RunnerOptionsTest {
         ? request.toString().replace(run.config().options().toString(), "")
             + InitialWeights.of(run.config())
             + OneDnnSetting.of(run.config().options())
+            + Flags.MEASURE_ATTACK.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.MIN_SITES.find(run.config().options())
         : request.toString();

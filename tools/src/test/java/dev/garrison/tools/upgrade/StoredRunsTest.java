@@ -79,7 +79,7 @@ class StoredRunsTest {
         "7340539/bucketing",
         "7340539/rfa",
         "7340539/signum",
-        "977222c0/server",
+        "977222c0/stateful",
         "977222c0/asynchronous",
         "977222c0/replicated",
         "977222c0/peers",
@@ -91,10 +91,9 @@ class StoredRunsTest {
   void isReadUnchangedAndResumesUnderItsCommand(String name) throws IOException {
     StoredFolder run = StoredFolder.copy(name, folder);
     // These two print four decimals
-    Object output = name.endsWith("/server") ? folder.resolve("needed-for-proposals") : "-";
     assertEquals(
         loss(run.dir().resolve("eval")),
-        run(0, Main.class, "--from", run.dir(), "--checkpoint-dir", output).result("loss"),
+        run(0, Main.class, "--from", run.dir(), "--checkpoint-dir", "-").result("loss"),
         1e-4);
     Path scores = folder.resolve("scores.csv");
     run(0, Evaluate.class, "--model-dir", run.dir(), "--csv", scores);
@@ -126,6 +125,20 @@ class StoredRunsTest {
     assertTrue(
         second.contains("using --attack optimal-empire,columns:0") && !second.contains("warn"),
         second);
+  }
+
+  @Test
+  void aSearchAgainstStateIsAnnounced() throws IOException {
+    StoredFolder run = StoredFolder.copy("977222c0/server", folder);
+    for (Outcome outcome :
+        List.of(
+            run(0, Main.class, "--from", run.dir(), "--checkpoint-dir", folder.resolve("again")),
+            run.again(0))) {
+      assertTrue(
+          outcome.err().contains("optimal-little now searches against a defence with state"),
+          outcome.err());
+    }
+    assertEquals(4, Iterables.getLast(EvaluationFile.read(run.dir().resolve("eval"))).step());
   }
 
   @Test

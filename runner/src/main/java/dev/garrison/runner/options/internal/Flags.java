@@ -99,6 +99,12 @@ public final class Flags {
       METHOD
           .plugin("local-attack", "a second attack, by other workers that do not collude")
           .in(Scope.RESOLVED);
+  public static final RunOption<PluginSpec> MEASURE_ATTACK =
+      METHOD
+          .plugin(
+              "measure-attack",
+              "targeted attack whose success is evaluated, even if nobody runs it")
+          .in(Scope.EVALUATION);
   public static final RunOption<List<String>> PRE_AGGREGATORS =
       METHOD
           .many(

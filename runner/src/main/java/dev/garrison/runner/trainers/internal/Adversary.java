@@ -15,6 +15,7 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.core.Stateful;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -122,6 +123,11 @@ public final class Adversary implements Stateful {
   /** How many times the attack has run the defence to test its rows. */
   public long defenceRuns() {
     return defence.runs();
+  }
+
+  /** What the attack has said of its own limits. */
+  public List<String> remarks() {
+    return defence.remarks();
   }
 
   /** Shows the attack an update, which it could work out from the parameters. */

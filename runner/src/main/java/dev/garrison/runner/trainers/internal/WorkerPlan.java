@@ -5,19 +5,25 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.ColludingAttack;
+import dev.garrison.attacks.FalseAverages;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.NeighbourhoodAttack;
+import dev.garrison.attacks.Slow;
+import dev.garrison.attacks.TargetedAttack;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.LogicalWorkers;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Placement;
@@ -25,12 +31,16 @@ import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.Windows;
 import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.local.LocalTraining;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
@@ -105,6 +115,21 @@ public final class WorkerPlan implements StepsPerEpoch {
             batches(parts.copies(), momentum),
             ImmutableDoubleArray.copyOf(parts.copies().code()),
             config.numerics().workerClip());
+    if (local.filter(TargetedAttack.class::isInstance).isPresent()) {
+      checkTargeted(attackIsLocal ? Flags.ATTACK : Flags.LOCAL_ATTACK);
+    }
+  }
+
+  private void checkTargeted(RunOption<?> option) {
+    try {
+      LocalAttacks.check(
+          parts.registry(),
+          settings.localAttack().orElseThrow(),
+          parts.experiment(),
+          settings.attacked().size());
+    } catch (UserException e) {
+      throw e.inOption(option.name());
+    }
   }
 
   private LearningRate schedule(String option, PluginSpec spec) {
@@ -209,6 +234,30 @@ public final class WorkerPlan implements StepsPerEpoch {
     Colluders colluders = Colluders.of(config, parts.copies());
     return forging.map(
         attack -> new Adversary((ColludingAttack) attack, colluders, cohort, defence.get(), codec));
+  }
+
+  /**
+   * The remarks of {@link dev.garrison.runner.trainers.Trainer#attackRemarks}.
+   *
+   * @param ledger of the defence; searches leave it out
+   */
+  public List<String> attackRemarks(Optional<Adversary> adversary, Optional<Ledger> ledger) {
+    List<String> remarks = new ArrayList<>(adversary.map(Adversary::remarks).orElse(List.of()));
+    if (ledger.isPresent() && adversary.filter(one -> one.defenceRuns() > 0).isPresent()) {
+      remarks.add("searched as if no worker were evicted");
+    }
+    Experiment experiment = parts.experiment();
+    if (local.filter(FalseAverages.class::isInstance).isPresent()
+        && (!config.isServed() || experiment.model().state(experiment.train().shape()).isEmpty())) {
+      remarks.add(AttackNotes.DID_NOT_APPLY + "no running averages are aggregated");
+    }
+    if (local.filter(Slow.class::isInstance).isPresent()
+        && config.isServed()
+        && config.arrivals().isEmpty()
+        && config.behaviour().stepWait().isEndless()) {
+      remarks.add(AttackNotes.DID_NOT_APPLY + "steps have no timeout");
+    }
+    return remarks;
   }
 
   /**

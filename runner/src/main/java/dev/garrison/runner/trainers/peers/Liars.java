@@ -17,7 +17,10 @@ import dev.garrison.core.Stateful;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -33,6 +36,7 @@ final class Liars {
   private final Attack attack;
   private final Network network;
   private final Table<Integer, Integer, float[]> messages = HashBasedTable.create();
+  private final Set<String> remarks = new LinkedHashSet<>();
 
   Liars(Attack attack, Network network) {
     this.attack = attack;
@@ -121,9 +125,19 @@ final class Liars {
           speaker,
           message);
     } else if (attack instanceof ColludingAttack colluding) {
-      colluding.forge(view(round, victim, models), new float[][] {message});
+      AdversaryView view = view(round, victim, models);
+      colluding.forge(view, new float[][] {message});
+      remarks.addAll(view.defence().remarks());
+      if (view.defence().runs() > 0) {
+        remarks.add("could not search against the nodes' rule, only against a mean");
+      }
     }
     return message;
+  }
+
+  /** The limits of the attack so far. */
+  List<String> remarks() {
+    return List.copyOf(remarks);
   }
 
   private AdversaryView view(long round, int victim, float[][] models) {

@@ -61,6 +61,7 @@ final class PeerComponents implements AutoCloseable {
 
   final Experiment experiment;
   final WorkerPlan plan;
+  final Optional<Liars> liars;
   final ModelStates states;
   final Network network;
   final Exchange exchange;
@@ -145,18 +146,12 @@ final class PeerComponents implements AutoCloseable {
         codec instanceof SparseCodec sparse
             ? new SparseExchange(exchange(algorithm), network, sparse, seed, replica.dimension())
             : exchange(algorithm);
+    liars = plan.forgingAttack().map(all -> new Liars(all, network));
     course =
         only.isPresent()
             ? node(parts, meetings)
             : new Timetable(
-                training,
-                exchange,
-                plan.forgingAttack().map(all -> new Liars(all, network)),
-                paces,
-                meetings,
-                localSteps,
-                network.graph(),
-                codec);
+                training, exchange, liars, paces, meetings, localSteps, network.graph(), codec);
   }
 
   /** Nodes build a server's rule only when they mix, so a mistake in it would show too late. */

@@ -295,6 +295,14 @@ public final class PeerToPeerTrainer implements Trainer {
   }
 
   @Override
+  public List<String> attackRemarks() {
+    return ImmutableList.<String>builder()
+        .addAll(parts.plan.attackRemarks(Optional.empty(), Optional.empty()))
+        .addAll(parts.liars.map(Liars::remarks).orElse(List.of()))
+        .build();
+  }
+
+  @Override
   public ImmutableList<String> warnings() {
     ImmutableList.Builder<String> all = ImmutableList.builder();
     if (!options.knownBound()) {

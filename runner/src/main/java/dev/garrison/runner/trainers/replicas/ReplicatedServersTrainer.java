@@ -37,6 +37,7 @@ import dev.garrison.runner.trainers.server.Defence;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -178,6 +179,7 @@ public final class ReplicatedServersTrainer implements Trainer {
             .toArray();
     Set<Integer> silent = Maps.filterValues(done, what -> !what.sends()).keySet();
     long computed = System.nanoTime();
+    long runsBefore = defenceRuns();
     parts.workersAdversary.ifPresent(adversary -> forge(adversary, honest));
     long forged = System.nanoTime();
     float rate = parts.plan.learningRate().at(step);
@@ -208,7 +210,7 @@ public final class ReplicatedServersTrainer implements Trainer {
             rows.length,
             Attendance.ALL,
             !applied,
-            0,
+            defenceRuns() - runsBefore,
             new PhaseTimes(computed - start, forged - computed, end - forged, 0, total),
             ImmutableList.of(),
             TrafficCounts.NONE),
@@ -238,6 +240,10 @@ public final class ReplicatedServersTrainer implements Trainer {
     computeOwnGradient(0);
     adversary.forge(step, honest, rows);
     parts.plan.settings().silent().forEach(id -> statistics[id] = statistics[honest[0]]);
+  }
+
+  private long defenceRuns() {
+    return parts.workersAdversary.map(Adversary::defenceRuns).orElse(0L);
   }
 
   private void computeOwnGradient(int server) {
@@ -369,6 +375,11 @@ public final class ReplicatedServersTrainer implements Trainer {
   @Override
   public ImmutableList<WorkerCounts> counts() {
     return ImmutableList.copyOf(Collections.nCopies(rows.length, new WorkerCounts(step, 0, 0, 0)));
+  }
+
+  @Override
+  public List<String> attackRemarks() {
+    return parts.plan.attackRemarks(parts.workersAdversary, parts.defences.get(0).ledger());
   }
 
   @Override

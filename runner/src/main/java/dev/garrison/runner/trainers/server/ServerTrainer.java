@@ -25,6 +25,7 @@ import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -190,6 +191,11 @@ abstract class ServerTrainer implements Trainer {
   @Override
   public String note() {
     return parts.pool instanceof StaleWorkers workers ? workers.time() : "";
+  }
+
+  @Override
+  public List<String> attackRemarks() {
+    return parts.plan.attackRemarks(parts.adversary, ledger());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.garrison.tools.site.internal;
 import com.google.common.net.HostAndPort;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.LocalAttack;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.Invitation;
 import dev.garrison.cluster.internal.site.SiteClient;
@@ -189,7 +190,8 @@ public final class Site {
       throw new UserException(
           spec.name()
               + " needs the other sites' proposals; take a local attack, like blind-inversion,factor:100");
-    } else if (!attack.provided().contains(DataShape.class)) {
+    } else if (!attack.provided().contains(DataShape.class)
+        && !LocalAttacks.needsRun(registry, spec)) {
       registry.create(Attack.KIND, spec, Bindings.none().with(Seed.class, new Seed(0)));
     }
     return spec;

@@ -1,0 +1,56 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Caution;
+import dev.garrison.runner.config.RunConfig;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the parts of a defence that run with a default which does not protect. */
+final class Cautions {
+  private Cautions() {}
+
+  /** A warning for each, including rules inside other plugins. None unless a worker may lie. */
+  static List<String> of(PluginRegistry registry, RunConfig config) {
+    if (config.population().declared() == 0 && config.population().faulty().isEmpty()) {
+      return List.of();
+    }
+    return Stream.of(config.aggregator(), config.trainer())
+        .flatMap(spec -> within(registry, spec))
+        .distinct()
+        .toList();
+  }
+
+  /** An argument does not say which kind of plugin it names, so all of that name are searched. */
+  private static Stream<String> within(PluginRegistry registry, PluginSpec spec) {
+    return registry.kinds().stream()
+        .filter(kind -> registry.knows(kind, spec.name()))
+        .flatMap(
+            kind ->
+                within(
+                    registry, registry.describe(kind, spec.name()), registry.spelled(kind, spec)));
+  }
+
+  private static Stream<String> within(
+      PluginRegistry registry, PluginDescription plugin, PluginSpec spec) {
+    return Stream.concat(
+        Stream.ofNullable(plugin.type().getAnnotation(Caution.class))
+            .filter(caution -> !isChanged(plugin, spec, caution.unlessChanged()))
+            .map(caution -> plugin.name() + ": " + caution.value()),
+        plugin.arguments().stream()
+            .filter(argument -> argument.type().equals("plugin"))
+            .flatMap(argument -> Stream.ofNullable(spec.args().get(argument.name())))
+            .flatMap(inner -> within(registry, PluginSpec.parse(inner))));
+  }
+
+  private static boolean isChanged(PluginDescription plugin, PluginSpec spec, String name) {
+    return spec.args().containsKey(name)
+        && plugin.arguments().stream()
+            .noneMatch(
+                argument ->
+                    argument.name().equals(name)
+                        && spec.args().get(name).equals(argument.defaultValue()));
+  }
+}
