@@ -4,6 +4,7 @@ import com.google.common.math.Quantiles;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.tools.internal.RunRecords;
@@ -53,6 +54,14 @@ record FinishedRun(
     }
     Map.Entry<Long, Map<String, Double>> latest = evaluations.floorEntry(step);
     return latest == null ? Double.NaN : latest.getValue().getOrDefault(metric, Double.NaN);
+  }
+
+  List<String> attackRemarks() {
+    try {
+      return AttackNotes.read(stored.folder()).remarks();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   boolean isRegression() {

@@ -135,6 +135,12 @@ public final class Query {
           options.has("select") ? "select" : "metric",
           "the runs have no validation examples; add \"validation\": 0.1 to the grid");
     }
+    if (name.equals(EvaluationLine.ATTACK_SUCCESS)
+        && cells.stream()
+            .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
+      throw UserException.option(
+          "metric", name, "no run has it; add a targeted attack or \"measure-attack\" to the grid");
+    }
     return Score.named(name);
   }
 

@@ -19,7 +19,7 @@ import java.util.function.ToLongFunction;
 record Score(
     String title, boolean share, int sign, Function<Cell, ToDoubleFunction<FinishedRun>> measure) {
   static final String NAMES =
-      "last, best, validated, validation, nodes, loss, train-loss, taken, step-ms, rule-ms, steps-to:0.9 or mb-to:0.9";
+      "last, best, validated, validation, nodes, attack-success, loss, train-loss, taken, step-ms, rule-ms, steps-to:0.9 or mb-to:0.9";
   private static final String TEST = EvaluationLine.ACCURACY;
   private static final String HELD_OUT = EvaluationLine.VALIDATION + TEST;
 
@@ -46,6 +46,12 @@ record Score(
               true,
               1,
               cell -> FinishedRun::nodes);
+      case EvaluationLine.ATTACK_SUCCESS ->
+          new Score(
+              "Final attack success",
+              true,
+              -1,
+              cell -> run -> run.result().scores().getOrDefault(name, Double.NaN));
       case "loss" -> cost("Final test loss", run -> run.at(Long.MAX_VALUE, EvaluationLine.LOSS));
       case "train-loss" ->
           cost(

@@ -2,7 +2,9 @@ package dev.garrison.tools.sweep.results;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
+import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.sweep.grid.Setting;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -53,6 +56,13 @@ final class Tables {
                 .filter(clean -> !clean.equals(line))
                 .map(clean -> TextTable.number(line.mean() - clean.mean()))
                 .orElse(""));
+    Score success = Score.named(EvaluationLine.ATTACK_SUCCESS);
+    if (!answer.score().title().equals(success.title())) {
+      columns.put(
+          EvaluationLine.ATTACK_SUCCESS,
+          line ->
+              TextTable.number(Statistics.mean(Doubles.toArray(success.of(line.cell()).values()))));
+    }
     columns.put(Setting.PUBLISHED, line -> line.get(Setting.PUBLISHED));
     columns.put("remark", line -> remark(line.cell()));
     columns
@@ -73,9 +83,15 @@ final class Tables {
     int missing = cell.entries().size() - cell.runs().size();
     return !cell.isPossible()
         ? "cannot be"
-        : ((diverged > 0 ? diverged + " diverged " : "")
-                + (missing > 0 ? missing + " missing" : ""))
-            .strip();
+        : Stream.concat(
+                Stream.of(
+                    ((diverged > 0 ? diverged + " diverged " : "")
+                            + (missing > 0 ? missing + " missing" : ""))
+                        .strip()),
+                cell.runs().values().stream().flatMap(run -> run.attackRemarks().stream()))
+            .filter(text -> !text.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("; "));
   }
 
   /** A column for each value of an axis. */

@@ -10,6 +10,7 @@ import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.redundancy.BatchAssignment;
 import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.ArgDescription;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
@@ -44,6 +45,7 @@ import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.Training;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.tools.common.Defences;
+import dev.garrison.tools.internal.HeldOut;
 import dev.garrison.tools.sweep.grid.Setting;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -70,6 +72,7 @@ public final class Manifests implements AutoCloseable {
   private final PluginRegistry registry;
   private final CodeHash code = new CodeHash();
   private final Map<String, Source> sources = new HashMap<>();
+  private final Set<List<?>> checked = new HashSet<>();
   private final Build build = Build.read();
   private final Map<String, String> absentData = new TreeMap<>();
   private boolean downloads = true;
@@ -138,18 +141,7 @@ public final class Manifests implements AutoCloseable {
     }
     String share = setting.get(Setting.VALIDATION);
     if (!share.matches("[0.]*")) {
-      PluginSpec experiment = registry.spelled(Experiment.KIND, RunConfig.experiment(options));
-      options =
-          options
-              .without(Sets.union(Set.of(Flags.EXPERIMENT.argsName()), Flags.SHORTHANDS))
-              .with(
-                  Flags.EXPERIMENT.name(),
-                  experiment.set(
-                      "partition",
-                      PluginSpec.of("holdout")
-                          .set("share", share)
-                          .set("of", experiment.args().getOrDefault("partition", "iid"))
-                          .toString()));
+      options = HeldOut.of(registry, options, share);
     }
     return options.with(Flags.SEED.name(), seed);
   }
@@ -202,11 +194,15 @@ public final class Manifests implements AutoCloseable {
             .with(DataShape.class, source.shape())
             .with(ParameterRanges.class, ParameterRanges.whole())
             .with(StepsPerEpoch.class, () -> 1);
-    Iterables.concat(
-            config.attack().stream().toList(),
-            config.localAttack().stream().toList(),
-            config.idleAttacks().values())
-        .forEach(spec -> registry.create(Attack.KIND, spec, bindings));
+    Optional<PluginSpec> measured = Flags.MEASURE_ATTACK.find(options);
+    config
+        .attack()
+        .ifPresent(spec -> check(spec, config.population().byzantine().size(), config, bindings));
+    config
+        .localAttack()
+        .ifPresent(spec -> check(spec, config.population().local().size(), config, bindings));
+    Iterables.concat(config.idleAttacks().values(), measured.stream().toList())
+        .forEach(spec -> check(spec, 0, config, bindings));
     registry.create(LearningRate.KIND, config.learningRate(), bindings);
     registry.create(Codec.KIND, config.codec(), bindings);
     JsonObject settings =
@@ -240,11 +236,29 @@ public final class Manifests implements AutoCloseable {
     config.preAggregators().forEach(spec -> add(PreAggregator.KIND, spec, plugins));
     config.attack().ifPresent(spec -> add(Attack.KIND, spec, plugins));
     config.localAttack().ifPresent(spec -> add(Attack.KIND, spec, plugins));
+    measured.ifPresent(spec -> add(Attack.KIND, spec, plugins));
     config.rounds().localLearningRate().ifPresent(spec -> add(LearningRate.KIND, spec, plugins));
     plugins.forEach(type -> ingredients.put(type.getName(), code.of(type)));
-    COUNTING.forEach(
-        option -> options.text(option).ifPresent(value -> settings.addProperty(option, value)));
+    Sets.difference(COUNTING, Flags.names(Flags.MEASURE_ATTACK))
+        .forEach(
+            option -> options.text(option).ifPresent(value -> settings.addProperty(option, value)));
+    measured.ifPresent(spec -> settings.addProperty(Flags.MEASURE_ATTACK.name(), spec.toString()));
     return new Manifest(options.toJson(), settings, ingredients, build.revision());
+  }
+
+  /** Data sets are not kept, so an attack that needs examples has them read once more. */
+  private void check(PluginSpec attack, int attackers, RunConfig config, Bindings bindings) {
+    List<?> use = List.of(attack, attackers, config.experiment());
+    if (!LocalAttacks.needsRun(registry, attack)) {
+      registry.create(Attack.KIND, attack, bindings);
+    } else if (!source(config).equals(ABSENT) && !checked.contains(use)) {
+      LocalAttacks.check(
+          registry,
+          attack,
+          Experiment.create(registry, config.experiment(), config.numerics().seed()),
+          attackers);
+      checked.add(use);
+    }
   }
 
   private Source source(RunConfig config) {

@@ -53,6 +53,9 @@ public record StoredRun(Path folder) {
     /** A score of runs without files: the number of steps without an update. */
     public static final String SKIPPED = "skipped";
 
+    /** A score of runs without files: the mean time of the defence in a step. */
+    public static final String DEFENCE_MS = "defence-ms";
+
     /** The only score of a command: its exit status. */
     public static final String STATUS = "status";
 

@@ -12,12 +12,12 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Provenance;
-import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.RunResult;
@@ -163,7 +163,9 @@ public final class SweepWorker {
   /** Makes a run without checkpoints, records and figures. */
   private void score(StoredRun run, PluginRegistry registry, RunConfig config) throws IOException {
     try (Training training = Training.prepare(registry, config, current, 0)) {
-      finish(run, score(training));
+      StoredRun.Result result = score(training);
+      new AttackNotes(training.attackRemarks(), List.of(), "").write(run.folder());
+      finish(run, result);
     } catch (UserException e) {
       run.fail(e.getMessage());
     } catch (RuntimeException | Error e) {
@@ -175,8 +177,8 @@ public final class SweepWorker {
     long start = System.nanoTime();
     try {
       RunResult result = training.run();
-      Map<String, Double> scores =
-          new TreeMap<>(EvaluationLine.of(0, result.step(), result.evaluation()).metrics());
+      Map<String, Double> scores = new TreeMap<>(training.scores(result));
+      scores.put(StoredRun.Result.DEFENCE_MS, training.defenceMillis());
       scores.values().removeIf(value -> !Double.isFinite(value));
       result.bestAccuracy().ifPresent(best -> scores.put(StoredRun.Result.BEST, best));
       scores.put(StoredRun.Result.SKIPPED, (double) result.skipped());
@@ -211,9 +213,9 @@ public final class SweepWorker {
     try (Training training = Training.prepare(registry, config, current, 0)) {
       try {
         RunResult result = training.run();
-        System.out.print(result.report());
         step = result.step();
-        scores = EvaluationLine.of(0, step, result.evaluation()).metrics();
+        scores = training.scores(result);
+        System.out.print(result.report(scores));
       } catch (DivergedException e) {
         System.out.println(e.getMessage());
         step = training.ending().orElseThrow().step();

@@ -1,0 +1,27 @@
+package dev.garrison.tools.internal;
+
+import com.google.common.collect.Sets;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import java.util.Set;
+
+/** Gives a run validation examples. */
+public final class HeldOut {
+  private HeldOut() {}
+
+  /** The same options, with a share of each worker's examples kept back. */
+  public static OptionValues of(PluginRegistry registry, OptionValues options, String share) {
+    PluginSpec experiment = registry.spelled(Experiment.KIND, RunConfig.experiment(options));
+    PluginSpec partition =
+        PluginSpec.of("holdout")
+            .set("share", share)
+            .set("of", experiment.args().getOrDefault("partition", "iid"));
+    return options
+        .without(Sets.union(Set.of(Flags.EXPERIMENT.argsName()), Flags.SHORTHANDS))
+        .with(Flags.EXPERIMENT.name(), experiment.set("partition", partition.toString()));
+  }
+}
