@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -42,6 +44,16 @@ final class AttackTable {
   static String text(List<Row> rows, int seeds, int width) {
     List<Column> columns = new ArrayList<>();
     columns.add(column(rows, seeds > 1 ? "mean" : "final", 0, row -> decimals(row.mean())));
+    List<String> notes = rows.stream().flatMap(row -> row.remarks().stream()).distinct().toList();
+    columns.add(
+        column(
+            rows,
+            "",
+            1,
+            row ->
+                row.remarks().stream()
+                    .map(note -> mark(notes, note))
+                    .collect(Collectors.joining())));
     Optional<Row> clean = Row.clean(rows);
     if (clean.isPresent() && rows.size() > 1) {
       columns.add(column(rows, "to clean", 2, row -> difference(row, clean, "-")));
@@ -56,6 +68,8 @@ final class AttackTable {
       columns.add(column(rows, "worst", 1, row -> decimals(row.worst().last())));
       columns.add(column(rows, "greatest", 7, row -> decimals(row.greatest())));
     }
+    columns.add(column(rows, "success", 1, row -> rate(row, Detail::success)));
+    columns.add(column(rows, "baseline", 2, row -> rate(row, Detail::baseline)));
     columns.add(column(rows, "best", 4, row -> decimals(row.best())));
     columns.add(column(rows, "s/run", 6, row -> String.format(Locale.ROOT, "%.1f", row.seconds())));
     columns.add(column(rows, "", 5, row -> remarks(row, seeds)));
@@ -70,7 +84,21 @@ final class AttackTable {
         columns.remove(columns.stream().max(Comparator.comparingInt(Column::rank)).orElseThrow());
       }
     }
-    return lines(rows, columns, Math.min(name, Math.max(1, width - widths(columns))));
+    return lines(rows, columns, Math.min(name, Math.max(1, width - widths(columns))))
+        + notes.stream()
+            .map(note -> mark(notes, note) + " " + note + "\n")
+            .collect(Collectors.joining());
+  }
+
+  /** Remarks on attacks are footnotes, so that a narrow terminal keeps them. */
+  private static String mark(List<String> notes, String note) {
+    return "[" + (notes.indexOf(note) + 1) + "]";
+  }
+
+  /** The mean of a rate over the seeds; empty if no run has it. */
+  static String rate(Row row, ToDoubleFunction<Detail> rate) {
+    OptionalDouble mean = row.rates(rate).average();
+    return mean.isPresent() ? decimals(mean.getAsDouble()) : "";
   }
 
   /**

@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The results of a red team.
@@ -15,7 +17,24 @@ import java.util.stream.Collectors;
  * @param planned number of requested runs
  * @param require least final accuracy that is required
  */
-record Findings(ImmutableList<Row> rows, ImmutableList<Long> seeds, int planned, double require) {
+record Findings(
+    ImmutableList<Row> rows,
+    ImmutableList<Long> seeds,
+    int planned,
+    double require,
+    Targets targets) {
+  /** The rows that {@code --require} judges; all, while there are no others. */
+  private Stream<Row> judged() {
+    List<Row> judged =
+        rows.stream().filter(row -> !targets.unnamed().contains(row.attack())).toList();
+    return (judged.isEmpty() ? rows : judged).stream();
+  }
+
+  /** The greatest success of a targeted attack in any run. */
+  OptionalDouble worstSuccess() {
+    return rows.stream().flatMapToDouble(row -> row.rates(Detail::success)).max();
+  }
+
   /** All runs, by attack and seed. */
   ImmutableList<Trial> trials() {
     return rows.stream()
@@ -33,7 +52,7 @@ record Findings(ImmutableList<Row> rows, ImmutableList<Long> seeds, int planned,
 
   /** The run with the least final accuracy. If several are equal, prefers one under attack. */
   Trial worst() {
-    return rows.stream()
+    return judged()
         .map(Row::worst)
         .min(
             Comparator.comparingDouble(Trial::last)
@@ -47,7 +66,7 @@ record Findings(ImmutableList<Row> rows, ImmutableList<Long> seeds, int planned,
    */
   Optional<String> below() {
     List<Trial> below =
-        rows.stream()
+        judged()
             .map(Row::worst)
             .filter(trial -> trial.last() < require)
             .sorted(Comparator.comparingDouble(Trial::last))

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,7 @@ final class KeptTrials implements AutoCloseable {
   private final Supplier<Setting> setting;
   private final ImmutableList<Trial> found;
   private Optional<FolderLock> lock;
+  private final List<Trial> added = new ArrayList<>();
   private boolean open;
   private Optional<Path> earlier = Optional.empty();
 
@@ -101,7 +104,7 @@ final class KeptTrials implements AutoCloseable {
                   "--report-dir %s: holds runs that are not asked for now, like %s%s"
                       .formatted(dir, key, REMEDY));
             });
-    return ImmutableList.copyOf(trials);
+    return DetailsFile.read(dir, trials);
   }
 
   private List<Trial> read() {
@@ -153,6 +156,11 @@ final class KeptTrials implements AutoCloseable {
         // Rewritten, since a killed process may have left an incomplete line
         DurableFiles.write(file, CsvTables.runs(found));
         open = true;
+      }
+      if (!trial.detail().equals(Detail.NONE)) {
+        // First, since a run counts as done once it has its line below
+        added.add(trial);
+        DetailsFile.write(dir, ImmutableList.copyOf(Iterables.concat(found, added)));
       }
       Files.write(
           file,

@@ -6,6 +6,7 @@ import dev.garrison.runner.pages.Html;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The red team's report as a self-contained HTML file. */
@@ -24,6 +25,7 @@ final class Page {
     page.paragraph(Html.text(defence.setting()));
     page.paragraph(Html.text(verdict(findings)));
     page.paragraph(Html.command(command));
+    targeted(page, findings);
     page.table(
         "Final accuracy",
         List.of(
@@ -47,6 +49,30 @@ final class Page {
     return page.toString();
   }
 
+  private static void targeted(Html page, Findings findings) {
+    List<List<Html.Part>> rows =
+        findings.rows().stream()
+            .filter(row -> findings.targets().attacks().contains(row.attack()))
+            .map(
+                row ->
+                    Stream.of(
+                            row.attack(),
+                            AttackTable.rate(row, Detail::success),
+                            AttackTable.rate(row, Detail::baseline),
+                            decimals(row.mean()),
+                            String.join("; ", row.remarks()))
+                        .map(Html::text)
+                        .toList())
+            .toList();
+    if (!rows.isEmpty()) {
+      page.table(
+          "Targeted attacks",
+          List.of("attack", "mean success", "on the clean model", "mean accuracy", "remarks"),
+          rows);
+    }
+    findings.targets().notes().forEach(note -> page.paragraph(Html.text(note)));
+  }
+
   private static List<Html.Part> cells(Row row, Optional<Row> clean, int seeds) {
     return Stream.of(
             row.attack(),
@@ -57,7 +83,9 @@ final class Page {
             decimals(row.greatest()),
             decimals(row.best()),
             String.format(Locale.ROOT, "%.1f", row.seconds()),
-            AttackTable.remarks(row, seeds))
+            Stream.concat(Stream.of(AttackTable.remarks(row, seeds)), row.remarks().stream())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; ")))
         .map(Html::text)
         .toList();
   }
@@ -79,6 +107,22 @@ final class Page {
               findings.require(),
               findings.below().map(list -> "below are " + list).orElse("all reach it")));
     }
+    Targets targets = findings.targets();
+    findings
+        .worstSuccess()
+        .ifPresent(most -> text.append(" Greatest attack success: " + decimals(most) + "."));
+    targets
+        .limit()
+        .ifPresent(
+            limit ->
+                text.append(
+                    " Allowed: %s; %s."
+                        .formatted(
+                            decimals(limit),
+                            targets
+                                .above(findings.rows())
+                                .map(list -> "failed by " + list)
+                                .orElse("all stay within it"))));
     return text.toString();
   }
 }

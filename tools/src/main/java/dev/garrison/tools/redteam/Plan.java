@@ -7,10 +7,14 @@ import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.LongStream;
 
 /**
@@ -19,7 +23,10 @@ import java.util.stream.LongStream;
  * @param request the user's request
  * @param attacks the attacks; by default, the clean run {@code none} is first
  */
-record Plan(RedTeamRequest request, ImmutableList<String> attacks) {
+record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targets) {
+  /** In a list of attacks, stands for the default ones that it does not name. */
+  private static final String ALL = "all";
+
   private static final String NONE = RedTeamRequest.NONE;
   private static final int REHEARSAL_STEPS = 2;
 
@@ -35,19 +42,30 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks) {
    *
    * @throws UserException if the runner's options are wrong
    */
-  static Plan of(RedTeamRequest request, PluginRegistry registry) {
-    return new Plan(
-        request,
-        request
-            .attacks()
-            .orElseGet(
-                () ->
-                    allAttacks(
-                        registry, isEndless(request), RunConfig.hasOneServer(request.shared()))));
+  static Plan of(RedTeamRequest request, PluginRegistry registry, OptionalDouble maxSuccess) {
+    List<String> attacks = new ArrayList<>(request.attacks().orElse(ImmutableList.of()));
+    if (request.attacks().isEmpty() || (!registry.knows(Attack.KIND, ALL) && attacks.remove(ALL))) {
+      List<String> named = attacks.stream().map(attack -> PluginSpec.parse(attack).name()).toList();
+      attacks.addAll(
+          0,
+          allAttacks(registry, isEndless(request), RunConfig.hasOneServer(request.shared()))
+              .stream()
+              .filter(name -> !named.contains(name))
+              .toList());
+    }
+    Targets targets =
+        Targets.of(
+            new Plan(request, ImmutableList.copyOf(attacks), Targets.NONE), registry, maxSuccess);
+    attacks.removeAll(targets.unfit().keySet());
+    return new Plan(request, ImmutableList.copyOf(attacks), targets);
   }
 
   private static boolean isEndless(RedTeamRequest request) {
-    return new Plan(request, ImmutableList.of(NONE)).rehearsal().behaviour().stepWait().isEndless();
+    return new Plan(request, ImmutableList.of(NONE), Targets.NONE)
+        .rehearsal()
+        .behaviour()
+        .stepWait()
+        .isEndless();
   }
 
   /**
@@ -72,7 +90,8 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks) {
 
   /** Whether the default attacks omit {@code slow}. */
   boolean leavesOutSlow() {
-    return request.attacks().isEmpty() && !attacks.contains(SLOW);
+    return request.attacks().map(named -> named.contains(ALL)).orElse(true)
+        && !attacks.contains(SLOW);
   }
 
   ImmutableList<Long> seeds() {
@@ -94,6 +113,11 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks) {
   /** A run's options. */
   OptionValues options(TrialKey key) {
     return options(key, request.steps());
+  }
+
+  /** The options of the clean run that gives a targeted attack its baseline. */
+  OptionValues baseline(TrialKey key) {
+    return options(new TrialKey(NONE, key.seed())).with(Flags.MEASURE_ATTACK.name(), key.attack());
   }
 
   private OptionValues options(TrialKey key, long steps) {

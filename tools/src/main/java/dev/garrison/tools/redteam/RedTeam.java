@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * {@code bin/redteam}: every attack against one defence. Exit status 0; 1 if the worst final
- * accuracy is below {@code --require}, or the machine failed; 2 for a user error; 130 if a signal
- * arrived before all runs were done.
+ * accuracy is below {@code --require}, an attack exceeds {@code --max-attack-success}, or the
+ * machine failed; 2 for a user error; 130 if a signal arrived before all runs were done.
  */
 public final class RedTeam {
 
@@ -42,6 +42,7 @@ public final class RedTeam {
                   new RedTeamRun(
                       request.get(),
                       RedTeamOptions.engine(words),
+                      RedTeamOptions.maxSuccess(words),
                       registry,
                       stop,
                       ShellWords.join(List.of(words)))) {

@@ -10,10 +10,12 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.tools.internal.Shares;
 import dev.garrison.tools.sweep.store.Engine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
@@ -41,7 +43,7 @@ final class RedTeamOptions {
   private static final String FOOTER =
       "\nThe other options are the runner's, see garrison train --help; a red team sets"
           + " --attack itself and its runs write no files. Exit status: 0 done, 1 the worst"
-          + " final accuracy is below --require or the machine failed, 2 a mistake in the"
+          + " final accuracy is below --require, an attack exceeds --max-attack-success or the machine failed, 2 a mistake in the"
           + " command, 130 interrupted (the report has the runs that were done). A run that"
           + " diverges counts as accuracy 0.";
 
@@ -77,6 +79,10 @@ final class RedTeamOptions {
         "an audit looks for broken machines, and most attacks forge rows",
         Flags.AUDIT,
         Flags.EXCLUDE_AFTER);
+    refuse(
+        reasons,
+        "it measures each targeted attack of --attacks; name it there",
+        Flags.MEASURE_ATTACK);
     refuse(reasons, IN_STEPS, Flags.MAX_EPOCH, Flags.EVALUATION_EPOCH);
     refuse(reasons, "give the options themselves", HostFlags.CONFIG);
     refuse(reasons, "redirect standard output, like > out.txt", HostFlags.STDOUT_TO);
@@ -113,6 +119,11 @@ final class RedTeamOptions {
     return Engine.of(Arguments.parse(all(), words));
   }
 
+  /** The greatest success of a targeted attack that a command line allows. */
+  static OptionalDouble maxSuccess(String... words) {
+    return Shares.read(Arguments.parse(all(), words), Targets.LIMIT, 0, 1);
+  }
+
   static ImmutableSet<String> ownNames() {
     return own().getOptions().stream()
         .map(Option::getLongOpt)
@@ -133,11 +144,12 @@ final class RedTeamOptions {
     own.one("seeds", "K", "runs per attack, with seeds S to S + K - 1; default 1");
     own.one("seed", "S", "the first seed; default 1");
     own.one("require", "ACCURACY", "minimum final accuracy of any run, in [0, 1]; default 0");
+    own.one(Targets.LIMIT, "SHARE", "greatest success of a targeted attack in any run, in [0, 1]");
     own.one(
         "attacks",
         "LIST",
         "comma-separated attacks, with their arguments, like none,little,z:1.5,empire; none"
-            + " is a run without Byzantine workers; default: none and every attack");
+            + " is a run without Byzantine workers; default all, which is none and every attack that the list does not name");
     own.one("nb-real-byz-workers", "B", "workers that attack; default --nb-decl-byz-workers");
     own.one(
         "processes",

@@ -1,7 +1,9 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
@@ -21,17 +23,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One red team, from its request to its report. One thread. */
 final class RedTeamRun implements Batch.Listener, AutoCloseable {
   /** The workers' folder within the report's, while runs are under way. */
   private static final String STORE = ".runs";
+
+  /** A run to make. The trial of a targeted attack has a second one, for its baseline. */
+  private record Job(TrialKey key, boolean baseline) {}
 
   private final Engine engine;
   private final PluginRegistry registry;
@@ -42,7 +51,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   private final Verdict conclusion;
   private final KeptTrials kept;
   private final List<Trial> trials;
-  private final List<TrialKey> open;
+  private final List<Job> open = new ArrayList<>();
+  private final Map<Job, StoredRun> made = new HashMap<>();
 
   /** Each text is shown once: every run would repeat a warning about f, for example. */
   private final Set<String> said = ConcurrentHashMap.newKeySet();
@@ -62,18 +72,24 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   RedTeamRun(
       RedTeamRequest request,
       Engine engine,
+      OptionalDouble maxSuccess,
       PluginRegistry registry,
       StopSignal stop,
       String words) {
     this.registry = registry;
     this.stop = stop;
-    this.plan = Plan.of(request, registry);
+    this.plan = Plan.of(request, registry, maxSuccess);
     this.conclusion = new Verdict(plan, "bin/redteam " + words);
     this.kept = new KeptTrials(plan, registry);
     this.engine = engine;
     this.trials = new ArrayList<>(kept.found());
     Set<TrialKey> done = trials.stream().map(Trial::key).collect(Collectors.toSet());
-    this.open = plan.keys().stream().filter(key -> !done.contains(key)).toList();
+    for (TrialKey key : Iterables.filter(plan.keys(), one -> !done.contains(one))) {
+      open.add(new Job(key, false));
+      if (plan.targets().attacks().contains(key.attack())) {
+        open.add(new Job(key, true));
+      }
+    }
   }
 
   /**
@@ -136,7 +152,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     Path store = plan.request().reportDir().resolve(STORE);
     delete(store);
     stop.whenAsked(end::ask);
-    progress = new BatchProgress(plan.keys().size(), trials.size(), plan.request().progress());
+    progress =
+        new BatchProgress(trials.size() + open.size(), trials.size(), plan.request().progress());
     Batch batch = Batch.of(store, manifests(), progress, this);
     if (engine.isLocal() && processes == 1) {
       batch.makeHere(SweepWorker::new, end);
@@ -164,17 +181,19 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
 
   /** Only other machines can have other code or data, and hashing them takes a second or more. */
   private List<Manifest> manifests() {
+    Stream<OptionValues> runs =
+        open.stream().map(job -> job.baseline ? plan.baseline(job.key) : plan.options(job.key));
     if (engine.isLocal()) {
-      return open.stream().map(plan::options).map(Manifest::unchecked).toList();
+      return runs.map(Manifest::unchecked).toList();
     }
     try (Manifests manifests = new Manifests(plan.request().shared())) {
-      return open.stream().map(key -> manifests.of(plan.options(key), plan.config(key))).toList();
+      return runs.map(run -> manifests.of(run, RunConfig.of(run))).toList();
     }
   }
 
   @Override
   public String name(int index) {
-    return open.get(index).toString();
+    return (open.get(index).baseline ? "baseline of " : "") + open.get(index).key;
   }
 
   @Override
@@ -199,13 +218,23 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       }
       return "failed";
     }
-    Trial trial = Trial.of(open.get(index), run.result());
+    TrialKey key = open.get(index).key;
+    made.put(open.get(index), run);
+    StoredRun attacked = made.get(new Job(key, false));
+    Optional<StoredRun> clean = Optional.ofNullable(made.get(new Job(key, true)));
+    if (attacked != null
+        && (clean.isPresent() || !plan.targets().attacks().contains(key.attack()))) {
+      add(Trial.of(key, attacked.result()).with(Detail.of(attacked, clean)));
+    }
+    return Trial.of(key, run.result()).outcome();
+  }
+
+  private void add(Trial trial) {
     kept.add(trial);
     trials.add(trial);
     Trial worst = Collections.min(trials, Comparator.comparingDouble(Trial::last));
     progress.remark(
         String.format(Locale.ROOT, "worst %.4f %s", worst.last(), worst.key().attack()));
-    return trial.outcome();
   }
 
   private void reportWhatThereIs(RuntimeException failure) {

@@ -31,7 +31,9 @@ record Report(Findings findings, String command, DefenceText defence) {
 
   /** The files that a report may have, that of the runs first. */
   static List<Path> files(Path dir) {
-    return Stream.of(RUNS, ATTACKS, PNG, SVG, PAGE, Setting.FILE).map(dir::resolve).toList();
+    return Stream.of(RUNS, ATTACKS, PNG, SVG, PAGE, DetailsFile.NAME, Setting.FILE)
+        .map(dir::resolve)
+        .toList();
   }
 
   /** Deletes the files of an earlier report. */
@@ -48,6 +50,7 @@ record Report(Findings findings, String command, DefenceText defence) {
   void write(Path dir, Consumer<String> warnings) throws IOException {
     // Write the numbers first: they took longest to compute
     DurableFiles.write(dir.resolve(RUNS), CsvTables.runs(findings.trials()));
+    DetailsFile.write(dir, findings.trials());
     DurableFiles.write(dir.resolve(ATTACKS), CsvTables.attacks(findings.rows()));
     Files.deleteIfExists(dir.resolve(PNG));
     Files.deleteIfExists(dir.resolve(SVG));

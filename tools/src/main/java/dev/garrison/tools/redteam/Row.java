@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /**
  * The completed runs of one attack.
@@ -110,6 +111,16 @@ record Row(String attack, ImmutableList<Trial> trials) {
   /** Mean time of a run in seconds. */
   double seconds() {
     return stats(Trial::seconds).mean();
+  }
+
+  /** A rate of the runs for which it is defined. */
+  DoubleStream rates(ToDoubleFunction<Detail> rate) {
+    return trials.stream().map(Trial::detail).mapToDouble(rate).filter(Double::isFinite);
+  }
+
+  /** The distinct remarks of the runs on their attack. */
+  List<String> remarks() {
+    return trials.stream().flatMap(trial -> trial.detail().remarks().stream()).distinct().toList();
   }
 
   long diverged() {

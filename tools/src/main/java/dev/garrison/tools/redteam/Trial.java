@@ -16,7 +16,21 @@ import java.util.Map;
  * @param seconds time to train and evaluate
  */
 record Trial(
-    TrialKey key, double last, double best, boolean diverged, long skipped, double seconds) {
+    TrialKey key,
+    double last,
+    double best,
+    boolean diverged,
+    long skipped,
+    double seconds,
+    Detail detail) {
+  Trial(TrialKey key, double last, double best, boolean diverged, long skipped, double seconds) {
+    this(key, last, best, diverged, skipped, seconds, Detail.NONE);
+  }
+
+  Trial with(Detail known) {
+    return new Trial(key, last, best, diverged, skipped, seconds, known);
+  }
+
   /** What a red team keeps of a run's scores. */
   static Trial of(TrialKey key, StoredRun.Result result) {
     Map<String, Double> scores = result.scores();

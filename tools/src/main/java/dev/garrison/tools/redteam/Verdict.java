@@ -10,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,8 +37,10 @@ record Verdict(Plan plan, String command) {
       err.println("no run was done; nothing is written");
       return INTERRUPTED;
     }
-    Findings findings = new Findings(rows, plan.seeds(), plan.keys().size(), request.require());
+    Findings findings =
+        new Findings(rows, plan.seeds(), plan.keys().size(), request.require(), plan.targets());
     System.out.print(AttackTable.text(rows, request.seeds(), Terminal.width(Integer.MAX_VALUE)));
+    plan.targets().notes().forEach(System.out::println);
     Path dir = request.reportDir();
     try {
       new Report(findings, command, defence()).write(dir, err::println);
@@ -44,26 +48,37 @@ record Verdict(Plan plan, String command) {
       throw new UncheckedIOException(
           "--report-dir " + dir + ": cannot be written: " + Reason.of(e), e);
     }
+    OptionalDouble success = findings.worstSuccess();
     Trial worst = findings.worst();
     System.out.printf(
         Locale.ROOT,
-        "result: worst-attack=%s worst-acc=%.4f worst-seed=%d runs=%d/%d dir=%s%n",
+        "result: worst-attack=%s worst-acc=%.4f worst-seed=%d runs=%d/%d%s dir=%s%n",
         worst.key().attack(),
         worst.last(),
         worst.key().seed(),
         findings.done(),
         findings.planned(),
+        success.isPresent() ? " attack-success=" + AttackTable.decimals(success.getAsDouble()) : "",
         dir);
     findings
         .below()
         .ifPresent(
             list -> err.printf(Locale.ROOT, "below --require %.4f: %s%n", request.require(), list));
+    Optional<String> above = plan.targets().above(rows);
+    above.ifPresent(
+        list ->
+            err.printf(
+                Locale.ROOT,
+                "not within --%s %.4f: %s%n",
+                Targets.LIMIT,
+                plan.targets().limit().orElseThrow(),
+                list));
     if (!findings.isComplete()) {
       err.printf(
           "%d of %d runs are done; the report has these%n", findings.done(), findings.planned());
       return INTERRUPTED;
     }
-    return findings.below().isPresent() ? BELOW : 0;
+    return findings.below().isPresent() || above.isPresent() ? BELOW : 0;
   }
 
   private DefenceText defence() {

@@ -28,6 +28,7 @@ class RedTeamOptionsTest {
                 --seeds 3
                 --seed 3
                 --require 0.5
+                --max-attack-success 0.5
                 --attacks nan
                 --nb-real-byz-workers 1
                 --processes 2
@@ -112,7 +113,10 @@ class RedTeamOptionsTest {
             request -> {
               RunConfig.of(
                   request.shared().with("checkpoint-dir", "-").with("max-step", request.steps()));
-              return request + " " + RedTeamOptions.engine(words);
+              return request
+                  + " "
+                  + RedTeamOptions.engine(words)
+                  + RedTeamOptions.maxSuccess(words);
             })
         .orElse("help");
   }

@@ -31,7 +31,8 @@ class ReportTest {
                   Trials.diverged("own<b>,z:1", 1))),
           ImmutableList.of(1L, 2L),
           4,
-          0.4);
+          0.4,
+          Targets.NONE);
 
   @Test
   void writesEveryRunAndEveryAttackForOtherPrograms() {

@@ -1,0 +1,103 @@
+package dev.garrison.tools.redteam;
+
+import com.google.common.collect.Sets;
+import dev.garrison.attacks.Attack;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.AttackNotes;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.internal.RunRules;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+
+/**
+ * The targeted attacks of a red team. {@code --max-attack-success} judges them, and {@code
+ * --require} only those that the user named.
+ *
+ * @param attacks those that run
+ * @param unnamed those of them that run by default
+ * @param unfit the reason for each default attack that does not fit the data
+ * @param limit the greatest success that passes
+ */
+record Targets(
+    Set<String> attacks, Set<String> unnamed, Map<String, String> unfit, OptionalDouble limit) {
+  static final String LIMIT = "max-attack-success";
+  static final Targets NONE = new Targets(Set.of(), Set.of(), Map.of(), OptionalDouble.empty());
+
+  /**
+   * Sorts out the attacks of a plan. Reads the data if some were not named.
+   *
+   * @throws UserException if there is a limit, and no attack for it
+   */
+  static Targets of(Plan plan, PluginRegistry registry, OptionalDouble limit) {
+    Set<String> attacks = new LinkedHashSet<>();
+    for (String attack : plan.attacks()) {
+      PluginSpec spec = PluginSpec.parse(attack);
+      if (registry.knows(Attack.KIND, spec.name()) && LocalAttacks.isTargeted(registry, spec)) {
+        attacks.add(attack);
+      }
+    }
+    Set<String> unnamed = new LinkedHashSet<>(attacks);
+    plan.request().attacks().ifPresent(unnamed::removeAll);
+    Map<String, String> unfit = unnamed.isEmpty() ? Map.of() : unfit(plan, registry, unnamed);
+    attacks.removeAll(unfit.keySet());
+    if (limit.isPresent() && attacks.isEmpty()) {
+      throw UserException.option(
+          LIMIT,
+          "no targeted attack would run; name one for these data, like --attacks 'all,backdoor,columns:(age=99),target:yes'");
+    }
+    return new Targets(attacks, Sets.intersection(unnamed, attacks), unfit, limit);
+  }
+
+  private static Map<String, String> unfit(
+      Plan plan, PluginRegistry registry, Set<String> attacks) {
+    RunConfig config =
+        plan.config(new TrialKey(attacks.iterator().next(), plan.request().firstSeed()));
+    Experiment experiment =
+        RunRules.inOption(
+            Flags.EXPERIMENT.name(),
+            () -> Experiment.create(registry, config.experiment(), config.numerics().seed()));
+    Map<String, String> unfit = new LinkedHashMap<>();
+    for (String attack : attacks) {
+      try {
+        LocalAttacks.check(
+            registry, PluginSpec.parse(attack), experiment, config.population().byzantine().size());
+      } catch (UserException e) {
+        unfit.put(attack, e.getMessage());
+      }
+    }
+    return unfit;
+  }
+
+  /** A line for each attack that was left out. */
+  List<String> notes() {
+    return unfit.values().stream().map(reason -> AttackNotes.DID_NOT_APPLY + reason).toList();
+  }
+
+  /** The attacks with a run above the limit, or one that proves nothing; empty if all pass. */
+  Optional<String> above(List<Row> rows) {
+    List<String> failed = new ArrayList<>();
+    for (Row row : rows) {
+      if (limit.isEmpty() || !attacks.contains(row.attack())) {
+        continue;
+      }
+      double most = row.rates(Detail::success).max().orElse(0);
+      if (most > limit.getAsDouble()) {
+        failed.add(row.attack() + " " + AttackTable.decimals(most));
+      } else if (!row.trials().stream().allMatch(trial -> trial.detail().isEvidence())) {
+        failed.add(row.attack() + " not measured");
+      }
+    }
+    return failed.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", failed));
+  }
+}

@@ -1,0 +1,99 @@
+package dev.garrison.tools.redteam;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.testing.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TargetsTest {
+  private static final String LEAST =
+      "--dataset blobs,features:8,classes:8 --model jvm-logistic --aggregator average --nb-workers 5 --f 2 --lr 0.1 --max-step 30 --processes 1 ";
+  private static final String BACKDOOR = "backdoor,columns:(0=12,1=-12),target:1";
+
+  @TempDir private Path folder;
+
+  private Outcome run(int status, String options) {
+    Outcome outcome =
+        Outcome.of(
+            () ->
+                RedTeam.run(
+                    new StopSignal(), (LEAST + options + " --report-dir " + folder).split(" +")));
+    assertEquals(status, outcome.status(), outcome.out() + outcome.err());
+    return outcome;
+  }
+
+  private static Plan plan(String options) {
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      return Plan.of(
+          RedTeamRequest.parse((LEAST + options).split(" +")).orElseThrow(),
+          registry,
+          OptionalDouble.empty());
+    }
+  }
+
+  @Test
+  void theGateJudgesStoredSuccessesBesideTheirBaseline() throws IOException {
+    String attacks = "--attacks false-averages," + BACKDOOR;
+    String out = run(0, attacks).out();
+    assertTrue(
+        out.matches(
+            "(?s).* success +baseline .*false-averages +[0-9.]+ +\\[1].*\n\\[1] did not apply: .* attack-success=.*"),
+        out);
+    Detail detail = DetailsFile.read(folder, List.of(trial(BACKDOOR, 0))).get(0).detail();
+    assertTrue(detail.success() > 0.9 && detail.baseline() < 0.5, detail::toString);
+    assertTrue(
+        run(1, attacks + " --max-attack-success 0.5")
+            .err()
+            .contains("not within --max-attack-success 0.5000: " + BACKDOOR));
+    assertTrue(Files.readString(folder.resolve("redteam.html")).contains("on the clean model"));
+    Files.writeString(folder.resolve(DetailsFile.NAME), "attack\nbackdoor\n");
+    assertTrue(run(2, attacks).err().contains("restore it"));
+  }
+
+  @Test
+  void theGateDoesNotPassWithoutAnAttack() {
+    assertTrue(
+        run(2, "--attacks zero --max-attack-success 1")
+            .err()
+            .contains("no targeted attack would run"));
+    assertTrue(
+        run(1, "--max-attack-success 1 --attacks " + BACKDOOR + ",first:99")
+            .err()
+            .contains("not measured"));
+  }
+
+  @Test
+  void requireJudgesOnlyTheTargetedAttacksThatWereNamed() {
+    Plan usual = plan("");
+    assertEquals(Set.of("backdoor"), usual.targets().unfit().keySet());
+    assertFalse(usual.attacks().contains("backdoor"));
+    Plan plan = plan("--attacks all," + BACKDOOR);
+    assertEquals(usual.attacks().size() + 1, plan.attacks().size());
+    ImmutableList<Row> rows =
+        Row.of(
+            plan.attacks(),
+            List.of(trial("zero", 0.9), trial("targeted-label-flip", 0.1), trial(BACKDOOR, 0.2)));
+    assertEquals(3, rows.size());
+    assertEquals(
+        Optional.of(BACKDOOR + " 0.2000"),
+        new Findings(rows, plan.seeds(), 3, 0.5, plan.targets()).below());
+  }
+
+  private static Trial trial(String attack, double accuracy) {
+    return new Trial(new TrialKey(attack, 1), accuracy, accuracy, false, 0, 1);
+  }
+}
