@@ -31,6 +31,7 @@ final class Commands {
           .put("evaluate", "tools.evaluate.Evaluate")
           .put("predict", "tools.predict.internal.Predict")
           .put("plot", "tools.plot.Plot")
+          .put("advise", "tools.advise.internal.Advise")
           .put("redteam", "tools.redteam.RedTeam")
           .put("sweep", "tools.sweep.Sweep")
           .put("replay", "tools.replay.Replay")

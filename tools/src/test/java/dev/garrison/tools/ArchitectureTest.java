@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.garrison.runner.Main;
 import dev.garrison.testing.Architecture;
+import dev.garrison.tools.advise.internal.Advise;
 import dev.garrison.tools.data.Data;
 import dev.garrison.tools.detox.Detox;
 import dev.garrison.tools.evaluate.Evaluate;
@@ -44,6 +45,7 @@ class ArchitectureTest {
     Architecture.assertOnlyProgramsExit(
         CLASSES,
         Main.class,
+        Advise.class,
         RedTeam.class,
         SignSgd.class,
         Plot.class,

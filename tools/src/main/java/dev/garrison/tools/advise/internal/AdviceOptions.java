@@ -1,0 +1,169 @@
+package dev.garrison.tools.advise.internal;
+
+import com.google.common.collect.Sets;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.Parsers;
+import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.tools.internal.Shares;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/**
+ * The command line of {@code garrison advise}.
+ *
+ * @param training the options of {@code garrison train} that all runs share
+ * @param budget in seconds
+ * @param defences as typed; empty for the short list
+ * @param maxSuccess the greatest backdoor success of a defence that may be advised
+ * @param validation the share of the training examples that is held out
+ */
+record AdviceOptions(
+    OptionValues training,
+    double budget,
+    List<String> defences,
+    Optional<PluginSpec> backdoor,
+    OptionalDouble maxSuccess,
+    double validation,
+    long firstSeed,
+    int seeds,
+    OptionalInt processes,
+    boolean progress) {
+  private static final int STEPS = 300;
+  private static final int MOST_SEEDS = 100;
+
+  private static Options own() {
+    OptionSet own = OptionSet.withHelp();
+    own.one("budget", "TIME", "wall time for everything: seconds, or like 5m or 2h; default 5m");
+    own.many(
+        "defences",
+        "CHAIN",
+        "your own list, each as pre-aggregators and a rule, like 'nnm median' multi-krum");
+    own.one(
+        "backdoor",
+        "ARGS",
+        "arguments of the attack backdoor, like 'columns:(age=99),target:yes'; default: a trigger that fits the data");
+    own.one(
+        "max-attack-success",
+        "SHARE",
+        "advise only a defence with at most this mean backdoor success");
+    own.one("validation", "SHARE", "training examples that are held out for scoring; default 0.2");
+    own.one("seed", "S", "the first seed; default 1");
+    own.one("seeds", "K", "seeds for the finalists, if time allows; default 5");
+    own.one("processes", "K", "parallel runs; default: as many as cores and memory allow");
+    return own.options();
+  }
+
+  static Options all() {
+    Options all = CommandLineOptions.all();
+    own().getOptions().forEach(all::addOption);
+    return all;
+  }
+
+  static String help(int width) {
+    return HelpText.of(
+        width,
+        "garrison advise --dataset SPEC --nb-workers N --f F [options]",
+        "Tries a short list of defences against strong attacks on your data, drops the losers early, and prints a ranking and the command to train with the best.\n\nOptions of its own:",
+        own(),
+        "\nThe other options are those of garrison train. Without --lr it chooses a rate, and without --max-step or --epochs a run has %d steps. Exit status: 0 done, 1 no defence met --max-attack-success, 2 a mistake or too small a budget, 130 interrupted."
+            .formatted(STEPS));
+  }
+
+  static AdviceOptions of(Arguments given) {
+    Set<String> own =
+        own().getOptions().stream().map(Option::getLongOpt).collect(Collectors.toSet());
+    OptionValues training = given.without(Sets.union(own, Flags.names(HostFlags.NO_PROGRESS)));
+    refuseForeign(training);
+    if (Flags.NB_DECL_BYZ_WORKERS.get(training) == 0) {
+      throw Flags.NB_DECL_BYZ_WORKERS.refusal(
+          "without liars, average is the best rule; say how many workers may lie, like --f 3");
+    }
+    if (Flags.in(Scope.LENGTH).stream().noneMatch(training::has)) {
+      training = training.with(Flags.MAX_STEP.name(), STEPS);
+    } else if (!Flags.MAX_EPOCH.isGiven(training) && RunConfig.steps(training) < 1) {
+      throw UserException.expected(
+          Flags.MAX_STEP.name(), "an integer >= 1", RunConfig.steps(training));
+    }
+    int seeds = given.integer("seeds", 5, 1);
+    if (seeds > MOST_SEEDS) {
+      throw UserException.expected("seeds", "at most " + MOST_SEEDS, seeds);
+    }
+    return new AdviceOptions(
+        training,
+        given.has("budget") ? Parsers.duration(given, "budget").toMillis() / 1e3 : 300,
+        given.all("defences"),
+        given
+            .text("backdoor")
+            .map(args -> OptionValues.spec("backdoor", "backdoor," + args, List.of())),
+        Shares.read(given, "max-attack-success", 0, 1),
+        Shares.read(given, "validation", 0.01, 0.5).orElse(0.2),
+        given.whole("seed", 1),
+        seeds,
+        given.has("processes")
+            ? OptionalInt.of(given.integer("processes", 1, 1))
+            : OptionalInt.empty(),
+        !HostFlags.NO_PROGRESS.isGiven(given));
+  }
+
+  private static void refuseForeign(OptionValues training) {
+    Set<String> usable =
+        Sets.union(
+            Flags.in(Scope.RESULT, Scope.RESOLVED, Scope.LENGTH),
+            Flags.names(Flags.PLUGINS, Flags.AGGREGATION_THREADS));
+    Set<String> attacks =
+        Flags.names(
+            Flags.ATTACK,
+            Flags.LOCAL_ATTACK,
+            Flags.NB_REAL_BYZ_WORKERS,
+            Flags.NB_LOCAL_BYZ_WORKERS,
+            Flags.BYZANTINE_IDS,
+            Flags.BYZANTINE_PLACEMENT,
+            Flags.LOCAL_ATTACK_IDS,
+            Flags.MEASURE_ATTACK,
+            Flags.AUDIT,
+            Flags.EXCLUDE_AFTER);
+    for (String name : training.given()) {
+      if (Flags.names(Flags.AGGREGATOR, Flags.PRE_AGGREGATORS).contains(name)) {
+        throw UserException.option(name, "advise chooses this; name candidates with --defences");
+      } else if (attacks.contains(name)) {
+        throw UserException.option(
+            name,
+            "advise has f workers run its own attacks; leave it out, or use garrison redteam");
+      } else if (Flags.names(Flags.SCHEMA, Flags.SITE_DATA, Flags.TEST_DATA).contains(name)) {
+        throw UserException.option(
+            name,
+            "advise needs one data set; give a sample as --dataset, with a --partition like the sites'");
+      } else if (!usable.contains(name) || name.equals(Flags.UNTIL_STEP.name())) {
+        throw UserException.option(
+            name,
+            "advise trains on this machine, scores final models and keeps no files; leave it out");
+      }
+    }
+    if (!Abilities.ofTrainer(training).allows(Feature.SERVER_RULE)) {
+      throw Flags.TRAINER.refusal(
+          "advise compares the rules of servers; compare this trainer's with garrison sweep");
+    }
+  }
+
+  static UserException tooShort(String why) {
+    return UserException.option(
+        "budget", "too small: " + why + "; raise it, or take fewer steps or --defences");
+  }
+}

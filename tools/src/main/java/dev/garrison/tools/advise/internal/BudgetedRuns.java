@@ -1,0 +1,179 @@
+package dev.garrison.tools.advise.internal;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.AttackNotes;
+import dev.garrison.runner.internal.Machine;
+import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.ProgressLines;
+import dev.garrison.tools.common.ScratchFolder;
+import dev.garrison.tools.internal.batch.Batch;
+import dev.garrison.tools.internal.batch.BatchProgress;
+import dev.garrison.tools.redteam.Processes;
+import dev.garrison.tools.redteam.TrialProcess;
+import dev.garrison.tools.sweep.store.Engine;
+import dev.garrison.tools.sweep.store.Manifest;
+import dev.garrison.tools.sweep.store.StoredRun;
+import dev.garrison.tools.sweep.store.SweepWorker;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+
+/** Has the sweep's workers make runs, and stops them when the budget is spent. One thread. */
+final class BudgetedRuns {
+  /** Seconds for starting the JVM, ending the workers and printing the advice. */
+  private static final double RESERVE = 4;
+
+  private final AdviceOptions options;
+  private final DoubleSupplier seconds;
+  private final StopSignal stop;
+  private final Set<String> said = new HashSet<>();
+
+  /** Wall time per run in the latest batch. */
+  private double pace;
+
+  /** The seconds are counted from the start of the budget. */
+  BudgetedRuns(AdviceOptions options, DoubleSupplier seconds, StopSignal stop) {
+    this.options = options;
+    this.seconds = seconds;
+    this.stop = stop;
+  }
+
+  private double left() {
+    return options.budget() - RESERVE - seconds.getAsDouble();
+  }
+
+  /** About how many more runs there is time for. */
+  int affordable() {
+    return (int) (left() / pace);
+  }
+
+  /**
+   * Makes runs in order, and returns the scores of those that ended in time.
+   *
+   * @param share of the remaining time that they may take
+   * @throws UserException if a run was refused
+   */
+  <K> Map<K, Heat.Score> make(String title, ImmutableMap<K, OptionValues> runs, double share)
+      throws IOException {
+    if (stop.isAsked() || left() <= 0) {
+      return Map.of();
+    }
+    if (options.progress()) {
+      System.err.printf("%s: %d runs, %s left%n", title, runs.size(), ProgressLines.clock(left()));
+    }
+    double start = seconds.getAsDouble();
+    Collected<K> collected = new Collected<>(runs.keySet().asList());
+    stop.whenAsked(collected.end::ask);
+    CompletableFuture.delayedExecutor(
+            (long) (1e3 * share * left()), TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(collected.end::ask);
+    try (ScratchFolder folder = ScratchFolder.create()) {
+      Batch batch =
+          Batch.of(
+              folder.path(),
+              runs.values().stream().map(Manifest::unchecked).toList(),
+              collected.progress,
+              collected);
+      int processes = processes(runs.size());
+      if (processes == 1) {
+        batch.makeHere(SweepWorker::new, collected.end);
+      } else {
+        batch.makeOn(
+            Engine.of(OptionValues.none()), TrialProcess.class, processes, false, collected.end);
+      }
+      if (!batch.isOver() && !collected.end.isAsked()) {
+        throw new IOException("the worker processes ended early; try --processes 1");
+      }
+    }
+    pace = (seconds.getAsDouble() - start) / Math.max(1, collected.scores.size());
+    return collected.scores;
+  }
+
+  private int processes(int runs) {
+    OptionValues training = options.training();
+    // One process occupies a whole GPU
+    int cores =
+        HostFlags.USE_GPU.isGiven(training) || HostFlags.REUSE_GPU.isGiven(training)
+            ? 1
+            : Runtime.getRuntime().availableProcessors() / Flags.WORKER_THREADS.get(training);
+    return Math.min(
+        runs,
+        options
+            .processes()
+            .orElseGet(
+                () ->
+                    Processes.fitting(
+                        cores,
+                        runs,
+                        Machine.availableMemory(),
+                        Math.max(1L << 30, Machine.peakMemory().orElse(0)))));
+  }
+
+  private final class Collected<K> implements Batch.Listener {
+    final StopSignal end = new StopSignal();
+    final Map<K, Heat.Score> scores = new HashMap<>();
+    final BatchProgress progress;
+    private final List<K> keys;
+
+    Collected(List<K> keys) {
+      this.keys = keys;
+      this.progress =
+          new BatchProgress(keys.size(), 0, options.progress() && Terminal.width(0) > 0);
+    }
+
+    @Override
+    public String name(int index) {
+      return keys.get(index).toString();
+    }
+
+    @Override
+    public void printed(int index, String line) {
+      if (line.startsWith("warn: ") && said.add(line)) {
+        progress.println(name(index) + ": " + line);
+      }
+    }
+
+    @Override
+    public String ended(int index, StoredRun run) throws IOException {
+      if (run.isDone()) {
+        scores.put(keys.get(index), score(run));
+      } else if (!end.isAsked()) {
+        String reason = name(index) + ": " + run.failure().orElseThrow();
+        if (run.trace().isEmpty()) {
+          throw new UserException(reason);
+        }
+        progress.println(run.trace().get().strip());
+        throw new IOException(reason);
+      }
+      return "";
+    }
+  }
+
+  private static Heat.Score score(StoredRun run) throws IOException {
+    StoredRun.Result result = run.result();
+    Map<String, Double> all = result.scores();
+    String accuracy = EvaluationLine.VALIDATION + EvaluationLine.ACCURACY;
+    if (!result.diverged() && !all.containsKey(accuracy)) {
+      throw UserException.option(
+          "validation",
+          "holds out no example, since workers have few or share them; raise it, or take another --partition");
+    }
+    return new Heat.Score(
+        all.getOrDefault(accuracy, 0.0),
+        all.getOrDefault(EvaluationLine.VALIDATION + EvaluationLine.ATTACK_SUCCESS, Double.NaN),
+        all.getOrDefault(StoredRun.Result.DEFENCE_MS, Double.NaN),
+        AttackNotes.read(run.folder()).remarks());
+  }
+}

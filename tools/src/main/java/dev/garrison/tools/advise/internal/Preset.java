@@ -1,0 +1,221 @@
+package dev.garrison.tools.advise.internal;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.tools.common.Defences;
+import dev.garrison.tools.internal.HeldOut;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The defences, the backdoor and the training options of a race, checked against the data. */
+final class Preset {
+  /** The likeliest first, in case there is no time for all. */
+  private static final ImmutableList<Double> RATES =
+      ImmutableList.of(0.1, 0.03, 0.3, 0.01, 0.003, 0.001);
+
+  /**
+   * Of rates that are this close to the best, the least is taken: it gives a liar less leverage.
+   */
+  private static final double RATE_TOLERANCE = 0.005;
+
+  private static final double CALIBRATION_SHARE = 0.25;
+
+  private final AdviceOptions options;
+  private final PluginRegistry registry;
+  private final StopSignal stop;
+  private final int f;
+  private final List<Candidate> candidates = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Optional<PluginSpec> backdoor;
+  private OptionValues shared;
+
+  /** Reads the data, and refuses what cannot run with a {@link UserException}. */
+  Preset(AdviceOptions options, PluginRegistry registry, StopSignal stop) {
+    this.options = options;
+    this.registry = registry;
+    this.stop = stop;
+    shared = options.training();
+    f = Flags.NB_DECL_BYZ_WORKERS.get(shared);
+    RunConfig plain = config(Candidate.parse("average"));
+    if (takesMomentum(plain)) {
+      shared = shared.with(Flags.WORKER_MOMENTUM.name(), 0.9);
+    }
+    admit();
+    Experiment experiment =
+        RunRules.inOption(
+            Flags.EXPERIMENT.name(),
+            () -> Experiment.create(registry, plain.experiment(), plain.numerics().seed()));
+    if (!experiment.train().shape().isClassification()) {
+      throw Flags.EXPERIMENT.refusal(
+          "advise compares accuracies, and a regression has none; compare losses with garrison sweep");
+    }
+    backdoor = chooseBackdoor(experiment);
+  }
+
+  private boolean takesMomentum(RunConfig config) {
+    return Stream.of(
+                Flags.WORKER_MOMENTUM, Flags.LOCAL_STEPS, Flags.ASSIGNMENT, Flags.PARTICIPATION)
+            .noneMatch(option -> option.isGiven(shared))
+        && config.optimizer().name().equals("sgd");
+  }
+
+  private RunConfig config(Candidate defence) {
+    return RunConfig.of(command(defence).with(HostFlags.CHECKPOINT_DIR.name(), "-"));
+  }
+
+  /** A defence of the short list that cannot run is left out; one of the user's is a mistake. */
+  private void admit() {
+    boolean own = !options.defences().isEmpty();
+    Map<Candidate, UserException> refused = new LinkedHashMap<>();
+    for (Candidate defence :
+        own
+            ? options.defences().stream().map(Candidate::parse).distinct().toList()
+            : Candidate.shortList(f)) {
+      try {
+        RunConfig config = config(defence);
+        Defences.of(registry, config, ParameterRanges.whole()).check(registry, config);
+        candidates.add(defence);
+      } catch (UserException e) {
+        boolean named =
+            e.option()
+                .filter(Flags.names(Flags.AGGREGATOR, Flags.PRE_AGGREGATORS)::contains)
+                .isPresent();
+        refused.put(defence, named ? e.renamed(own ? "--defences" : "--nb-workers") : e);
+      }
+    }
+    if (candidates.isEmpty() || (own && !refused.isEmpty())) {
+      throw refused.values().iterator().next();
+    }
+    refused.forEach(
+        (defence, why) -> notes.add("Left out %s (%s).".formatted(defence, why.getMessage())));
+  }
+
+  private Optional<PluginSpec> chooseBackdoor(Experiment experiment) {
+    if (options.backdoor().isPresent()) {
+      try {
+        LocalAttacks.check(registry, options.backdoor().get(), experiment, f);
+      } catch (UserException e) {
+        throw e.inOption("backdoor");
+      }
+      return options.backdoor();
+    }
+    List<String> reasons = new ArrayList<>();
+    Optional<PluginSpec> found =
+        DefaultBackdoor.of(
+            experiment,
+            spec -> {
+              try {
+                // As text, which is how the runs get it
+                LocalAttacks.check(registry, PluginSpec.parse(spec.toString()), experiment, f);
+                return true;
+              } catch (UserException e) {
+                reasons.add(e.getMessage());
+                return false;
+              }
+            });
+    if (found.isEmpty()) {
+      String reason = Iterables.getLast(reasons, "the examples have no single class");
+      if (options.maxSuccess().isPresent()) {
+        throw UserException.option("max-attack-success", "needs a --backdoor that fits; " + reason);
+      }
+      notes.add("The backdoor did not apply (%s).".formatted(reason));
+    }
+    return found;
+  }
+
+  /**
+   * Chooses a learning rate by clean runs, unless one is given or implied. Refuses a hopeless
+   * budget.
+   */
+  void calibrate(BudgetedRuns runs) throws IOException {
+    OptionValues clean = trial(new Heat(candidates.get(0), Heat.NONE, options.firstSeed()));
+    String rate = Flags.LEARNING_RATE.name();
+    boolean given =
+        Flags.names(Flags.LEARNING_RATE, Flags.LOCAL_STEPS).stream().anyMatch(shared::has);
+    ImmutableMap<String, OptionValues> trials =
+        given
+            ? ImmutableMap.of("a clean run", clean)
+            : RATES.stream()
+                .collect(
+                    ImmutableMap.toImmutableMap(Preset::name, value -> clean.with(rate, value)));
+    Map<String, Heat.Score> scores =
+        runs.make(given ? "timing" : "choosing a learning rate", trials, CALIBRATION_SHARE);
+    if (stop.isAsked()) {
+      return;
+    } else if (scores.isEmpty()) {
+      throw AdviceOptions.tooShort("one run takes more than a quarter of it");
+    }
+    if (!given) {
+      double best = scores.values().stream().mapToDouble(Heat.Score::accuracy).max().orElseThrow();
+      List<Double> tried =
+          RATES.stream().filter(value -> scores.containsKey(name(value))).sorted().toList();
+      double chosen =
+          tried.stream()
+              .filter(value -> scores.get(name(value)).accuracy() >= best - RATE_TOLERANCE)
+              .findFirst()
+              .orElseThrow();
+      shared = shared.with(rate, chosen);
+      notes.add(
+          "Clean runs chose the learning rate %s from %s."
+              .formatted(chosen, Joiner.on(", ").join(tried)));
+    }
+  }
+
+  private static String name(double rate) {
+    return "learning rate " + rate;
+  }
+
+  /** The options to train with a defence, on all training examples. */
+  OptionValues command(Candidate defence) {
+    return shared.with(defence.options());
+  }
+
+  /** The options of a run of the race. */
+  OptionValues trial(Heat heat) {
+    OptionValues run =
+        HeldOut.of(registry, command(heat.defence()), Double.toString(options.validation()))
+            .with(Flags.SEED.name(), heat.seed())
+            .with(Flags.EVALUATION_DELTA.name(), -1)
+            .with(HostFlags.CHECKPOINT_DIR.name(), "-")
+            .with(HostFlags.NO_PROGRESS.name(), List.of());
+    return heat.attack().equals(Heat.NONE)
+        ? backdoor.map(spec -> run.with(Flags.MEASURE_ATTACK.name(), spec)).orElse(run)
+        : run.with(Flags.ATTACK.name(), heat.attack()).with(Flags.NB_REAL_BYZ_WORKERS.name(), f);
+  }
+
+  AdviceOptions options() {
+    return options;
+  }
+
+  List<Candidate> candidates() {
+    return candidates;
+  }
+
+  Optional<PluginSpec> backdoor() {
+    return backdoor;
+  }
+
+  /** Sentences on what was chosen or left out. */
+  List<String> notes() {
+    return notes;
+  }
+}

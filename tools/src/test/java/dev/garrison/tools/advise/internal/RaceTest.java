@@ -1,0 +1,83 @@
+package dev.garrison.tools.advise.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.cli.Arguments;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The race on made-up scores, with a budget that is counted in runs. */
+class RaceTest {
+  private static final ImmutableMap<String, Double> UNDER_ATTACK =
+      ImmutableMap.of("broken", 0.1, "fair", 0.88, "lucky", 0.9, "good", 0.89);
+
+  private int left;
+
+  /** Lucky falls to an attack of the second round, and only fair keeps the backdoor out. */
+  private static Heat.Score score(Heat heat) {
+    String name = heat.defence().toString();
+    double accuracy = heat.attack().equals(Heat.NONE) ? 0.95 : UNDER_ATTACK.get(name);
+    double success = name.equals("fair") ? 0.01 : 0.9;
+    return new Heat.Score(
+        name.equals("lucky") && heat.attack().equals("mimic")
+            ? 0.5
+            : accuracy + 0.001 * heat.seed(),
+        heat.attack().equals("backdoor") ? success : Double.NaN,
+        1,
+        List.of());
+  }
+
+  private Race race(int runs, String options) throws IOException {
+    left = runs;
+    Race race =
+        new Race(
+            UNDER_ATTACK.keySet().stream().map(Candidate::parse).toList(),
+            Optional.of(PluginSpec.of("backdoor")),
+            AdviceOptions.of(
+                Arguments.parse(AdviceOptions.all(), ("--f 1 --seeds 3 " + options).split(" +"))));
+    race.run(
+        (title, heats) -> {
+          List<Heat> made = heats.subList(0, Math.min(left, heats.size()));
+          left -= made.size();
+          return Maps.toMap(made, RaceTest::score);
+        },
+        () -> left);
+    return race;
+  }
+
+  /** Each defence with its number of runs. */
+  private static List<String> runs(Race race) {
+    return race.ranking().stream().map(one -> one.defence() + " " + one.scores().size()).toList();
+  }
+
+  @Test
+  void losersAreDroppedEarly() throws IOException {
+    Race race = race(1000, "");
+    assertEquals(List.of("good 42", "fair 42", "lucky 14", "broken 5"), runs(race));
+    assertFalse(race.isCutShort());
+    // Exact but for rounding
+    assertEquals(0.892, race.ranking().get(0).worst(), 1e-12);
+    assertEquals(0.001, race.ranking().get(0).spread(), 1e-12);
+  }
+
+  @Test
+  void aLimitOnTheBackdoorComesBeforeAccuracy() throws IOException {
+    assertEquals("fair 42", runs(race(1000, "--max-attack-success 0.1")).get(0));
+  }
+
+  @Test
+  void whenTimeEndsOnlyRunsThatAllHaveMadeCount() throws IOException {
+    assertEquals(List.of(), runs(race(7, "")));
+    assertEquals(List.of("lucky 2", "good 2", "fair 2", "broken 2"), runs(race(11, "")));
+    Race race = race(50, "");
+    assertEquals(List.of("good 14", "lucky 14", "fair 5", "broken 5"), runs(race));
+    assertTrue(race.isCutShort());
+  }
+}
