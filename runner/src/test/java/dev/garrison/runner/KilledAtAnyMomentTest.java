@@ -43,7 +43,7 @@ class KilledAtAnyMomentTest {
         "--experiment=logreg,batch-size:8",
         "--aggregator=median",
         "--nb-workers=5",
-        "--nb-decl-byz-workers=2",
+        "--nb-decl-byz-workers=1",
         "--nb-real-byz-workers=1",
         "--attack=silent",
         "--checkpoint-dir=" + dir,
