@@ -4,10 +4,8 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.garrison.core.PluginBlame;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
@@ -19,9 +17,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.Provenance;
-import dev.garrison.runner.provenance.ResolvedArguments;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.state.Checkpoint;
@@ -95,8 +91,10 @@ public final class Training implements AutoCloseable {
     this.further = new FurtherScores(parts, trainer, attack.measured());
     this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
     folder.claim();
+    Resumption resumption = new Resumption(registry, this.config, trainer);
     boolean saving = config.checkpoint().isEnabled();
-    Optional<Checkpoint> latest = config.resuming().overwrite() ? Optional.empty() : latest();
+    Optional<Checkpoint> latest =
+        config.resuming().overwrite() ? Optional.empty() : store.flatMap(resumption::latest);
     if (!config.resuming().overwrite() && (latest.isEmpty() || !saving)) {
       latest.ifPresent(Checkpoint::close);
       folder.refuseResults(saving);
@@ -121,7 +119,7 @@ public final class Training implements AutoCloseable {
     this.identity = provenance.identity(config);
     if (latest.isPresent()) {
       try (Checkpoint checkpoint = latest.get()) {
-        restore(checkpoint);
+        resumption.restore(checkpoint, identity, observer.isPresent());
       }
     }
     this.here = new LocalEvaluator(parts.experiment(), parts.replica());
@@ -243,63 +241,6 @@ public final class Training implements AutoCloseable {
             dir ->
                 new CheckpointStore(
                     dir, outputs.checkpointKeep(), config.numerics().workerThreads()));
-  }
-
-  private Optional<Checkpoint> latest() {
-    try {
-      return store.isPresent() ? store.get().latest() : Optional.empty();
-    } catch (IOException e) {
-      throw inRunDir("cannot be read: " + Reason.of(e)).because(e);
-    }
-  }
-
-  private UserException inRunDir(String problem) {
-    return UserException.option(
-        HostFlags.CHECKPOINT_DIR.name(), config.outputs().runDir().orElseThrow(), problem);
-  }
-
-  private void restore(Checkpoint checkpoint) {
-    JsonObject before = JsonParser.parseString(checkpoint.run()).getAsJsonObject();
-    List<String> changes =
-        new Changes(
-                new ResolvedArguments(registry),
-                "in the checkpoint of step " + checkpoint.step(),
-                "now")
-            .between(before, identity);
-    if (!changes.isEmpty() && !config.resuming().withChanges()) {
-      throw inRunDir("the run there is another one:\n  " + String.join("\n  ", changes))
-          .withRemedy(
-              "give what it was made with, name another folder, or resume anyway with"
-                  + " --resume-with-changes");
-    }
-    restore(checkpoint, !changes.isEmpty());
-    if (observer.isEmpty()) {
-      LOG.info("resuming from the checkpoint of step {}", checkpoint.step());
-    }
-    UpgradedRun.announce(config, before, !checkpoint.under(Checkpoint.MODEL_STATE).isEmpty());
-    changes.forEach(change -> LOG.warn("changed: {}", change));
-    if (!Changes.knowsData(before)) {
-      LOG.warn(
-          "the checkpoint does not say which data it was made with: see that they are the same");
-    }
-  }
-
-  private void restore(Checkpoint checkpoint, boolean withChanges) {
-    String what = "the checkpoint of step " + checkpoint.step();
-    if (!checkpoint.hasParameters()) {
-      throw HostFlags.CHECKPOINT_DIR.refusal(what + " is not Garrison's");
-    }
-    try {
-      trainer.restore(checkpoint, withChanges);
-    } catch (IllegalArgumentException e) {
-      throw HostFlags.CHECKPOINT_DIR
-          .refusal(
-              what
-                  + " does not fit this run ("
-                  + e.getMessage()
-                  + "); give the arguments it was made with, or another folder")
-          .because(e);
-    }
   }
 
   /**
@@ -480,7 +421,8 @@ public final class Training implements AutoCloseable {
   private void refuseCheckpointsOfAnother(CheckpointStore there) {
     try {
       if (!restored && !there.isEmpty()) {
-        throw inRunDir(
+        throw Resumption.inRunDir(
+            config,
             "another run has saved there meanwhile; give the command again to resume from that, or"
                 + " name another folder");
       }

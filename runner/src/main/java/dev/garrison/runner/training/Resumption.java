@@ -1,0 +1,82 @@
+package dev.garrison.runner.training;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.provenance.Changes;
+import dev.garrison.runner.provenance.ResolvedArguments;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.trainers.Trainer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Brings a trainer to the latest checkpoint of its run. */
+record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
+  private static final Logger LOG = LogManager.getLogger();
+
+  Optional<Checkpoint> latest(CheckpointStore store) {
+    try {
+      return store.latest();
+    } catch (IOException e) {
+      throw inRunDir(config, "cannot be read: " + Reason.of(e)).because(e);
+    }
+  }
+
+  static UserException inRunDir(RunConfig config, String problem) {
+    return UserException.option(
+        HostFlags.CHECKPOINT_DIR.name(), config.outputs().runDir().orElseThrow(), problem);
+  }
+
+  /** Refuses the checkpoint of a run with another identity, unless changes are allowed. */
+  void restore(Checkpoint checkpoint, JsonObject identity, boolean quietly) {
+    JsonObject before = JsonParser.parseString(checkpoint.run()).getAsJsonObject();
+    List<String> changes =
+        new Changes(
+                new ResolvedArguments(registry),
+                "in the checkpoint of step " + checkpoint.step(),
+                "now")
+            .between(before, identity);
+    if (!changes.isEmpty() && !config.resuming().withChanges()) {
+      throw inRunDir(config, "the run there is another one:\n  " + String.join("\n  ", changes))
+          .withRemedy(
+              "give what it was made with, name another folder, or resume anyway with"
+                  + " --resume-with-changes");
+    }
+    restore(checkpoint, !changes.isEmpty());
+    if (!quietly) {
+      LOG.info("resuming from the checkpoint of step {}", checkpoint.step());
+    }
+    UpgradedRun.announce(config, before, !checkpoint.under(Checkpoint.MODEL_STATE).isEmpty());
+    changes.forEach(change -> LOG.warn("changed: {}", change));
+    if (!Changes.knowsData(before)) {
+      LOG.warn(
+          "the checkpoint does not say which data it was made with: see that they are the same");
+    }
+  }
+
+  private void restore(Checkpoint checkpoint, boolean withChanges) {
+    String what = "the checkpoint of step " + checkpoint.step();
+    if (!checkpoint.hasParameters()) {
+      throw HostFlags.CHECKPOINT_DIR.refusal(what + " is not Garrison's");
+    }
+    try {
+      trainer.restore(checkpoint, withChanges);
+    } catch (IllegalArgumentException e) {
+      throw HostFlags.CHECKPOINT_DIR
+          .refusal(
+              what
+                  + " does not fit this run ("
+                  + e.getMessage()
+                  + "); give the arguments it was made with, or another folder")
+          .because(e);
+    }
+  }
+}
