@@ -52,10 +52,31 @@ final class StudyRun {
 
   private String makeAlone() {
     OutputPlace.checkFolder("results", request.results());
-    try (RunLock lock = RunLock.take(request.folder())) {
+    try (FolderLock lock = lock(request.folder())) {
       // Another process may have completed it in the meantime
       return kept().orElseGet(this::make);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Keeps other processes from making the same run, without waiting. The lock is held from before
+   * the check for an existing run until the result is in the folder, longer than the training's own
+   * lock. Its file is in {@code .locks}, beside the run's folder, and stays there.
+   *
+   * @param folder the run's folder, which need not exist
+   * @throws UserException if another process holds the lock
+   */
+  static FolderLock lock(Path folder) throws IOException {
+    Path place = folder.resolveSibling(".locks").resolve(folder.getFileName());
+    return FolderLock.tryLock(Files.createDirectories(place))
+        .orElseThrow(
+            () ->
+                new UserException(
+                    folder
+                        + ": this run is being made by another process; wait for it, or give"
+                        + " --results another folder"));
   }
 
   /** The existing result, if {@code --keep} accepts it. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.testing.OwnJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,14 +23,14 @@ class RunLockTest {
     private Holder() {}
 
     public static void main(String[] words) throws IOException {
-      RunLock.take(Path.of(words[0]));
+      StudyRun.lock(Path.of(words[0]));
       System.out.println("held");
       System.in.read();
     }
   }
 
   private String refused(Path folder) {
-    return assertThrows(UserException.class, () -> RunLock.take(folder)).getMessage();
+    return assertThrows(UserException.class, () -> StudyRun.lock(folder)).getMessage();
   }
 
   @Test
@@ -50,15 +51,15 @@ class RunLockTest {
     } finally {
       holder.destroyForcibly().waitFor();
     }
-    RunLock.take(folder).close();
+    StudyRun.lock(folder).close();
   }
 
   @Test
-  void isHeldOnceInAProcessAndForOneRunAlone() {
-    try (RunLock lock = RunLock.take(results.resolve("a"));
-        RunLock other = RunLock.take(results.resolve("b"))) {
+  void isHeldOnceInAProcessAndForOneRunAlone() throws IOException {
+    try (FolderLock lock = StudyRun.lock(results.resolve("a"));
+        FolderLock other = StudyRun.lock(results.resolve("b"))) {
       assertTrue(refused(results.resolve("a")).contains("by another process"));
     }
-    RunLock.take(results.resolve("a")).close();
+    StudyRun.lock(results.resolve("a")).close();
   }
 }

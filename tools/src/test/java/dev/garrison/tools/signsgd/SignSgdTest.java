@@ -255,7 +255,7 @@ class SignSgdTest {
     assertEquals(0, run(SMALL).status());
     Path dir = only();
     String before = Files.readString(dir.resolve("loss.csv"));
-    try (RunLock lock = RunLock.take(dir)) {
+    try (FolderLock lock = StudyRun.lock(dir)) {
       Outcome second = run(SMALL + " --overwrite");
       assertEquals(2, second.status());
       assertTrue(
