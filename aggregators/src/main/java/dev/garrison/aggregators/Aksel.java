@@ -4,7 +4,6 @@ import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ColumnSorter;
 import dev.garrison.aggregators.kernels.RowMeans;
-import dev.garrison.aggregators.kernels.SortedColumns;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
@@ -38,7 +37,7 @@ import dev.garrison.core.Plugin;
 public final class Aksel implements Aggregator {
   private final FiniteRows rows;
   private final CentreDistances distances = new CentreDistances();
-  private final ColumnSorter median = new ColumnSorter(new Middle());
+  private final ColumnSorter median = new ColumnSorter(Median.MIDDLE);
   private final Mode mode;
 
   /** How many rows are averaged. */
@@ -79,17 +78,5 @@ public final class Aksel implements Aggregator {
     int[] nearest = KrumScores.least(squared, mode == Mode.HALF ? (n + 1) / 2 : n - rows.f());
     rows.excludeAllBut(nearest);
     RowMeans.mean(rows.select(nearest), out);
-  }
-
-  private static final class Middle implements ColumnSorter.Combiner {
-    @Override
-    public void combine(SortedColumns sorted, int f, float[] out, int at) {
-      sorted.median(out, at);
-    }
-
-    @Override
-    public int margin(int n, int f) {
-      return (n - 1) / 2;
-    }
   }
 }

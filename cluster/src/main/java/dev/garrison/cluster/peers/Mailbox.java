@@ -60,7 +60,7 @@ final class Mailbox {
       throw new BreachException(
           "values from %d on after %d of %d".formatted(offset, next, dimension));
     }
-    if (!read(piece)) {
+    if (!piece.read(codec, row, next)) {
       throw new BreachException("values that are not in the run's codec");
     }
     next += count;
@@ -70,17 +70,6 @@ final class Mailbox {
     whole.add(new Letter(step, channel == PeerMethod.ASKED, row));
     row = null;
     next = 0;
-    return true;
-  }
-
-  private boolean read(IncomingPiece<?> piece) {
-    if (!codec.isPlain()) {
-      return piece.decode(codec, row, next);
-    }
-    if (piece.header().coded()) {
-      return false;
-    }
-    piece.readInto(row.toFloats(), next);
     return true;
   }
 

@@ -150,7 +150,7 @@ final class ProposalReceiver {
               .formatted(
                   piece.header().offset(), piece.header().offset() + count, next, dimension));
     }
-    if (!read(piece)) {
+    if (!piece.read(codec, row, next)) {
       return malformed("values that are not in the run's codec");
     }
     next += count;
@@ -166,17 +166,6 @@ final class ProposalReceiver {
     return step != asked || state != State.AWAITED || averages.add(values)
         ? FINE
         : malformed("too many running averages");
-  }
-
-  private boolean read(IncomingPiece<?> piece) {
-    if (!codec.isPlain()) {
-      return piece.decode(codec, row, next);
-    }
-    if (piece.header().coded()) {
-      return false;
-    }
-    piece.readInto(row.toFloats(), next);
-    return true;
   }
 
   /**

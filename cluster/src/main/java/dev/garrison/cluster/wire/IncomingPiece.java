@@ -73,6 +73,18 @@ public final class IncomingPiece<M extends MessageLite> implements Frame<M> {
     }
   }
 
+  /** As {@link #decode}, but the values of a plain codec must come as floats. */
+  public boolean read(Codec codec, Payload into, int at) {
+    if (!codec.isPlain()) {
+      return decode(codec, into, at);
+    }
+    if (header.coded()) {
+      return false;
+    }
+    readInto(into.toFloats(), at);
+    return true;
+  }
+
   /**
    * Decodes all values.
    *

@@ -2,7 +2,6 @@ package dev.garrison.experiments.models;
 
 import dev.garrison.experiments.Pass;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
@@ -19,14 +18,9 @@ import org.tensorflow.types.TInt32;
  * @param wholeChannels whether a channel of an image is dropped as one
  * @param frozen seed of a mask that never changes; empty for a new mask in each gradient
  */
-record Dropout(float rate, boolean wholeChannels, OptionalInt frozen) implements Layer {
+record Dropout(float rate, boolean wholeChannels, OptionalInt frozen) implements ElementwiseLayer {
   Dropout(float rate, boolean wholeChannels) {
     this(rate, wholeChannels, OptionalInt.empty());
-  }
-
-  @Override
-  public Optional<List<Integer>> outputShape(List<Integer> input) {
-    return Optional.of(input);
   }
 
   @Override

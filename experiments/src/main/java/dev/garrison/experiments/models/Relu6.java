@@ -2,18 +2,12 @@ package dev.garrison.experiments.models;
 
 import dev.garrison.experiments.Pass;
 import java.util.List;
-import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** min(max(x, 0), 6) of every value. */
-record Relu6() implements Layer {
-  @Override
-  public Optional<List<Integer>> outputShape(List<Integer> input) {
-    return Optional.of(input);
-  }
-
+record Relu6() implements ElementwiseLayer {
   @Override
   public Operand<TFloat32> apply(
       Pass pass, Operand<TFloat32> input, List<Integer> shape, long number) {

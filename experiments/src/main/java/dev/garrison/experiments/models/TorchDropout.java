@@ -2,7 +2,6 @@ package dev.garrison.experiments.models;
 
 import dev.garrison.experiments.Pass;
 import java.util.List;
-import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
@@ -16,13 +15,8 @@ import org.tensorflow.types.TInt32;
  * @param seed PyTorch's
  * @param earlier number of masks that PyTorch drew before this one
  */
-record TorchDropout(float rate, int seed, int earlier) implements Layer {
+record TorchDropout(float rate, int seed, int earlier) implements ElementwiseLayer {
   private static final int EXAMPLES = 32;
-
-  @Override
-  public Optional<List<Integer>> outputShape(List<Integer> input) {
-    return Optional.of(input);
-  }
 
   @Override
   public Operand<TFloat32> apply(

@@ -2,12 +2,11 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.UserException;
 import java.util.Map;
 import java.util.Optional;
 
 /** Nodes agree on their steps before they make them, and then on their models. */
-final class AgreementExchange implements Exchange {
+final class AgreementExchange implements CollectiveExchange {
   private final AgreementMethod method;
   private final ModelExchange exchange;
   private final KeptSteps kept;
@@ -50,36 +49,6 @@ final class AgreementExchange implements Exchange {
       some[node] = sent[node] == null ? null : vectors[node];
     }
     return some;
-  }
-
-  @Override
-  public void meet(
-      long time, int one, int other, float[][] models, float[][] sent, Optional<Liars> liars) {
-    throw allAtOnce();
-  }
-
-  @Override
-  public boolean tellsNews(int node, int neighbour) {
-    throw allAtOnce();
-  }
-
-  @Override
-  public boolean saysTheSameToAll() {
-    throw allAtOnce();
-  }
-
-  @Override
-  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
-    throw allAtOnce();
-  }
-
-  @Override
-  public void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
-    throw allAtOnce();
-  }
-
-  static RuntimeException allAtOnce() {
-    return new UserException("algorithm: this one needs all nodes at once, in one process");
   }
 
   @Override

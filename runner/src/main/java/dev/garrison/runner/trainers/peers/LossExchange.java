@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * Nodes try out their neighbours' models on their own batch, mix the good ones, and then make the
  * step that they had found at their own model.
  */
-final class LossExchange implements Exchange {
+final class LossExchange implements CollectiveExchange {
 
   private final Network network;
   private final LossMethod method;
@@ -108,32 +108,6 @@ final class LossExchange implements Exchange {
         .filter(node -> k < candidates[node].length)
         .forEach(node -> some[node] = seen[node].message(candidates[node][k]));
     return some;
-  }
-
-  @Override
-  public void meet(
-      long time, int one, int other, float[][] models, float[][] sent, Optional<Liars> liars) {
-    throw AgreementExchange.allAtOnce();
-  }
-
-  @Override
-  public boolean tellsNews(int node, int neighbour) {
-    throw AgreementExchange.allAtOnce();
-  }
-
-  @Override
-  public boolean saysTheSameToAll() {
-    throw AgreementExchange.allAtOnce();
-  }
-
-  @Override
-  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
-    throw AgreementExchange.allAtOnce();
-  }
-
-  @Override
-  public void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
-    throw AgreementExchange.allAtOnce();
   }
 
   @Override
