@@ -104,10 +104,6 @@ public record Credentials(String authority, String certificate, String privateKe
     return Pem.certificate("authority", authority);
   }
 
-  PrivateKey key() {
-    return Pem.privateKey("private key", privateKey);
-  }
-
   Identity identity() {
     try {
       return Identity.of(ownCertificate());

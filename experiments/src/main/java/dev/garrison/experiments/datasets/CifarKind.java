@@ -121,11 +121,6 @@ enum CifarKind {
     return train;
   }
 
-  /** Name of the file of test images. */
-  String test() {
-    return test;
-  }
-
   /** All files of images. */
   ImmutableList<String> files() {
     return Stream.concat(train.stream(), Stream.of(test)).collect(ImmutableList.toImmutableList());

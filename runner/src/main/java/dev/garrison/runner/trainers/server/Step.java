@@ -51,10 +51,6 @@ final class Step implements AutoCloseable {
             .collect(ImmutableList.toImmutableList());
   }
 
-  long number() {
-    return number;
-  }
-
   /** All answers in the order of worker ids, including the forged ones. */
   ImmutableList<WorkerResult> answers() {
     return all;
