@@ -2,10 +2,9 @@ package dev.garrison.runner.trainers.internal;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
-import dev.garrison.aggregators.Fldetector;
 import dev.garrison.aggregators.LongSearch;
-import dev.garrison.aggregators.Monna;
 import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.Requirement;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.core.PluginRegistry;
@@ -56,12 +55,13 @@ public final class RunRules {
       RunConfig config, PluginSpec spec, RuleContext context, List<PreAggregator> before) {
     Cohort step = context.cohort();
     RuleContext behind = context.behind(before);
-    Class<?> type = context.get(PluginRegistry.class).describe(Aggregator.KIND, spec.name()).type();
+    // By name: a sweep repeats all its runs when a class changes that the engine refers to
+    String name = context.get(PluginRegistry.class).describe(Aggregator.KIND, spec.name()).name();
     try {
       return behind.rule(spec);
     } catch (UserException e) {
       Optional<String> fewer = whyFewer(config, step.n());
-      if (type == Monna.class && fewer.isPresent()) {
+      if (name.equals("monna") && fewer.isPresent()) {
         throw new UserException(
             "monna: needs its trusted worker at every step, but %s; take another rule"
                 .formatted(fewer.get()),
@@ -92,7 +92,7 @@ public final class RunRules {
 
   /** Warns of a server's rule that does not suit the rows of a step. */
   public static List<String> warnings(RunConfig config, Object rule, Cohort cohort) {
-    if (rule instanceof Fldetector) {
+    if (Requirement.of(rule.getClass()).rule().equals("fldetector")) {
       return whyFewer(config, cohort.n()).stream()
           .map(
               why ->

@@ -9,11 +9,9 @@ import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.ColludingAttack;
-import dev.garrison.attacks.FalseAverages;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.NeighbourhoodAttack;
-import dev.garrison.attacks.Slow;
 import dev.garrison.attacks.TargetedAttack;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.LogicalWorkers;
@@ -21,6 +19,7 @@ import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.Bindings;
+import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
@@ -246,12 +245,13 @@ public final class WorkerPlan implements StepsPerEpoch {
     if (ledger.isPresent() && adversary.filter(one -> one.defenceRuns() > 0).isPresent()) {
       remarks.add("searched as if no worker were evicted");
     }
+    String name = local.map(one -> one.getClass().getAnnotation(Plugin.class).name()).orElse("");
     Experiment experiment = parts.experiment();
-    if (local.filter(FalseAverages.class::isInstance).isPresent()
+    if (name.equals("false-averages")
         && (!config.isServed() || experiment.model().state(experiment.train().shape()).isEmpty())) {
       remarks.add(AttackNotes.DID_NOT_APPLY + "no running averages are aggregated");
     }
-    if (local.filter(Slow.class::isInstance).isPresent()
+    if (name.equals("slow")
         && config.isServed()
         && config.arrivals().isEmpty()
         && config.behaviour().stepWait().isEndless()) {
