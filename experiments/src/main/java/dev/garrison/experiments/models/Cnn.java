@@ -18,7 +18,11 @@ public final class Cnn extends LayeredModel {
     /** Kernels by He, the last by Glorot; biases at zero. */
     HE,
     /** Kernels and biases uniform on ±1/√fanIn, which is PyTorch's default. */
-    PYTORCH
+    PYTORCH;
+
+    WeightInit weights() {
+      return this == HE ? WeightInit.ZERO_BIAS : WeightInit.FAN_IN_UNIFORM;
+    }
   }
 
   private final Init init;
@@ -63,7 +67,7 @@ public final class Cnn extends LayeredModel {
 
   @Override
   protected Layers layers(DataShape data) {
-    return Layers.none(init == Init.HE ? WeightInit.ZERO_BIAS : WeightInit.FAN_IN_UNIFORM)
+    return Layers.none(init.weights())
         .conv("conv1", 5, conv1)
         .relu()
         .maxPool()

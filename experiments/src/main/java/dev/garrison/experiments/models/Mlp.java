@@ -14,17 +14,22 @@ import dev.garrison.core.Plugin;
 @Plugin(name = "mlp", summary = "Fully connected layers with ReLU between them")
 public final class Mlp extends LayeredModel {
   private final ImmutableList<Integer> hidden;
+  private final Cnn.Init init;
 
   /**
    * @param hidden sizes joined by hyphens
-   * @throws IllegalArgumentException if it is not positive numbers joined by hyphens
+   * @param init how the weights begin
+   * @throws IllegalArgumentException if {@code hidden} is not positive numbers joined by hyphens
    */
   public Mlp(
       @Arg(
               name = "hidden",
               value = "100",
               help = "units of each hidden layer, joined by hyphens: 128-64")
-          String hidden) {
+          String hidden,
+      @Arg(name = "init", value = "he", help = "initial weights; pytorch has smaller ones")
+          Cnn.Init init) {
+    this.init = init;
     this.hidden =
         Splitter.on('-')
             .splitToStream(hidden)
@@ -32,9 +37,20 @@ public final class Mlp extends LayeredModel {
             .collect(ImmutableList.toImmutableList());
   }
 
+  /**
+   * Uses He initialization.
+   *
+   * @deprecated use the constructor that takes {@code init}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Mlp(String hidden) {
+    this(hidden, Cnn.Init.HE);
+  }
+
   @Override
   protected Layers layers(DataShape data) {
-    Layers layers = Layers.none();
+    Layers layers = Layers.none(init.weights());
     for (int i = 0; i < hidden.size(); i++) {
       layers = layers.denseRelu("dense" + (i + 1), hidden.get(i));
     }

@@ -9,10 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Weight;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class CnnTest extends ModelContract {
@@ -58,13 +56,6 @@ class CnnTest extends ModelContract {
 
   @Test
   void canStartAsPyTorchDoes() {
-    int fanIn = 0;
-    for (Weight weight : new Cnn(20, 50, 500, Cnn.Init.PYTORCH).weights(IMAGES)) {
-      float[] values = new float[weight.size()];
-      weight.initializer().fill(new SplittableRandom(3), values, 0, values.length);
-      // A bias follows its kernel
-      fanIn = weight.shape().size() > 1 ? values.length / Iterables.getLast(weight.shape()) : fanIn;
-      checkFanInUniform(weight.name(), values, fanIn);
-    }
+    checkStartsAsPyTorchDoes(new Cnn(20, 50, 500, Cnn.Init.PYTORCH));
   }
 }

@@ -46,6 +46,11 @@ class MlpTest extends ModelContract {
         deep.weights(IMAGES).stream().map(Weight::shape).collect(ImmutableList.toImmutableList()));
   }
 
+  @Test
+  void canStartAsPyTorchDoes() {
+    checkStartsAsPyTorchDoes(new Mlp("100", Cnn.Init.PYTORCH));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "0", "-5", "64-", "64--32", "a", "1.5", "99999999999"})
   void refusesWhatAreNoSizes(String hidden) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
@@ -23,6 +24,7 @@ import dev.garrison.experiments.Weight;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -104,6 +106,17 @@ abstract class ModelContract {
         squares / values.length,
         5 * limit * limit * Math.sqrt(4.0 / 45 / values.length),
         name);
+  }
+
+  static void checkStartsAsPyTorchDoes(Model model) {
+    int fanIn = 0;
+    for (Weight weight : model.weights(IMAGES)) {
+      float[] values = new float[weight.size()];
+      weight.initializer().fill(new SplittableRandom(3), values, 0, values.length);
+      // A bias follows its kernel
+      fanIn = weight.shape().size() > 1 ? values.length / Iterables.getLast(weight.shape()) : fanIn;
+      checkFanInUniform(weight.name(), values, fanIn);
+    }
   }
 
   @Test

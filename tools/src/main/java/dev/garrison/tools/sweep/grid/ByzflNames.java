@@ -72,8 +72,10 @@ dirichlet_niid dirichlet,alpha:<distribution_parameter=1>
       ImmutableMap.of(
           ".*Krum",
           "Krum sums n-f-2 neighbours here, as published, and n-f-1 in ByzFL.",
+          "MultiKrum",
+          "MultiKrum averages n-f-2 proposals here, and n-f in ByzFL.",
           "Optimal_.*",
-          "The optimal attacks search on both sides of the honest mean here, so they can do more harm.",
+          "The optimal attacks search more thoroughly here, so accuracies can be far lower than in ByzFL.",
           "logreg_mnist",
           "logreg_mnist has a softmax here, and sigmoids in ByzFL.",
           "fc_mnist|logreg_mnist",

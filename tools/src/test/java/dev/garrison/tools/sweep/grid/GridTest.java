@@ -113,6 +113,14 @@ class GridTest {
   }
 
   @Test
+  void saysHowByzflsMultiKrumDiffers() throws IOException {
+    List<String> notes = grid("{benchmark_config: {f: 1}, aggregator: {name: MultiKrum}}").notes();
+    assertTrue(
+        notes.contains("MultiKrum averages n-f-2 proposals here, and n-f in ByzFL."),
+        notes::toString);
+  }
+
+  @Test
   void everyPublishedGridConfiguresRuns() throws IOException {
     for (Path file : MoreFiles.listFiles(Path.of("..", "examples", "published"))) {
       for (boolean quick : List.of(false, true)) {
