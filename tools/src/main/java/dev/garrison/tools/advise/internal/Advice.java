@@ -15,8 +15,8 @@ import java.util.Set;
  * @param ranking the best first
  * @param cutShort whether the time ended before the race did
  */
-record Advice(Preset preset, List<Standing> ranking, boolean cutShort) {
-  /** A loss of accuracy, or a backdoor's gain, from which the best defence gets a warning. */
+record Advice(Preset preset, List<Standing> ranking, boolean cutShort, boolean interrupted) {
+  /** A loss of accuracy from which the best defence gets a warning. */
   private static final double HARM = 0.1;
 
   String text() {
@@ -43,7 +43,6 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort) {
         "standard deviation; clean: without attack. backdoor: its success; baseline: that on the clean model.");
     lines.add(
         "ms: the defence's time per step. A defence with fewer attacks or seeds was dropped early.");
-    preset.backdoor().ifPresent(spec -> lines.add("The backdoor is " + spec + "."));
     lines.addAll(preset.notes());
     best.scores().entries().stream()
         .flatMap(
@@ -68,7 +67,9 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort) {
 
   private List<String> warnings(Standing best) {
     List<String> warnings = new ArrayList<>();
-    if (cutShort) {
+    if (interrupted) {
+      warnings.add("Interrupted: this ranking rests on the runs that were done.");
+    } else if (cutShort) {
       warnings.add(
           "Time ran out before all attacks and seeds were tried; a larger --budget gives more.");
     }
@@ -77,7 +78,8 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort) {
           "Even the best defence loses %s points to %s."
               .formatted(percent(best.accuracy(Heat.NONE) - best.worst()), best.worstAttack()));
     }
-    if (best.success() - best.baseline() > HARM && preset.options().maxSuccess().isEmpty()) {
+    if (best.success() - best.baseline() > Backdoors.WORKS
+        && preset.options().maxSuccess().isEmpty()) {
       warnings.add(
           "The best defence lets the backdoor in. If that matters, give --max-attack-success.");
     }

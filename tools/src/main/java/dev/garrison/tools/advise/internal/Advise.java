@@ -56,6 +56,7 @@ public final class Advise {
 
   private static int advise(Preset preset, BudgetedRuns runs, StopSignal stop) throws IOException {
     preset.calibrate(runs);
+    preset.chooseBackdoor(runs);
     Race race = new Race(preset.candidates(), preset.backdoor(), preset.options());
     race.run(
         (title, heats) -> runs.make(title, Maps.toMap(heats, preset::trial), 1), runs::affordable);
@@ -66,7 +67,7 @@ public final class Advise {
     System.out.print(
         ranking.isEmpty()
             ? "interrupted before there was a ranking\n"
-            : new Advice(preset, ranking, race.isCutShort()).text());
+            : new Advice(preset, ranking, race.isCutShort(), stop.isAsked()).text());
     if (stop.isAsked()) {
       return Program.INTERRUPTED;
     }

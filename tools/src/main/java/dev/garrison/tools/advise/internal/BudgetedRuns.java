@@ -35,6 +35,9 @@ final class BudgetedRuns {
   /** Seconds for starting the JVM, ending the workers and printing the advice. */
   private static final double RESERVE = 4;
 
+  /** So few runs are made in this process, which needs no time to start. */
+  private static final int FEW = 6;
+
   private final AdviceOptions options;
   private final DoubleSupplier seconds;
   private final StopSignal stop;
@@ -67,11 +70,12 @@ final class BudgetedRuns {
    */
   <K> Map<K, Heat.Score> make(String title, ImmutableMap<K, OptionValues> runs, double share)
       throws IOException {
-    if (stop.isAsked() || left() <= 0) {
+    if (runs.isEmpty() || stop.isAsked() || left() <= 0) {
       return Map.of();
     }
     if (options.progress()) {
-      System.err.printf("%s: %d runs, %s left%n", title, runs.size(), ProgressLines.clock(left()));
+      System.err.printf(
+          "%s (runs: %d, time left: %s)%n", title, runs.size(), ProgressLines.clock(left()));
     }
     double start = seconds.getAsDouble();
     Collected<K> collected = new Collected<>(runs.keySet().asList());
@@ -102,6 +106,9 @@ final class BudgetedRuns {
   }
 
   private int processes(int runs) {
+    if (runs <= FEW) {
+      return 1;
+    }
     OptionValues training = options.training();
     // One process occupies a whole GPU
     int cores =
@@ -141,7 +148,7 @@ final class BudgetedRuns {
     @Override
     public void printed(int index, String line) {
       if (line.startsWith("warn: ") && said.add(line)) {
-        progress.println(name(index) + ": " + line);
+        progress.println(line);
       }
     }
 

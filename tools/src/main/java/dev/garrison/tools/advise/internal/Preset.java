@@ -4,6 +4,7 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ParameterRanges;
@@ -38,6 +39,7 @@ final class Preset {
   private static final double RATE_TOLERANCE = 0.005;
 
   private static final double CALIBRATION_SHARE = 0.25;
+  private static final Candidate AVERAGE = Candidate.parse("average");
 
   private final AdviceOptions options;
   private final PluginRegistry registry;
@@ -45,7 +47,8 @@ final class Preset {
   private final int f;
   private final List<Candidate> candidates = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private final Optional<PluginSpec> backdoor;
+  private final Backdoors backdoors;
+  private Optional<PluginSpec> backdoor = Optional.empty();
   private OptionValues shared;
 
   /** Reads the data, and refuses what cannot run with a {@link UserException}. */
@@ -55,7 +58,7 @@ final class Preset {
     this.stop = stop;
     shared = options.training();
     f = Flags.NB_DECL_BYZ_WORKERS.get(shared);
-    RunConfig plain = config(Candidate.parse("average"));
+    RunConfig plain = config(AVERAGE);
     if (takesMomentum(plain)) {
       shared = shared.with(Flags.WORKER_MOMENTUM.name(), 0.9);
     }
@@ -68,7 +71,9 @@ final class Preset {
       throw Flags.EXPERIMENT.refusal(
           "advise compares accuracies, and a regression has none; compare losses with garrison sweep");
     }
-    backdoor = chooseBackdoor(experiment);
+    backdoors =
+        new Backdoors(
+            options, experiment, spec -> LocalAttacks.check(registry, spec, experiment, f));
   }
 
   private boolean takesMomentum(RunConfig config) {
@@ -109,37 +114,27 @@ final class Preset {
         (defence, why) -> notes.add("Left out %s (%s).".formatted(defence, why.getMessage())));
   }
 
-  private Optional<PluginSpec> chooseBackdoor(Experiment experiment) {
-    if (options.backdoor().isPresent()) {
-      try {
-        LocalAttacks.check(registry, options.backdoor().get(), experiment, f);
-      } catch (UserException e) {
-        throw e.inOption("backdoor");
-      }
-      return options.backdoor();
+  /** Tries the backdoors against the average, after {@link #calibrate}. */
+  void chooseBackdoor(BudgetedRuns runs) throws IOException {
+    ImmutableMap.Builder<String, OptionValues> trials = ImmutableMap.builder();
+    for (PluginSpec spec : backdoors.choices()) {
+      trials.put(spec.toString(), trial(new Heat(AVERAGE, spec.toString(), options.firstSeed())));
+      trials.put(
+          "baseline of " + spec,
+          trial(new Heat(AVERAGE, Heat.NONE, options.firstSeed()))
+              .with(Flags.MEASURE_ATTACK.name(), spec));
     }
-    List<String> reasons = new ArrayList<>();
-    Optional<PluginSpec> found =
-        DefaultBackdoor.of(
-            experiment,
-            spec -> {
-              try {
-                // As text, which is how the runs get it
-                LocalAttacks.check(registry, PluginSpec.parse(spec.toString()), experiment, f);
-                return true;
-              } catch (UserException e) {
-                reasons.add(e.getMessage());
-                return false;
-              }
-            });
-    if (found.isEmpty()) {
-      String reason = Iterables.getLast(reasons, "the examples have no single class");
-      if (options.maxSuccess().isPresent()) {
-        throw UserException.option("max-attack-success", "needs a --backdoor that fits; " + reason);
-      }
-      notes.add("The backdoor did not apply (%s).".formatted(reason));
+    Map<String, Double> rates =
+        Maps.transformValues(
+            runs.make("trying the backdoor", trials.buildOrThrow(), CALIBRATION_SHARE),
+            Heat.Score::success);
+    if (!stop.isAsked()) {
+      backdoor =
+          backdoors.choose(
+              spec -> rates.getOrDefault(spec.toString(), Double.NaN),
+              spec -> rates.getOrDefault("baseline of " + spec, Double.NaN));
+      notes.add(backdoors.verdict());
     }
-    return found;
   }
 
   /**
@@ -175,8 +170,13 @@ final class Preset {
               .orElseThrow();
       shared = shared.with(rate, chosen);
       notes.add(
-          "Clean runs chose the learning rate %s from %s."
-              .formatted(chosen, Joiner.on(", ").join(tried)));
+          "Clean runs chose the learning rate %s from %s%s."
+              .formatted(
+                  chosen,
+                  Joiner.on(", ").join(tried),
+                  chosen == Iterables.getLast(tried)
+                      ? "; more steps or a larger --lr may do better"
+                      : ""));
     }
   }
 

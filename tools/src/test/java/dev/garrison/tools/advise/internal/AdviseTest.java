@@ -27,15 +27,15 @@ class AdviseTest {
   @Test
   void itAdvisesTheRobustRuleWithACommandThatTrains() {
     Outcome advice =
-        advise(0, DATA + "--nb-workers 7 --f 1 --seeds 1 --budget 1h --defences average median");
+        advise(0, DATA + "--nb-workers 7 --f 2 --seeds 1 --budget 1h --defences average median");
     assertLinesMatch(
         List.of(
             "defence +worst +sd +under +clean +backdoor +baseline +ms +attacks +seeds",
             "median .* 13 +1",
             "average .*",
             ">>>>",
-            "The backdoor is backdoor,target:0,columns:(0,1,2).",
             "Clean runs chose the learning rate .*",
+            "The backdoor works: .*columns:.0,1,2.*",
             ">>>>",
             "This ranking is evidence, not proof.*",
             ">>>>",
@@ -61,7 +61,8 @@ class AdviseTest {
       --f 1 --backdoor columns:9,target:0 | there is no column "9"
       --f 1 --validation 2 | a share from
       --f 1 --budget 1 | --budget: too small
-      --f 1 --batch-size 2 --max-attack-success 0.1 | needs a --backdoor that fits
+      --f 1 --batch-size 2 --max-attack-success 0.1 | needs a --backdoor that works
+      --f 1 --no-progress --lr 0.1 --backdoor columns:0,target:0,first:99 --max-attack-success 0.1 | from a baseline of
       """)
   void refusesInOneLine(String options, String reason) {
     String said = advise(2, DATA + "--nb-workers 7 " + options).err();
