@@ -53,10 +53,14 @@ final class SettingsSection {
 
   private static String data(JsonElement json) {
     DataFingerprint data = DataFingerprint.of(json);
-    return "%d training and %d test examples of %s values, %s"
+    // The server of a federation has none
+    String counts =
+        data.train().examples() == 0
+            ? "the sites'"
+            : "%d training and %d test".formatted(data.train().examples(), data.test().examples());
+    return "%s examples of %s values, %s"
         .formatted(
-            data.train().examples(),
-            data.test().examples(),
+            counts,
             Joiner.on('×').join(data.train().input()),
             data.train().classes() > 0 ? data.train().classes() + " classes" : "regression");
   }

@@ -148,7 +148,7 @@ final class Seats {
                     .findFirst()
                     .map(Member::name))
         .map(name -> "site " + name)
-        .orElse("empty seat " + seat);
+        .orElse("empty seat " + seat + " (garrison site invite fills it)");
   }
 
   /** The text of {@code sites.json}. */
