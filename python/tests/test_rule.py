@@ -1,3 +1,4 @@
+import copy
 import os
 import re
 import subprocess
@@ -97,6 +98,9 @@ def test_keeps_no_array_alive():
         (lambda: Rule("median", 3, 1)(rows(3) * 1j), "real numbers"),
         (lambda: Rule("median", 3, 1)(rows(3, 0)), "got 0"),
         (lambda: Rule("median", 3, 1)(rows(3), [0, 1, 1]), "different numbers"),
+        (lambda: Rule("median", 11, 2.2), "f: expected an integer"),
+        (lambda: Rule("median", 3, 1)([[np.ones((2, 2)), np.ones(3)]] * 3), "join its layers"),
+        (lambda: copy.deepcopy(Rule("median", 3, 1)), "cannot be copied"),
     ],
 )
 def test_mistakes_get_their_cause(call, message):

@@ -6,7 +6,7 @@ import sys
 import threading
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import Any
+from typing import Any, NoReturn
 
 import numpy as np
 from numpy.typing import NDArray
@@ -28,6 +28,9 @@ class Rule:
     """The workers whose rows the last call left out whole."""
 
     def __init__(self, spec: str, n: int, f: int, *, seed: int = 0) -> None:
+        for name, value in ("n", n), ("f", f), ("seed", seed):
+            if not isinstance(value, int | np.integer):
+                raise GarrisonError(f"{name}: expected an integer, got {value!r}")
         self.spec, self.n, self.f = spec, n, f
         self.excluded = ()
         with _java_errors() as jvm:
@@ -35,6 +38,9 @@ class Rule:
         self._step = 0
         self._buffers: list[Any] = []
         self._lock = threading.Lock()
+
+    def __reduce__(self) -> NoReturn:
+        raise GarrisonError(f"{self!r} lives in the JVM and cannot be copied; make another")
 
     def __repr__(self) -> str:
         return f"Rule({self.spec!r}, n={self.n}, f={self.f})"
@@ -89,7 +95,10 @@ def _is_tensor(row: Any) -> bool:
 def _floats(row: Any) -> NDArray[np.float32]:
     if _is_tensor(row):
         row = (row.float() if row.is_floating_point() else row).numpy(force=True)
-    array = np.asarray(row)
+    try:
+        array = np.asarray(row)
+    except ValueError as error:
+        raise GarrisonError("rows: expected one array each; flatten and join its layers") from error
     if not np.can_cast(array.dtype, np.float32, "same_kind"):
         raise GarrisonError(f"rows: expected real numbers, got {array.dtype}")
     # What overflows becomes infinite, which the rules expect.
