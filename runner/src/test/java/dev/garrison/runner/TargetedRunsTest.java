@@ -145,6 +145,7 @@ class TargetedRunsTest {
     String out =
         train(0, "--participation 1 --max-step 30 --checkpoint-dir " + dir + ATTACK + BACKDOOR)
             .out();
+    assertFalse(out.contains("lifespan"), out);
     assertFalse(Files.readString(dir.resolve("report.html")).contains("diverged"));
     assertTrue(out.matches("(?s).*attack: acted at 1?\\d of .*"), out);
   }

@@ -25,6 +25,10 @@ public record AttackNotes(int format, List<String> remarks, List<Steps> attacked
   /** Begins the remark on an attack that changed nothing. */
   public static final String DID_NOT_APPLY = "did not apply: ";
 
+  /** The remark on a targeted attack that never acted. */
+  public static final String NEVER_ACTED =
+      DID_NOT_APPLY + "no attacker took part in a step of its window";
+
   private static final int FORMAT = 1;
 
   /** Those of a run without the file. */

@@ -24,6 +24,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** Follows a run's targeted attack: the steps at which it acts, and its success. Any thread. */
 final class AttackTracker {
@@ -108,8 +109,10 @@ final class AttackTracker {
   /** What there is to say after the last evaluation, beside the trainer's own remarks. */
   synchronized AttackNotes notes(List<String> ofTrainer) {
     List<String> remarks = new ArrayList<>(ofTrainer);
-    if (participation.isPresent() && attacked.isEmpty()) {
-      remarks.add(AttackNotes.DID_NOT_APPLY + "no attacker took part in a step of its window");
+    if (participation.isPresent()
+        && attacked.isEmpty()
+        && !remarks.contains(AttackNotes.NEVER_ACTED)) {
+      remarks.add(AttackNotes.NEVER_ACTED);
     }
     if (measured.isPresent() && successes.isEmpty()) {
       remarks.add("success is undefined: the attack aims at no test example here");
@@ -119,8 +122,13 @@ final class AttackTracker {
         attacked.asRanges().stream()
             .map(range -> new AttackNotes.Steps(range.lowerEndpoint(), range.upperEndpoint() - 1))
             .toList(),
-        attacked.isEmpty()
+        attacked.isEmpty() || successes.isEmpty() || continuesAfter(successes.lastKey())
             ? ""
             : Lifespan.describe(attacked.span().upperEndpoint() - 1, successes));
+  }
+
+  /** Whether the attack would act again in a run twice as long: a pause has no lifespan. */
+  private boolean continuesAfter(long steps) {
+    return LongStream.range(steps, 2 * steps).anyMatch(acting.orElseThrow()::actsAt);
   }
 }

@@ -141,6 +141,9 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       err.printf(
           "attacks: %d, seeds: %d, runs: %d, processes: %d%n",
           plan.attacks().size(), plan.seeds().size(), plan.keys().size(), processes);
+      if (open.stream().anyMatch(Job::baseline)) {
+        err.println("each run of a targeted attack adds a clean one, for its baseline");
+      }
       if (trials.size() > 0) {
         err.printf("%d runs are there already; resuming with the others%n", trials.size());
       }

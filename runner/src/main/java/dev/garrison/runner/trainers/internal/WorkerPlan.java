@@ -43,9 +43,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -239,8 +241,10 @@ public final class WorkerPlan implements StepsPerEpoch {
    * The remarks of {@link dev.garrison.runner.trainers.Trainer#attackRemarks}.
    *
    * @param ledger of the defence; searches leave it out
+   * @param steps how many a worker has made, by its id
    */
-  public List<String> attackRemarks(Optional<Adversary> adversary, Optional<Ledger> ledger) {
+  public List<String> attackRemarks(
+      Optional<Adversary> adversary, Optional<Ledger> ledger, IntToLongFunction steps) {
     List<String> remarks = new ArrayList<>(adversary.map(Adversary::remarks).orElse(List.of()));
     if (ledger.isPresent() && adversary.filter(one -> one.defenceRuns() > 0).isPresent()) {
       remarks.add("searched as if no worker were evicted");
@@ -256,6 +260,11 @@ public final class WorkerPlan implements StepsPerEpoch {
         && config.arrivals().isEmpty()
         && config.behaviour().stepWait().isEndless()) {
       remarks.add(AttackNotes.DID_NOT_APPLY + "steps have no timeout");
+    }
+    long made = settings.attacked().stream().mapToLong(steps::applyAsLong).max().orElse(0);
+    if (local.orElse(null) instanceof TargetedAttack attack
+        && LongStream.range(0, made).noneMatch(attack::actsAt)) {
+      remarks.add(AttackNotes.NEVER_ACTED);
     }
     return remarks;
   }

@@ -297,9 +297,15 @@ public final class PeerToPeerTrainer implements Trainer {
   @Override
   public List<String> attackRemarks() {
     return ImmutableList.<String>builder()
-        .addAll(parts.plan.attackRemarks(Optional.empty(), Optional.empty()))
+        .addAll(parts.plan.attackRemarks(Optional.empty(), Optional.empty(), this::distinctSteps))
         .addAll(parts.liars.map(Liars::remarks).orElse(List.of()))
         .build();
+  }
+
+  /** The local steps that a node has made, without those that it replayed. */
+  private long distinctSteps(int node) {
+    long made = parts.paces.steps(node, step() * run.config().rounds().batches());
+    return Math.min(made, options.replay().orElse(Integer.MAX_VALUE));
   }
 
   @Override

@@ -379,7 +379,8 @@ public final class ReplicatedServersTrainer implements Trainer {
 
   @Override
   public List<String> attackRemarks() {
-    return parts.plan.attackRemarks(parts.workersAdversary, parts.defences.get(0).ledger());
+    return parts.plan.attackRemarks(
+        parts.workersAdversary, parts.defences.get(0).ledger(), id -> step);
   }
 
   @Override

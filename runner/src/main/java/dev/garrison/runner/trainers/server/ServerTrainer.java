@@ -195,7 +195,7 @@ abstract class ServerTrainer implements Trainer {
 
   @Override
   public List<String> attackRemarks() {
-    return parts.plan.attackRemarks(parts.adversary, ledger());
+    return parts.plan.attackRemarks(parts.adversary, ledger(), id -> step());
   }
 
   @Override
