@@ -44,16 +44,8 @@ final class AttackTable {
   static String text(List<Row> rows, int seeds, int width) {
     List<Column> columns = new ArrayList<>();
     columns.add(column(rows, seeds > 1 ? "mean" : "final", 0, row -> decimals(row.mean())));
-    List<String> notes = rows.stream().flatMap(row -> row.remarks().stream()).distinct().toList();
-    columns.add(
-        column(
-            rows,
-            "",
-            1,
-            row ->
-                row.remarks().stream()
-                    .map(note -> mark(notes, note))
-                    .collect(Collectors.joining())));
+    Footnotes notes = Footnotes.of(rows);
+    columns.add(column(rows, "", 1, notes::marks));
     Optional<Row> clean = Row.clean(rows);
     if (clean.isPresent() && rows.size() > 1) {
       columns.add(column(rows, "to clean", 2, row -> difference(row, clean, "-")));
@@ -85,14 +77,7 @@ final class AttackTable {
       }
     }
     return lines(rows, columns, Math.min(name, Math.max(1, width - widths(columns))))
-        + notes.stream()
-            .map(note -> mark(notes, note) + " " + note + "\n")
-            .collect(Collectors.joining());
-  }
-
-  /** Remarks on attacks are footnotes, so that a narrow terminal keeps them. */
-  private static String mark(List<String> notes, String note) {
-    return "[" + (notes.indexOf(note) + 1) + "]";
+        + notes.lines().map(note -> note + "\n").collect(Collectors.joining());
   }
 
   /** The mean of a rate over the seeds; empty if no run has it. */

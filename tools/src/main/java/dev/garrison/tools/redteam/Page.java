@@ -6,7 +6,6 @@ import dev.garrison.runner.pages.Html;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The red team's report as a self-contained HTML file. */
@@ -25,7 +24,8 @@ final class Page {
     page.paragraph(Html.text(defence.setting()));
     page.paragraph(Html.text(verdict(findings)));
     page.paragraph(Html.command(command));
-    targeted(page, findings);
+    Footnotes notes = Footnotes.of(findings.rows());
+    targeted(page, findings, notes);
     page.table(
         "Final accuracy",
         List.of(
@@ -38,7 +38,10 @@ final class Page {
             "best on the way",
             "seconds",
             "remarks"),
-        findings.rows().stream().map(row -> cells(row, clean, findings.seeds().size())).toList());
+        findings.rows().stream()
+            .map(row -> cells(row, clean, findings.seeds().size(), notes))
+            .toList());
+    notes.lines().forEach(line -> page.paragraph(Html.text(line)));
     page.paragraph(
         Html.text(
             "A run that diverged counts as accuracy 0. The runs took %s in all."
@@ -49,33 +52,32 @@ final class Page {
     return page.toString();
   }
 
-  private static void targeted(Html page, Findings findings) {
+  private static void targeted(Html page, Findings findings, Footnotes notes) {
     List<List<Html.Part>> rows =
         findings.rows().stream()
             .filter(row -> findings.targets().attacks().contains(row.attack()))
             .map(
                 row ->
                     Stream.of(
-                            row.attack(),
+                            name(row, notes),
                             AttackTable.rate(row, Detail::success),
                             AttackTable.rate(row, Detail::baseline),
-                            decimals(row.mean()),
-                            String.join("; ", row.remarks()))
+                            decimals(row.mean()))
                         .map(Html::text)
                         .toList())
             .toList();
     if (!rows.isEmpty()) {
       page.table(
           "Targeted attacks",
-          List.of("attack", "mean success", "on the clean model", "mean accuracy", "remarks"),
+          List.of("attack", "mean success", "on the clean model", "mean accuracy"),
           rows);
     }
     findings.targets().notes().forEach(note -> page.paragraph(Html.text(note)));
   }
 
-  private static List<Html.Part> cells(Row row, Optional<Row> clean, int seeds) {
+  private static List<Html.Part> cells(Row row, Optional<Row> clean, int seeds, Footnotes notes) {
     return Stream.of(
-            row.attack(),
+            name(row, notes),
             decimals(row.mean()),
             AttackTable.difference(row, clean, "–"),
             row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "–",
@@ -83,11 +85,13 @@ final class Page {
             decimals(row.greatest()),
             decimals(row.best()),
             String.format(Locale.ROOT, "%.1f", row.seconds()),
-            Stream.concat(Stream.of(AttackTable.remarks(row, seeds)), row.remarks().stream())
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining("; ")))
+            AttackTable.remarks(row, seeds))
         .map(Html::text)
         .toList();
+  }
+
+  private static String name(Row row, Footnotes notes) {
+    return (row.attack() + " " + notes.marks(row)).strip();
   }
 
   private static String verdict(Findings findings) {
