@@ -66,7 +66,10 @@ record AdviceOptions(
     own.one("validation", "SHARE", "training examples that are held out for scoring; default 0.2");
     own.one("seed", "S", "the first seed; default 1");
     own.one("seeds", "K", "seeds for the finalists, if time allows; default 5");
-    own.one("processes", "K", "parallel runs; default: as many as cores and memory allow");
+    own.one(
+        "processes",
+        "K",
+        "parallel runs; default: one for short runs, else as many as cores and memory allow");
     return own.options();
   }
 

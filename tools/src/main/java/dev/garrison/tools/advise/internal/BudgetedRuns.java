@@ -33,10 +33,10 @@ import java.util.function.DoubleSupplier;
 /** Has the sweep's workers make runs, and stops them when the budget is spent. One thread. */
 final class BudgetedRuns {
   /** Seconds for starting the JVM, ending the workers and printing the advice. */
-  private static final double RESERVE = 4;
+  private static final double RESERVE = 5;
 
-  /** So few runs are made in this process, which needs no time to start. */
-  private static final int FEW = 6;
+  /** Seconds that a new process loses to starting and compiling. */
+  private static final double WARM_UP = 30;
 
   private final AdviceOptions options;
   private final DoubleSupplier seconds;
@@ -45,6 +45,9 @@ final class BudgetedRuns {
 
   /** Wall time per run in the latest batch. */
   private double pace;
+
+  /** The same for the latest batch in this process. */
+  private double paceHere;
 
   /** The seconds are counted from the start of the budget. */
   BudgetedRuns(AdviceOptions options, DoubleSupplier seconds, StopSignal stop) {
@@ -77,6 +80,7 @@ final class BudgetedRuns {
       System.err.printf(
           "%s (runs: %d, time left: %s)%n", title, runs.size(), ProgressLines.clock(left()));
     }
+    int processes = processes(runs.size());
     double start = seconds.getAsDouble();
     Collected<K> collected = new Collected<>(runs.keySet().asList());
     stop.whenAsked(collected.end::ask);
@@ -90,7 +94,6 @@ final class BudgetedRuns {
               runs.values().stream().map(Manifest::unchecked).toList(),
               collected.progress,
               collected);
-      int processes = processes(runs.size());
       if (processes == 1) {
         batch.makeHere(SweepWorker::new, collected.end);
       } else {
@@ -102,12 +105,13 @@ final class BudgetedRuns {
       }
     }
     pace = (seconds.getAsDouble() - start) / Math.max(1, collected.scores.size());
+    paceHere = processes == 1 ? pace : paceHere;
     return collected.scores;
   }
 
   private int processes(int runs) {
-    if (runs <= FEW) {
-      return 1;
+    if (options.processes().isPresent()) {
+      return Math.min(runs, options.processes().getAsInt());
     }
     OptionValues training = options.training();
     // One process occupies a whole GPU
@@ -115,17 +119,11 @@ final class BudgetedRuns {
         HostFlags.USE_GPU.isGiven(training) || HostFlags.REUSE_GPU.isGiven(training)
             ? 1
             : Runtime.getRuntime().availableProcessors() / Flags.WORKER_THREADS.get(training);
-    return Math.min(
-        runs,
-        options
-            .processes()
-            .orElseGet(
-                () ->
-                    Processes.fitting(
-                        cores,
-                        runs,
-                        Machine.availableMemory(),
-                        Math.max(1L << 30, Machine.peakMemory().orElse(0)))));
+    int fitting =
+        Processes.fitting(
+            cores, runs, Machine.availableMemory(), Machine.peakMemory().orElse(1L << 30));
+    double here = runs * paceHere;
+    return WARM_UP + here / fitting < here ? fitting : 1;
   }
 
   private final class Collected<K> implements Batch.Listener {
