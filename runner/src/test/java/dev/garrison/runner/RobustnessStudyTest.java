@@ -8,16 +8,80 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The robustness study, with a stub that records the commands of its red teams. */
+/** The studies of all rules, with a stub that records the commands of their red teams. */
 class RobustnessStudyTest {
   @TempDir private Path bin;
 
   private void stub(String program, String body) throws IOException {
     Path file = Files.writeString(bin.resolve(program), "#!/bin/sh\n" + body + "\n");
     assertTrue(file.toFile().setExecutable(true));
+  }
+
+  @BeforeEach
+  void install() throws IOException {
+    stub("plot", "echo \"$*\" >plotted");
+    stub(
+        "sweep",
+        """
+        grep -v broken "$2" | while IFS='\t' read -r name command; do
+          ./$command && echo "$name\tresult:"
+        done
+        ! grep -q broken "$2"
+        """);
+    Path studies = Files.createDirectory(bin.resolve("studies"));
+    for (String file : List.of("robustness", "defences", "study.sh", "redteams.sh")) {
+      Files.copy(Path.of("../bin/studies", file), studies.resolve(file));
+    }
+  }
+
+  @Test
+  void ranksDefencesByTheirWorstAccuracyOnHeterogeneousData() throws Exception {
+    stub(
+        "redteam",
+        """
+        echo "$*" >>calls
+        for dir; do :; done
+        mkdir -p "$dir"
+        case $dir in
+          */dirichlet/nnm*) worst=0.7,,0.6,0.8,,0 ;;
+          */dirichlet/*) worst=0,,0,0,,2 ;;
+          *) worst=0.4,,0,0.8,,1 ;;
+        esac
+        printf '%s\\n' head none,2,0.3 min-max,2,0.9 reverse,2,$worst >"$dir/redteam-attacks.csv"
+        printf '%s\\n' head backdoor,1,0.5,0.01, backdoor,2,0.7,0.03, backdoor,3,,, 'rop,1,,,a remark' \\
+          >"$dir/redteam-details.csv"
+        """);
+    String only = "decode,scc,tau:auto,broken,nnm median";
+    Outcome outcome =
+        Outcome.of(
+            new ProcessBuilder("bash", "studies/defences", "1", "--only", only, "--results", "r")
+                .directory(bin.toFile()));
+    assertEquals(1, outcome.status(), outcome.err());
+    assertEquals(
+        List.of(
+            "| `nnm median` | 30 | 40 (0–80) `reverse` | 60 | 30 | 70 (60–80) `reverse` | 60 |",
+            "| `scc,tau:auto` | 30 | 40 (0–80) `reverse` | 60 | 30 | diverges: `reverse` | 60 |",
+            "| `decode` | 30 | 40 (0–80) `reverse` | 60 | – | – | – |"),
+        outcome.out().lines().filter(line -> line.startsWith("| `")).toList());
+    assertTrue(outcome.out().contains("at most 2%"), outcome.out());
+    assertTrue(outcome.out().contains("dirichlet/broken failed"), outcome.out());
+    String plotted = Files.readString(bin.resolve("plotted"));
+    assertTrue(plotted.startsWith("redteams r/iid/nnm+median r/dirichlet/nnm+median "), plotted);
+    assertCallsTrain(5);
+  }
+
+  private void assertCallsTrain(int count) throws IOException {
+    List<String> calls = Files.readAllLines(bin.resolve("calls"));
+    assertEquals(count, calls.size());
+    for (String call : calls) {
+      Outcome trained =
+          Runs.run(RunFiles.words(call.replaceFirst("--seeds .*", "--checkpoint-dir -")));
+      assertEquals(0, trained.status(), trained.err());
+    }
   }
 
   @Test
@@ -30,32 +94,13 @@ class RobustnessStudyTest {
         mkdir -p "$dir"
         printf 'head\\nnone,1,0.9\\nzero,1,0.8\\n' >"$dir/redteam-attacks.csv"
         """);
-    stub("plot", "echo figure");
-    stub(
-        "sweep",
-        """
-        grep -v ^broken "$2" | while IFS='\t' read -r name command; do
-          ./$command && echo "$name\tresult:"
-        done
-        ! grep -q ^broken "$2"
-        """);
-    Files.copy(
-        Path.of("../bin/studies/robustness"),
-        Files.createDirectory(bin.resolve("studies")).resolve("robustness"));
-    Files.copy(Path.of("../bin/studies/study.sh"), bin.resolve("studies/study.sh"));
     Outcome outcome =
         Outcome.of(
             new ProcessBuilder("bash", "studies/robustness", "1", "--only", "decode,in-parts")
                 .directory(bin.toFile()));
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.out().contains("skipped with worker momentum"), outcome.out());
-    List<String> calls = Files.readAllLines(bin.resolve("calls"));
-    assertEquals(3, calls.size());
-    for (String call : calls) {
-      Outcome trained =
-          Runs.run(RunFiles.words(call.replaceFirst("--seeds .*", "--checkpoint-dir -")));
-      assertEquals(0, trained.status(), trained.err());
-    }
+    assertCallsTrain(3);
     Outcome partial =
         Outcome.of(
             new ProcessBuilder("bash", "studies/robustness", "--only", "broken,median")

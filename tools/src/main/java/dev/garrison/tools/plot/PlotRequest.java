@@ -81,8 +81,9 @@ sealed interface PlotRequest {
    * Draw red teams' reports, each on a different defence.
    *
    * @param reports the folders
+   * @param byParent whether the folders' parents stand for settings, which are drawn side by side
    */
-  record RedTeams(Runs reports) implements PlotRequest {
+  record RedTeams(Runs reports, boolean byParent) implements PlotRequest {
     @Override
     public Optional<Path> out() {
       return reports.out();
@@ -102,9 +103,14 @@ sealed interface PlotRequest {
       return new Help();
     }
     ImmutableList<String> operands = arguments.operands();
-    return switch (operands.isEmpty() ? "" : operands.get(0)) {
+    String form = operands.isEmpty() ? "" : operands.get(0);
+    boolean byParent = arguments.has("by-parent");
+    if (byParent && !form.equals("redteams")) {
+      throw UserException.option("by-parent", "for redteams only; leave it out");
+    }
+    return switch (form) {
       case "runs" -> RunsArguments.read(arguments);
-      case "redteams" -> new RedTeams(RunsArguments.read(arguments));
+      case "redteams" -> new RedTeams(RunsArguments.read(arguments), byParent);
       default -> GridArguments.read(arguments);
     };
   }

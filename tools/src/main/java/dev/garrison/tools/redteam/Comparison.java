@@ -1,6 +1,9 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Table;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.HeatMap;
@@ -12,8 +15,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Draws several red teams' reports as one heat map, with a row per attack and a column per defence.
@@ -21,6 +26,8 @@ import java.util.Set;
  * are on the left.
  */
 public final class Comparison {
+  private static final String TITLE = "Mean final test accuracy (%)";
+
   /** A defence and the results of the attacks on it. */
   private record Column(String name, ImmutableList<Row> rows) {
     Optional<Row> row(String attack) {
@@ -43,6 +50,58 @@ public final class Comparison {
    * @throws UserException if a folder has no red team's report
    */
   public static Figure draw(List<Path> folders, List<String> names, String note) {
+    List<Column> columns = new ArrayList<>(read(folders, names));
+    columns.sort(Comparator.comparingDouble(Column::mean).reversed());
+    return AccuracyMap.figure(
+        TITLE,
+        note,
+        columns.stream().map(Column::name).toList(),
+        attacks(columns).stream().map(attack -> row(columns, attack)).toList());
+  }
+
+  /**
+   * As {@link #draw}, for defences in several settings, each with a parent folder. There is a row per
+   * name, in the given order, and a column per parent and attack.
+   *
+   * @throws UserException also if two reports have the same name and the same parent's name
+   */
+  public static Figure drawByParent(List<Path> folders, List<String> names, String note) {
+    HeatMap map = byParent(folders, names);
+    return AccuracyMap.figure(TITLE, note, map.columns(), map.rows());
+  }
+
+  static HeatMap byParent(List<Path> folders, List<String> names) {
+    List<Column> reports = read(folders, names);
+    Table<String, String, Column> table = HashBasedTable.create();
+    List<String> parents = folders.stream().map(Comparison::parentName).toList();
+    for (int i = 0; i < folders.size(); i++) {
+      if (table.put(names.get(i), parents.get(i), reports.get(i)) != null) {
+        throw UserException.option(
+            "by-parent",
+            "two reports are called %s/%s; tell them apart with --labels"
+                .formatted(parents.get(i), names.get(i)));
+      }
+    }
+    List<List<String>> heads =
+        Lists.cartesianProduct(parents.stream().distinct().toList(), attacks(reports));
+    ImmutableList.Builder<HeatMap.Row> rows = ImmutableList.builder();
+    for (String name : new LinkedHashSet<>(names)) {
+      ImmutableList.Builder<HeatMap.Cell> cells = ImmutableList.builder();
+      for (List<String> head : heads) {
+        Optional<Column> report = Optional.ofNullable(table.get(name, head.get(0)));
+        cells.add(AccuracyMap.cell(report.flatMap(found -> found.row(head.get(1)))));
+      }
+      rows.add(new HeatMap.Row(name, cells.build()));
+    }
+    return new HeatMap(
+        ImmutableList.copyOf(Lists.transform(heads, head -> String.join(": ", head))), rows.build());
+  }
+
+  private static String parentName(Path folder) {
+    return Objects.toString(folder.toAbsolutePath().resolve("..").normalize().getFileName(), "");
+  }
+
+  private static List<Column> read(List<Path> folders, List<String> names) {
     EarlierResults.warnOfMixed(
         folders.stream()
             .filter(
@@ -51,22 +110,18 @@ public final class Comparison {
                         || Files.exists(folder.resolve(Setting.FILE)))
             .toList(),
         folder -> Optional.of(Setting.read(folder).map(Setting::build).orElse("not recorded")));
-    List<Column> columns = new ArrayList<>();
-    Set<String> attacks = new LinkedHashSet<>();
-    for (int i = 0; i < folders.size(); i++) {
-      ImmutableList<Row> rows = rows(folders.get(i));
-      rows.forEach(row -> attacks.add(row.attack()));
-      columns.add(new Column(names.get(i), rows));
-    }
-    columns.sort(Comparator.comparingDouble(Column::mean).reversed());
-    return AccuracyMap.figure(
-        "Mean final test accuracy (%)",
-        note,
-        columns.stream().map(Column::name).toList(),
-        attacks.stream()
-            .sorted(Row.cleanFirst(attack -> mean(columns, attack)))
-            .map(attack -> row(columns, attack))
-            .toList());
+    return IntStream.range(0, folders.size())
+        .mapToObj(i -> new Column(names.get(i), rows(folders.get(i))))
+        .toList();
+  }
+
+  private static List<String> attacks(List<Column> columns) {
+    return columns.stream()
+        .flatMap(column -> column.rows().stream())
+        .map(Row::attack)
+        .distinct()
+        .sorted(Row.cleanFirst(attack -> mean(columns, attack)))
+        .toList();
   }
 
   private static ImmutableList<Row> rows(Path folder) {

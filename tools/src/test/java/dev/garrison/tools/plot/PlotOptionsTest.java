@@ -34,6 +34,7 @@ class PlotOptionsTest {
             --log
             --size 800x600
             --labels a | only runs .
+            --by-parent | only redteams .
             --out here
             """);
   }

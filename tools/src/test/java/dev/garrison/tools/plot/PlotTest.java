@@ -343,6 +343,7 @@ class PlotTest {
         "runs /nowhere/at/all | DIR: /nowhere/at/all is not a folder",
         "runs FOLDER | DIR: FOLDER is not a run's folder: neither eval nor metrics.csv is in it",
         "runs FOLDER --labels a,b | --labels: expected 1, one per folder, got 2",
+        "runs FOLDER --by-parent | --by-parent: for redteams only",
         "runs FOLDER -b 1 | --byzantine: not with runs; name the folders",
         "runs FOLDER --lr 1 | --lr: not with runs; name the folders",
       })
@@ -403,5 +404,7 @@ class PlotTest {
     assertEquals(-1, Files.mismatch(folder.resolve("folders.png"), folder.resolve("same.png")));
     assertNotEquals(
         -1, Files.mismatch(folder.resolve("folders.png"), folder.resolve("others.png")));
+    assertEquals(0, plot(words + "parents.svg --by-parent").status());
+    assertTrue(svg("parents.svg").contains(">" + folder.getFileName() + ": none<"));
   }
 }
