@@ -11,6 +11,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.Caution;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -37,6 +38,11 @@ import java.util.stream.IntStream;
     summary = "centered clipping, bucket after bucket",
     paper = "Özfatura et al. 2023, Byzantines Can Also Learn from History, IEEE TIFS")
 @Requires(perF = 2, plus = 1)
+@Caution(
+    unlessChanged = "tau",
+    value =
+        "The default tau of 1 is too large for small models, where the attack reverse can drive"
+            + " accuracy down to chance. Give tau:auto, or a smaller radius.")
 public final class Scc implements Aggregator, Stateful {
   private final FiniteRows rows;
   private final Seed seed;

@@ -75,4 +75,19 @@ class AttackLimitsTest {
     String said = train("--aggregator " + rule).err();
     assertEquals(warned, said.contains("warn: centered-clipping: The default tau"), said);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --aggregator scc | true
+      --aggregator scc,tau:auto | false
+      --trainer peer-to-peer,graph:complete,algorithm:(robust,rule:scc) | true
+      --trainer peer-to-peer,graph:complete,algorithm:scc | false
+      """)
+  void theRuleSccIsWarnedOfButNotItsNamesakeAmongPeers(String options, boolean warned) {
+    String said = train(options).err();
+    assertEquals(warned, said.contains("warn: scc: The default tau"), said);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.aggregators.Aggregator;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -18,14 +19,18 @@ final class Cautions {
       return List.of();
     }
     return Stream.of(config.aggregator(), config.trainer())
-        .flatMap(spec -> within(registry, spec))
+        .flatMap(spec -> named(registry, spec, true))
         .distinct()
         .toList();
   }
 
-  /** An argument does not say which kind of plugin it names, so all of that name are searched. */
-  private static Stream<String> within(PluginRegistry registry, PluginSpec spec) {
+  /**
+   * An argument does not say which kind of plugin it names, so all of that name are searched. But
+   * the peers' {@code algorithm} is never a rule, although both kinds have an {@code scc}.
+   */
+  private static Stream<String> named(PluginRegistry registry, PluginSpec spec, boolean mayBeRule) {
     return registry.kinds().stream()
+        .filter(kind -> mayBeRule || !kind.equals(Aggregator.KIND))
         .filter(kind -> registry.knows(kind, spec.name()))
         .flatMap(
             kind ->
@@ -41,8 +46,14 @@ final class Cautions {
             .map(caution -> plugin.name() + ": " + caution.value()),
         plugin.arguments().stream()
             .filter(argument -> argument.type().equals("plugin"))
-            .flatMap(argument -> Stream.ofNullable(spec.args().get(argument.name())))
-            .flatMap(inner -> within(registry, PluginSpec.parse(inner))));
+            .map(argument -> argument.name())
+            .filter(spec.args()::containsKey)
+            .flatMap(
+                name ->
+                    named(
+                        registry,
+                        PluginSpec.parse(spec.args().get(name)),
+                        !name.equals("algorithm"))));
   }
 
   private static boolean isChanged(PluginDescription plugin, PluginSpec spec, String name) {
