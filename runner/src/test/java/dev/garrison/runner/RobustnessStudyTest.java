@@ -55,7 +55,7 @@ class RobustnessStudyTest {
         printf '%s\\n' head backdoor,1,0.5,0.01, backdoor,2,0.7,0.03, backdoor,3,,, 'rop,1,,,a remark' \\
           >"$dir/redteam-details.csv"
         """);
-    String only = "decode,scc,tau:auto,broken,nnm median";
+    String only = "decode,scc,tau:auto,broken,nnm+median";
     Outcome outcome =
         Outcome.of(
             new ProcessBuilder("bash", "studies/defences", "1", "--only", only, "--results", "r")

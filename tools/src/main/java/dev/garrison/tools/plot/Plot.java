@@ -52,7 +52,11 @@ public final class Plot {
             write(
                 reports.out().orElse(Path.of("runs", "redteams")),
                 reports.view(),
-                () -> redTeams.byParent() ? Comparison.drawByParent(reports.folders(), names(reports), reports.title()) : Comparison.draw(reports.folders(), names(reports), reports.title()));
+                () ->
+                    redTeams.byParent()
+                        ? Comparison.drawByParent(
+                            reports.folders(), names(reports), reports.title())
+                        : Comparison.draw(reports.folders(), names(reports), reports.title()));
           }
           return 0;
         });

@@ -69,7 +69,10 @@ final class PlotOptions {
         "LIST",
         "runs, redteams: legend labels, comma-separated; default: for runs the settings"
             + " that differ, for red teams their folders' names");
-    all.flag("by-parent", "redteams: for folders like SETTING/DEFENCE, a row per defence and a column per setting" + " and attack");
+    all.flag(
+        "by-parent",
+        "redteams: for folders like SETTING/DEFENCE, a row per defence and a column per setting"
+            + " and attack");
     all.one(
         "out",
         "FILE",

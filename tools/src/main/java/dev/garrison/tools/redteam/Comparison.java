@@ -60,8 +60,8 @@ public final class Comparison {
   }
 
   /**
-   * As {@link #draw}, for defences in several settings, each with a parent folder. There is a row per
-   * name, in the given order, and a column per parent and attack.
+   * As {@link #draw}, for defences in several settings, each with a parent folder. There is a row
+   * per name, in the given order, and a column per parent and attack.
    *
    * @throws UserException also if two reports have the same name and the same parent's name
    */
@@ -94,7 +94,8 @@ public final class Comparison {
       rows.add(new HeatMap.Row(name, cells.build()));
     }
     return new HeatMap(
-        ImmutableList.copyOf(Lists.transform(heads, head -> String.join(": ", head))), rows.build());
+        ImmutableList.copyOf(Lists.transform(heads, head -> String.join(": ", head))),
+        rows.build());
   }
 
   private static String parentName(Path folder) {

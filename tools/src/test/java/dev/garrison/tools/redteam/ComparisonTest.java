@@ -31,12 +31,16 @@ class ComparisonTest {
   void settingsStandSideBySideAndDefencesKeepTheirOrder() throws IOException {
     HeatMap map =
         Comparison.byParent(
-            List.of(report("b/x", 0.5, 0.4), report("a/y", 0.9, 0.8), report("a/x", 0.3, 0.2).resolve(".")),
+            List.of(
+                report("b/x", 0.5, 0.4),
+                report("a/y", 0.9, 0.8),
+                report("a/x", 0.3, 0.2).resolve(".")),
             List.of("median", "krum", "median"));
     assertEquals(List.of("b: none", "b: little", "a: none", "a: little"), map.columns());
     assertEquals(
         List.of("median[50, 40, 30, 20]", "krum[–, –, 90, 80]"),
-        Lists.transform(map.rows(), row -> row.name() + Lists.transform(row.cells(), HeatMap.Cell::text)));
+        Lists.transform(
+            map.rows(), row -> row.name() + Lists.transform(row.cells(), HeatMap.Cell::text)));
   }
 
   @Test
@@ -44,6 +48,8 @@ class ComparisonTest {
     List<Path> folders = List.of(report("old/iid/krum", 1, 1), report("new/iid/krum", 0, 0));
     assertEquals(
         "--by-parent: two reports are called iid/krum; tell them apart with --labels",
-        assertThrows(UserException.class, () -> Comparison.byParent(folders, List.of("krum", "krum"))).getMessage());
+        assertThrows(
+                UserException.class, () -> Comparison.byParent(folders, List.of("krum", "krum")))
+            .getMessage());
   }
 }
