@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.Stateful;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -71,7 +72,7 @@ public final class Pipeline implements Aggregator {
   }
 
   /** The parts of a rule or pipeline that have state, in order. */
-  public static ImmutableList<Stateful> statefulParts(Aggregator defence) {
+  public static List<Stateful> statefulParts(Aggregator defence) {
     Iterable<?> parts =
         defence instanceof Pipeline all
             ? Iterables.concat(all.before, statefulParts(all.rule))
