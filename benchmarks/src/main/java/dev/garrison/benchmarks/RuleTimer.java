@@ -110,7 +110,7 @@ final class RuleTimer {
     for (PluginDescription rule : registry.list(Aggregator.KIND)) {
       if (isWanted(rule)) {
         try {
-          Aggregator aggregator = context.rule(PluginSpec.of(rule.name()));
+          Aggregator aggregator = context.rule(spec(rule, f));
           each.accept(rule.name(), () -> aggregator.aggregate(Proposals.of(rows), out));
         } catch (UserException e) {
           // The message may be that of a rule inside this one
@@ -138,6 +138,12 @@ final class RuleTimer {
         refused.accept(e.getMessage());
       }
     }
+  }
+
+  /** The robust learning rate has no default threshold; its value does not affect the time. */
+  private static PluginSpec spec(PluginDescription rule, int f) {
+    boolean needsThreshold = rule.name().equals("robust-learning-rate");
+    return PluginSpec.parse(rule.name() + (needsThreshold ? ",theta:" + (f + 1) : ""));
   }
 
   private List<String> pipelines() {
