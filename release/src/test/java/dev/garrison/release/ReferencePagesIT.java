@@ -41,7 +41,8 @@ class ReferencePagesIT {
   /** Options of other people's programs that pages mention. */
   private static final String FOREIGN =
       "--(oversubscribe|bind-to|enable-recovery|time|signal|requeue|open-mode|no-kill|cpus-per-task|gres"
-          + "|ntasks|array|wrap|archives|conf|class|master|deploy-mode|add-modules|create|file|set|entrypoint|logdir)";
+          + "|ntasks|array|wrap|archives|conf|class|master|deploy-mode|add-modules|create|file|set|entrypoint|logdir"
+          + "|no-deps|reuse-values)";
 
   /** Scripts of an earlier release, whose successors the page on upgrading names. */
   private static final String REMOVED = "bin/(faults|majority-vote|signsgd-study)";
@@ -56,7 +57,8 @@ class ReferencePagesIT {
 
   @Test
   void pagesNameOnlyOptionsPluginsProgramsAndFilesThatAreThere() throws IOException {
-    List<String> known = Desk.all(OPTION, Desk.read("docs/options.md"));
+    List<String> known =
+        Desk.all(OPTION, Desk.read("docs/options.md") + Desk.read("benchmarks/peers/compare"));
     List<String> wrong = new ArrayList<>();
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       for (String name : Desk.pages()) {
