@@ -84,6 +84,10 @@ sealed interface PlotRequest {
    * @param byParent whether the folders' parents stand for settings, which are drawn side by side
    */
   record RedTeams(Runs reports, boolean byParent) implements PlotRequest {
+    public RedTeams(Runs reports) {
+      this(reports, false);
+    }
+
     @Override
     public Optional<Path> out() {
       return reports.out();
