@@ -91,7 +91,8 @@ public abstract class EngineSuite {
             "1",
             "GARRISON_JAVA_OPTS",
             OwnJvm.BRIEF
-                + " -Djava.io.tmpdir="
+                // On a busy machine, the process that makes a class archive would outlast the test
+                + " -Xshare:auto -Djava.io.tmpdir="
                 + folder
                 + " -Dorg.bytedeco.javacpp.cachedir="
                 + System.getProperty("user.home")
