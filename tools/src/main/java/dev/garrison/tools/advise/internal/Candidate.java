@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  * @param chain the specs of its pre-aggregators, then that of its rule
  */
 record Candidate(List<String> chain) {
-  /** Rules of different families, with the usual pre-aggregators for heterogeneous data. */
+  /** Defences of different families that do well in the study {@code defences}. */
   static List<Candidate> shortList(int f) {
     return Stream.of(
-            "nnm trimmed-mean",
-            "nnm geometric-median",
-            "centered-clipping,tau:auto",
             "caf",
+            "nnm trimmed-mean",
+            "trimmed-mean",
+            "aksel",
             "multi-krum",
             "median",
             "signguard",

@@ -26,6 +26,7 @@ final class Race {
 
   private static final ImmutableList<String> FURTHER =
       ImmutableList.of(
+          "reverse",
           "min-sum",
           "little",
           "adaptive",
@@ -33,7 +34,9 @@ final class Race {
           "mimic",
           "sign-flip",
           "label-flip",
+          "bulyan-attack",
           "constant",
+          "random",
           "silent");
 
   /** How far behind the leader a defence may be on one seed. It shrinks like a standard error. */

@@ -31,7 +31,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence +worst +sd +under +clean +backdoor +baseline +ms +attacks +seeds",
-            "median .* 13 +1",
+            "median .* 16 +1",
             "average .*",
             ">>>>",
             "Clean runs chose the learning rate .*",
