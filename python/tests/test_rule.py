@@ -69,7 +69,7 @@ def test_every_bundled_rule_runs_on_the_wheels_jars_or_is_refused():
     refused = set()
     for name in str(unknown.value).split("available: ")[1].split(", "):
         try:
-            rule = Rule(name, 11, 1)
+            rule = Rule(f"{name},theta:2" if name == "robust-learning-rate" else name, 11, 1)
         except GarrisonError:
             refused.add(name)
             continue
