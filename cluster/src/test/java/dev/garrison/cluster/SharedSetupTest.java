@@ -50,6 +50,7 @@ class SharedSetupTest {
       """;
 
   @TempDir private Path folder;
+  private int generation;
 
   /** A class folder with one partition. */
   private Path plugin(int examples) throws IOException {
@@ -70,8 +71,9 @@ class SharedSetupTest {
         List.of(tests, plugin));
   }
 
-  private static ToServer open(int port, Map<String, String> plugins) throws InterruptedException {
-    Open.Builder open = TestRuns.toy().putAllPlugins(plugins);
+  private ToServer open(int port, Map<String, String> plugins) throws InterruptedException {
+    // The node may not have noticed yet that the previous connection has ended
+    Open.Builder open = TestRuns.toy().setGeneration(++generation).putAllPlugins(plugins);
     try (RawClient client = new RawClient(port)) {
       client.open(open);
       return client.message();
