@@ -56,6 +56,7 @@ class RulesTest {
             registry.list(Aggregator.KIND).stream().map(PluginDescription::name),
             registry.list(PreAggregator.KIND).stream().map(step -> step.name() + " median"))
         .filter(spec -> !spec.equals("decode"))
+        .map(spec -> spec.equals("robust-learning-rate") ? spec + ",theta:2" : spec)
         .forEach(
             spec -> {
               float value = others.getOrDefault(spec, 0.25f);
