@@ -412,6 +412,7 @@
             <excludedGroups>process | ${garrison.test.excluded}</excludedGroups>
             <environmentVariables>
               <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
+              <GARRISON_JAVA_OPTS>-Xshare:auto</GARRISON_JAVA_OPTS>
             </environmentVariables>
             <systemPropertyVariables>
               <garrison.root>${project.basedir}/..</garrison.root>
@@ -486,7 +487,8 @@
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
-            <GARRISON_JAVA_OPTS>${garrison.test.jit}</GARRISON_JAVA_OPTS>
+            <!-- No class archive: the process that makes one would outlast its test -->
+            <GARRISON_JAVA_OPTS>-Xshare:auto ${garrison.test.jit}</GARRISON_JAVA_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
             <garrison.root>${project.basedir}/..</garrison.root>

@@ -69,7 +69,7 @@ class MotoIT {
     variables.put("AWS_CONFIG_FILE", "none");
     variables.put("AWS_SHARED_CREDENTIALS_FILE", "none");
     variables.put("JAVA_HOME", System.getProperty("java.home"));
-    variables.put("GARRISON_JAVA_OPTS", OwnJvm.BRIEF);
+    variables.put("GARRISON_JAVA_OPTS", OwnJvm.BRIEF + " -Xshare:auto");
     return builder;
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.RunningProgram;
+import dev.garrison.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 class ReadmeClusterIT {
-  private static final Pattern NUMBERS = Pattern.compile("step=20 top1-X-acc=\\S+ loss=\\S+");
+  private static final int STEPS = Tier.choose(3, 20);
+  private static final Pattern NUMBERS =
+      Pattern.compile("step=" + STEPS + " top1-X-acc=\\S+ loss=\\S+");
 
   @TempDir private Path folder;
   private final List<RunningProgram> started = new ArrayList<>();
@@ -58,7 +61,7 @@ class ReadmeClusterIT {
   }
 
   private RunningProgram run(String command) throws IOException {
-    String quicker = command.replace("--max-step 300", "--max-step 20");
+    String quicker = command.replace("--max-step 300", "--max-step " + STEPS);
     // The shell becomes the program, and signals are the program's
     RunningProgram run =
         DeployContract.start(List.of("bash", "-c", "PATH=$PWD/bin:$PATH; exec " + quicker), folder);

@@ -201,6 +201,7 @@ class ClusterRunTest {
         "--aggregator majority-vote --optimizer signum --codec sign"
       })
   @QuickCases(1)
+  @Tag("long")
   void goesOnWithoutANodeThatWasKilledAndTakesItBack(String defence) throws Exception {
     List<Integer> ports = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -271,6 +272,7 @@ class ClusterRunTest {
   }
 
   @Test
+  @Tag("long")
   void evaluatesOnTheEvaluationNodeUntilThatIsGone() throws Exception {
     int worker = start(0, Optional.empty()).port();
     NodeProcess evaluator = start(0, Optional.empty());

@@ -195,6 +195,7 @@ class PeersTest {
   @ParameterizedTest
   @CsvSource({"round", "schedule"})
   @QuickCases(2)
+  @Tag("long")
   void aNodeLetsGoOfANeighbourThatIsGone(String exchange) throws IOException {
     train(
         "graph:ring,algorithm:admm-isvr,exchange:" + exchange,

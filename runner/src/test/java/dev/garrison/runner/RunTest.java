@@ -302,6 +302,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("long")
   void aSearchInTheSpanIsConfirmedByOneRunOfTheRealDefence() throws IOException {
     // A twin with another seed would make other buckets, and predict another harm
     Path dir = folder.resolve("span");

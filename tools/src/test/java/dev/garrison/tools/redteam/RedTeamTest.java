@@ -100,6 +100,7 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
+  @Tag("long")
   void severalProcessesFindWhatOneFinds() throws IOException {
     String team = "--aggregator median --attacks none,optimal-little,label-flip,random --seeds 2 ";
     assertEquals(0, run(team + "--processes 1"), said());

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -230,6 +231,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("long")
   void aRunThatIsBeingMadeIsNotMadeAgainMeanwhile() throws IOException {
     StopSignal stop = new StopSignal();
     stop.ask();

@@ -146,6 +146,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void servesItsPageAndSavesAtASignal() throws Exception {
     String grid =
         plugin(
@@ -164,6 +165,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("long")
   void tunesOnValidationExamplesAndRunsWithOtherSeeds() throws IOException {
     sweep(
         0,
