@@ -95,7 +95,7 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort, boolean i
         percent(one.accuracy(Heat.NONE)),
         percent(one.success()),
         percent(one.baseline()),
-        number("%.2f", one.defenceMillis()),
+        number("%.3f", one.defenceMillis()),
         Integer.toString(Sets.difference(one.scores().keySet(), Set.of(Heat.NONE)).size()),
         Integer.toString(one.scores().get(one.worstAttack()).size()));
   }
