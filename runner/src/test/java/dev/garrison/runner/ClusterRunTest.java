@@ -200,7 +200,6 @@ class ClusterRunTest {
         "--aggregator median --worker-momentum 0.9",
         "--aggregator majority-vote --optimizer signum --codec sign"
       })
-  @QuickCases(1)
   @Tag("long")
   void goesOnWithoutANodeThatWasKilledAndTakesItBack(String defence) throws Exception {
     List<Integer> ports = new ArrayList<>();

@@ -194,7 +194,6 @@ class PeersTest {
   /** Node 3 of the ring is never started. Its edges used to draw all models to zero. */
   @ParameterizedTest
   @CsvSource({"round", "schedule"})
-  @QuickCases(2)
   @Tag("long")
   void aNodeLetsGoOfANeighbourThatIsGone(String exchange) throws IOException {
     train(
