@@ -122,7 +122,7 @@
                 <configuration>
                   <argLine>${garrison.test.jvm} -XX:MaxVectorSize=32</argLine>
                   <reportNameSuffix>vector-256</reportNameSuffix>
-                  <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,MemberMatrixTest,RowGramTest,LargestValuesTest,SparseLayersTest,*Test#givesTheSameBits*</test>
+                  <test>VectorsTest,MatrixKernelsTest,ReferenceProductsTest,PairwiseDistancesTest,ChunkedSumsTest,RowGramTest,LargestValuesTest,SparseLayersTest,*Test#givesTheSameBits*</test>
                   <systemPropertyVariables>
                     <garrison.expected-kernel>vector-(128|256)</garrison.expected-kernel>
                   </systemPropertyVariables>

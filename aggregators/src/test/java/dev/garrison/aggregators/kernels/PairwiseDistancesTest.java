@@ -181,6 +181,28 @@ class PairwiseDistancesTest {
     assertEquals(odd == 1, fresh.squared(0, 4) == reusing.squared(0, 4));
   }
 
+  /** Under one formula, a pair's bits do not depend on its place among the rows. */
+  @ParameterizedTest
+  @ValueSource(ints = {103, 40, 41, 42, 49})
+  void manyRowsGiveTheBitsOfTwo(int n) {
+    float[][] rows = rows(n, n, 4096 + 2048 + 96 + 5);
+    rows[5][4200] = Float.NaN;
+    rows[n - 1][17] = n % 2 == 0 ? Float.NEGATIVE_INFINITY : 1e30f;
+    PairwiseDistances two = new PairwiseDistances();
+    // The size of a group chooses between differences and inner products
+    for (int size : new int[] {2, n}) {
+      distances.computeForGroups(rows, size);
+      for (int i = 0; i < n; i++) {
+        for (int j = 0; j < i; j++) {
+          two.computeForGroups(new float[][] {rows[j], rows[i]}, size);
+          if (two.isFinite(0) && two.isFinite(1)) {
+            assertEquals(two.squared(0, 1), distances.squared(j, i), "groups of " + size);
+          }
+        }
+      }
+    }
+  }
+
   /** Many rows are measured by inner products, and two rows are not. */
   @ParameterizedTest
   @ValueSource(ints = {103, 31, 40, 41, 42, 49})
