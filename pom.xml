@@ -72,7 +72,7 @@
     <!-- Most tests end before the optimizing compiler would pay. Without it there are no vector
          kernels, so the modules that test those, and the profile "full", clear this -->
     <garrison.test.jit>-XX:TieredStopAtLevel=1</garrison.test.jit>
-    <garrison.test.excluded>long</garrison.test.excluded>
+    <garrison.test.excluded>long | gate</garrison.test.excluded>
     <garrison.full>false</garrison.full>
     <!-- Surefire's and failsafe's own properties, so that a command line can change them -->
     <forkCount>2</forkCount>
@@ -481,7 +481,7 @@
             <include>**/*Test.java</include>
             <include>**/*IT.java</include>
           </includes>
-          <!-- Not as groups, which .ci/run gives -->
+          <!-- Not as groups, which the profile "gate" gives -->
           <excludedGroups>!process | ${garrison.test.excluded}</excludedGroups>
           <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
           <trimStackTrace>false</trimStackTrace>
@@ -543,6 +543,14 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- What .ci/run adds to the default tier on a bare machine -->
+      <id>gate</id>
+      <properties>
+        <groups>extras | gate</groups>
+        <garrison.test.excluded>long</garrison.test.excluded>
+      </properties>
+    </profile>
     <profile>
       <!-- Every test, at its full size -->
       <id>full</id>

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class BenchmarkOptionsTest {
 
   @Test
   @NeedsFonts
+  @Tag("gate")
   void scalingHeedsTheSizesAndSaysHowLongItTakes() {
     Outcome outcome =
         Outcome.of(

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Over the server that most hosts have. */
 @Tag("extras")
+@Tag("gate")
 class DeployOverOpenSshIT extends DeployContract {
   @Override
   SshServer server(Path files) throws IOException, InterruptedException {

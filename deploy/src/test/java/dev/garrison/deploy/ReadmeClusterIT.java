@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * one process. Only the ports, the install folder and the number of steps differ.
  */
 @Tag("process")
+@Tag("gate")
 class ReadmeClusterIT {
   private static final int STEPS = Tier.choose(3, 20);
   private static final Pattern NUMBERS =

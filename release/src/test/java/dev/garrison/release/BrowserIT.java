@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
 @Tag("extras")
+@Tag("gate")
 @NeedsFonts
 class BrowserIT {
   private static final String RUN =

@@ -170,6 +170,7 @@ class PeersTest {
 
   /** One is never started, one sends garbage; the others get on with it. */
   @Test
+  @Tag("gate")
   void othersDoNotHoldUpANode() throws IOException {
     List<RunResult> results =
         train(

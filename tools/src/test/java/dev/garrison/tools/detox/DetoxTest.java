@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class DetoxTest {
   }
 
   @Test
+  @Tag("gate")
   void theRunnersCommandItPrintsGivesTheSameNumbers() throws IOException {
     Outcome outcome = run("--approach detox --max-steps 6");
     assertEquals(0, outcome.status(), outcome.err());

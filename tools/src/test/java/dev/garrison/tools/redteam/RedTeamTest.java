@@ -292,6 +292,7 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
+  @Tag("gate")
   void aBugInARunNamesTheRunAndKeepsTheOthers() throws IOException {
     String own = " --plugins " + OwnAttack.compile(folder);
     for (String processes : List.of("1", "2")) {

@@ -183,6 +183,7 @@ class StudyResumeTest {
   }
 
   @Test
+  @Tag("gate")
   void goesOnWhereItWasStopped() throws IOException {
     Path whole = folder.resolve("whole");
     complete(whole);

@@ -74,6 +74,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("gate")
   void repeatsOnlyWhatAnEditTouchesAndOutlivesAFailure() throws IOException {
     String[] words =
         words(
