@@ -67,8 +67,9 @@
     <sshd.version>2.20.1</sshd.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 
-    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same limit, and says why -->
-    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC ${garrison.test.jit}</garrison.test.jvm>
+    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same limit, and says why.
+         With a large metaspace, loading classes causes no full collections -->
+    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC -XX:MetaspaceSize=256m ${garrison.test.jit}</garrison.test.jvm>
     <!-- Most tests end before the optimizing compiler would pay. Without it there are no vector
          kernels, so the modules that test those, and the profile "full", clear this -->
     <garrison.test.jit>-XX:TieredStopAtLevel=1</garrison.test.jit>

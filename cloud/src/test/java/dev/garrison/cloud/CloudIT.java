@@ -73,6 +73,7 @@ class CloudIT {
   }
 
   @Test
+  @Tag("gate")
   void theRegionMayBeTheEnvironments() throws Exception {
     Files.writeString(
         cloud.config, Files.readString(cloud.config).replace("\"region\": \"us-west-2\",", ""));

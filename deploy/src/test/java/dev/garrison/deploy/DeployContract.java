@@ -115,6 +115,7 @@ abstract class DeployContract {
   }
 
   @Test
+  @Tag("gate")
   void everyNodeSaysWhyItCannotBeStarted() throws Exception {
     RunningProgram stranger = deploy(ssh.commandOfAStranger());
     assertEquals(1, stranger.status(), stranger::text);

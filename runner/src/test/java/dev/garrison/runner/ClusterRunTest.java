@@ -100,6 +100,7 @@ class ClusterRunTest {
   }
 
   @Test
+  @Tag("gate")
   void healthyWorkersOfAnAsynchronousServerAreNeverMissingAlsoAfterAResume() throws IOException {
     List<String> words =
         words(
@@ -174,6 +175,7 @@ class ClusterRunTest {
   }
 
   @Test
+  @Tag("gate")
   void proposalsMayTravelAsDatagrams() throws IOException {
     Path dir = folder.resolve("run");
     Outcome outcome =
@@ -333,6 +335,7 @@ class ClusterRunTest {
   }
 
   @Test
+  @Tag("gate")
   void waitsForNodesAndStillStopsInOrder() throws Exception {
     int nobody = FreePorts.take(1)[0];
     Path dir = folder.resolve("run");

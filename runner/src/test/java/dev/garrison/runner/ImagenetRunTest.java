@@ -74,6 +74,7 @@ class ImagenetRunTest {
   }
 
   @Test
+  @Tag("gate")
   void anImageThatCannotBeDecodedEndsTheRunWithOneLine() throws IOException {
     Path bad = folder.resolve("images/train/class1/i2.JPEG");
     byte[] bytes = Files.readAllBytes(bad);

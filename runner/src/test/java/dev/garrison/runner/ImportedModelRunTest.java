@@ -23,6 +23,7 @@ class ImportedModelRunTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("gate")
   void aNodeWithoutTheFileHasTheBitsOfOneProcess() throws IOException, InterruptedException {
     SoftmaxFunctions softmax = new SoftmaxFunctions(20, 2);
     SavedModels.write(folder.resolve("model"), List.of(softmax::gradient, softmax::evaluate));

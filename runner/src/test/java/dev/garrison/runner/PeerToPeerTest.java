@@ -70,6 +70,7 @@ class PeerToPeerTest {
   @ParameterizedTest
   @ValueSource(strings = {"mozi", "(mozi,trial-rate:0.1)", "learn"})
   @QuickCases({2, 3})
+  @Tag("gate")
   void aSlowNodeKeepsNoStepThatACheckpointLacks(String algorithm) throws IOException {
     assertResumesToTheBit(algorithm + ",pace:3=3", EIGHT);
   }
@@ -202,6 +203,7 @@ class PeerToPeerTest {
   }
 
   @Test
+  @Tag("gate")
   void aGraphThatIsTooThinForTheLiarsIsNamed() {
     Outcome outcome =
         run("thin", "graph:ring,algorithm:trim", EIGHT + " --nb-decl-byz-workers 1 --max-step 1");

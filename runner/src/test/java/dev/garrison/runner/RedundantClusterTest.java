@@ -52,6 +52,7 @@ class RedundantClusterTest {
             + " --local-attack bit-flip,probability:0.5"
       })
   @QuickCases(1)
+  @Tag("gate")
   void nodesHaveTheBitsOfOneProcess(String options) throws IOException {
     Map<String, float[]> here = train("here", options);
     String cluster =

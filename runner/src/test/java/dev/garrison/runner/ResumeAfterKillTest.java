@@ -228,6 +228,7 @@ class ResumeAfterKillTest {
   }
 
   @Test
+  @Tag("gate")
   void aFolderThatAnotherProcessTrainsInIsRefusedAndUntouched() throws Exception {
     Path dir = folder.resolve("busy");
     List<String> words = words(dir, "sgd", "reverse");

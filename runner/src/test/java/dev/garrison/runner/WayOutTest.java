@@ -118,6 +118,7 @@ class WayOutTest {
 
   @Test
   @Tag("process")
+  @Tag("gate")
   void theLastLineSaysWhatIsLeft() throws Exception {
     String[] words =
         words(

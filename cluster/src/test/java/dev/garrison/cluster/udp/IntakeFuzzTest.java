@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,6 +42,7 @@ class IntakeFuzzTest {
   private long fed;
 
   @Test
+  @Tag("gate")
   void mutatedDatagramsChangeNothingOfAnHonestRow() {
     intake.admit(0, key(1), ImmutableSet.of(HONEST));
     intake.admit(1, key(2), ImmutableSet.of(LIAR));

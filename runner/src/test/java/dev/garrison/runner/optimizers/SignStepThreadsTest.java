@@ -21,6 +21,7 @@ class SignStepThreadsTest {
           "signum,weight-decay:0.01");
 
   @Test
+  @Tag("gate")
   void aSignStepIsTheGraphsWithTwoThreadsToo() throws Exception {
     List<String> words = new ArrayList<>(List.of("2"));
     words.addAll(SPECS);

@@ -306,6 +306,7 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
+  @Tag("gate")
   void memoryThatRunsOutInARunNamesTheRunAndTheRemedy() throws IOException {
     String own = " --plugins " + OwnAttack.compile(folder);
     for (String processes : List.of("1", "2")) {
@@ -323,6 +324,7 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
+  @Tag("gate")
   void aProcessThatDiesNamesTheRun() throws IOException {
     String own = " --plugins " + OwnAttack.compile(folder);
     assertEquals(
@@ -347,6 +349,7 @@ class RedTeamTest {
   }
 
   @Test
+  @Tag("gate")
   void trustedWorkersNeverAttack() {
     assertEquals(2, run("--aggregator monna --attacks none,nan"));
     assertTrue(said().contains("declare one, like --trusted-workers 0"), said());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class TargetsTest {
   }
 
   @Test
+  @Tag("gate")
   void theGateDoesNotPassWithoutAnAttack() {
     assertTrue(
         run(2, "--attacks zero --max-attack-success 1")

@@ -162,6 +162,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("gate")
   void oneByzantineStopsDistributedSgdAndNotSignsgd() throws IOException {
     assertEquals(0, run(SMALL + " -o distsgd -b 1").status());
     double[][] stuck = rows(only().resolve("loss.csv"));

@@ -279,6 +279,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
+  @Tag("gate")
   void tuningAcceptsEvaluationsByEpochsAlone() throws IOException {
     String grid =
         "'max-step': 2, aggregator: median, 'evaluation-epoch': 1, 'evaluation-period': -1,"

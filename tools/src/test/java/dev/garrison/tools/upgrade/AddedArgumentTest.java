@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class AddedArgumentTest {
   }
 
   @Test
+  @Tag("gate")
   void anOlderRunKeepsItsBitsAndANewOneTakesTheDefaults() throws IOException {
     String listed = "--pre-aggregators same same --max-step ";
     compile("", "2");
