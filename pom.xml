@@ -465,6 +465,35 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <!-- An unchanged jar keeps its time. bin/build would take a program's for stale, and start Maven during a test -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>renew-programs</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>garrison-runner-${project.version}.jar</include>
+                    <include>garrison-tools-${project.version}.jar</include>
+                    <include>garrison-cloud-${project.version}.jar</include>
+                    <include>garrison-benchmarks-${project.version}.jar</include>
+                    <include>garrison-deploy-${project.version}.jar</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- Tests that start JVMs, of the distribution too: after the jars are there -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
