@@ -1,8 +1,10 @@
 # shellcheck shell=bash
 # What the checks share. They source this in the root of a clone.
 
-# The latest release: public types are held to it, and files added since are linted
-released=977222c0
+# The latest release: the Java and Python interfaces and the site protocol are held to it
+released=92ac3638
+# Files added since this commit are linted. A new release does not move it.
+linted_since=977222c0
 # Tools and engines that are fetched or built once
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/garrison-ci
 mkdir -p "$cache"
@@ -14,7 +16,9 @@ fail() {
   exit 2
 }
 
-git cat-file -e "$released" || fail "commit $released is not in this clone; run git fetch --unshallow"
+for commit in "$released" "$linted_since"; do
+  git cat-file -e "$commit" || fail "commit $commit is not in this clone; run git fetch --unshallow"
+done
 
 need_build() {
   [ -f release/target/classpath.txt ] || fail "the project is not built; run mvn -B package -DskipTests"
