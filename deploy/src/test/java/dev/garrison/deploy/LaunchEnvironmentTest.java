@@ -152,13 +152,14 @@ class LaunchEnvironmentTest {
   }
 
   @Test
-  void largePagesUnlessTheUserTunesGlibc() throws Exception {
+  void eachTunableOfGlibcIsSetUnlessTheUserSetsIt() throws Exception {
     tree.script("tools/bin/java", "echo \"java $GLIBC_TUNABLES\"; cat");
     assertEquals(
         "java glibc.malloc.hugetlb=1:glibc.malloc.mmap_threshold=4000000:glibc.malloc.trim_threshold=64000000",
         called(Map.of()));
     assertEquals(
-        "java glibc.malloc.hugetlb=0", called(Map.of("GLIBC_TUNABLES", "glibc.malloc.hugetlb=0")));
+        "java glibc.pthread.rseq=0:glibc.malloc.hugetlb=0:glibc.malloc.mmap_threshold=4000000:glibc.malloc.trim_threshold=64000000",
+        called(Map.of("GLIBC_TUNABLES", "glibc.pthread.rseq=0:glibc.malloc.hugetlb=0")));
   }
 
   @Test
