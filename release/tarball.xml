@@ -24,7 +24,7 @@
         <include>*.md</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>
-        <include>cluster/src/main/**/wire.proto</include>
+        <include>cluster/src/main/**/*.proto</include>
         <include>release/api.txt</include>
         <include>Dockerfile</include>
       </includes>
