@@ -30,8 +30,13 @@ final class SparseSender implements Stateful {
       unsent = Arrays.copyOf(unsent, vector.length);
       handedOver = false;
     }
-    Vectors.axpy(1, vector, unsent);
-    codec.select(seed, unsent, sent);
+    Vectors.axpy(1, unsent, vector);
+    codec.select(seed, vector, sent);
+    // So would a sum that overflows
+    if (!Vectors.allFinite(vector)) {
+      return;
+    }
+    System.arraycopy(vector, 0, unsent, 0, vector.length);
     codec.scatter(seed, sent, vector);
     Vectors.axpy(-1, vector, unsent);
   }
@@ -44,7 +49,8 @@ final class SparseSender implements Stateful {
 
   @Override
   public void restore(Map<String, float[]> state) {
-    unsent = state.getOrDefault(UNSENT, new float[0]);
+    float[] saved = state.getOrDefault(UNSENT, new float[0]);
+    unsent = Vectors.allFinite(saved) ? saved : new float[saved.length];
     handedOver = true;
   }
 }

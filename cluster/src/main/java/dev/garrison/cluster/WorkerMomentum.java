@@ -1,5 +1,7 @@
 package dev.garrison.cluster;
 
+import dev.garrison.aggregators.kernels.Vectors;
+
 /**
  * A worker's momentum v ← βv + (1 − β)g with v₀ = 0; v is what it proposes.
  *
@@ -20,8 +22,15 @@ final class WorkerMomentum {
     this.velocity = new float[dimension];
   }
 
-  /** Updates the momentum with a gradient, and replaces the gradient with the momentum. */
+  /**
+   * Updates the momentum with a gradient, and replaces the gradient with the momentum. A gradient
+   * that is not finite would spoil all later steps, so it is proposed as it is, and the momentum
+   * stays.
+   */
   void apply(float[] gradient) {
+    if (!Vectors.allFinite(gradient)) {
+      return;
+    }
     // A checkpoint may still be reading the old array.
     float[] next = handedOver ? new float[velocity.length] : velocity;
     float keep = beta;
@@ -40,13 +49,13 @@ final class WorkerMomentum {
     return velocity;
   }
 
-  /** Continues from a saved momentum. */
+  /** Continues from a saved momentum, or from zero if that is not finite. */
   void restore(float[] saved) {
     if (saved.length != velocity.length) {
       throw new IllegalArgumentException(
           "momentum: expected length " + velocity.length + ", got " + saved.length);
     }
-    velocity = saved;
+    velocity = Vectors.allFinite(saved) ? saved : new float[saved.length];
     handedOver = true;
   }
 }
