@@ -21,7 +21,6 @@ import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -65,10 +64,7 @@ public final class Sweep {
     Path file =
         UserPath.parse(arguments.operand(0, "GRID", "name a file like examples/sweeps/first.json"));
     switch (verb) {
-      case "query" ->
-          query(
-              arguments,
-              Files.isDirectory(file) ? file : SweepOptions.folder(arguments, file, false));
+      case "query" -> query(arguments, SweepLookup.folder(arguments, file));
       case "work" -> {
         if (System.getenv(Engine.SUPERVISED) != null) {
           LockProbe.check(file);
@@ -93,18 +89,10 @@ public final class Sweep {
 
   private static void query(Arguments arguments, Path folder) throws IOException {
     TextTable.Format format = TextTable.Format.of(arguments, "as");
-    if (!Files.exists(folder.resolve(SweepFile.NAME))) {
-      throw new UserException(
-          folder
-              + ": has no sweep; run it first, give its --dir, or name the folder of its report");
-    }
+
     SweepFile sweep = SweepFile.read(folder);
     RunStore store = RunStore.beside(folder);
-    if (Path.of(sweep.grid()).toFile().lastModified()
-        > folder.resolve(SweepFile.NAME).toFile().lastModified()) {
-      System.err.println(
-          "warn: the grid has changed since its sweep; these are the earlier grid's results");
-    }
+
     if (arguments.has("sql")) {
       Sets.difference(arguments.given(), Set.of("sql", "as", "dir", "quick"))
           .forEach(

@@ -108,8 +108,13 @@ final class SweepOptions {
     if (name.equals(RunStore.NAME) || name.matches("\\.*")) {
       throw new UserException(grid + ": a sweep cannot have this name; rename the file");
     }
-    Path folder = arguments.path("dir").orElse(Path.of("runs", "sweeps")).resolve(name);
+    Path folder = root(arguments).resolve(name);
     SweepFile.checkOwner(folder, grid);
     return folder;
+  }
+
+  /** The folder of all sweeps. */
+  static Path root(Arguments arguments) {
+    return arguments.path("dir").orElse(Path.of("runs", "sweeps"));
   }
 }

@@ -28,6 +28,7 @@ import dev.garrison.tools.sweep.grid.Grid;
 import dev.garrison.tools.sweep.grid.Setting;
 import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.internal.GridLimit;
+import dev.garrison.tools.sweep.internal.GridOrigin;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.results.SqlIndex;
 import dev.garrison.tools.sweep.results.SweepReport;
@@ -63,6 +64,7 @@ final class SweepRun implements AutoCloseable {
   private final StopSignal stop;
   private final Path file;
   private final Grid grid;
+  private final GridOrigin origin;
 
   /** The cells that are asked for. */
   private final List<Setting> cells;
@@ -104,6 +106,7 @@ final class SweepRun implements AutoCloseable {
     folder = SweepOptions.folder(arguments, file, !limits().isEmpty());
     OutputPlace.checkFolder("dir", folder);
     store = RunStore.beside(folder);
+    origin = GridOrigin.of(folder, file);
     tables = grid.tables().stream().map(Query::parse).map(this::narrowed).toList();
     plan = arguments.has("plan") ? System.out : System.err;
     ordered = sweep(List.of());
@@ -273,7 +276,7 @@ final class SweepRun implements AutoCloseable {
     }
     Path list = stage.order();
     ordered = sweep(Iterables.concat(ordered.entries(), stage.entries()));
-    store.alone(() -> ordered.write(folder));
+    store.alone(() -> ordered.write(folder, origin));
     List<Manifest> missing = stage.missing();
     if (!missing.isEmpty()) {
       int processes = processes(missing);

@@ -32,10 +32,12 @@ final class JsonFiles {
     return new JsonPrimitive(EarlierResults.thisBuild()).equals(read(file, Marks.class).garrison());
   }
 
-  static void write(Path file, Object record) throws IOException {
+  static void write(Path file, Object... records) throws IOException {
     JsonObject json = StoredFormat.SWEEP.newObject();
     json.addProperty(BUILD, EarlierResults.thisBuild());
-    GSON.toJsonTree(record).getAsJsonObject().asMap().forEach(json::add);
+    for (Object record : records) {
+      GSON.toJsonTree(record).getAsJsonObject().asMap().forEach(json::add);
+    }
     DurableFiles.write(file, GSON.toJson(json) + "\n");
   }
 

@@ -2,6 +2,7 @@ package dev.garrison.tools.sweep.store;
 
 import dev.garrison.core.UserException;
 import dev.garrison.tools.sweep.grid.Setting;
+import dev.garrison.tools.sweep.internal.GridOrigin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,16 @@ public record SweepFile(
     JsonFiles.write(folder.resolve(NAME), this);
   }
 
+  /** Writes it there, with what identifies its grid in a copy of the project. */
+  public void write(Path folder, GridOrigin origin) throws IOException {
+    JsonFiles.write(folder.resolve(NAME), origin, this);
+  }
+
+  /** Reads what a sweep's folder has recorded of its grid. */
+  public static GridOrigin origin(Path folder) {
+    return JsonFiles.read(folder.resolve(NAME), GridOrigin.class);
+  }
+
   /**
    * Counts the finished runs that a folder's sweep would lose if this one replaced it.
    *
@@ -68,13 +79,12 @@ public record SweepFile(
 
   /** Refuses a folder that has the sweep of another grid of the same name. */
   public static void checkOwner(Path folder, Path file) throws IOException {
-    if (Files.exists(folder.resolve(NAME)) && Files.isRegularFile(file)) {
-      Path owner = Path.of(read(folder).grid);
-      if (Files.exists(owner) && !Files.isSameFile(owner, file)) {
-        throw new UserException(
-            "%s: has the sweep of %s; rename your file, or give another --dir"
-                .formatted(folder, owner));
-      }
+    if (Files.exists(folder.resolve(NAME))
+        && Files.isRegularFile(file)
+        && !GridOrigin.accepts(folder, file)) {
+      throw new UserException(
+          "%s: has the sweep of %s; rename your file, or give another --dir"
+              .formatted(folder, GridOrigin.find(folder)));
     }
   }
 }
