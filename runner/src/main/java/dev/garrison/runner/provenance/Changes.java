@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.runner.internal.AddedArguments;
+import dev.garrison.runner.internal.DataPlaces;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.ArrayList;
@@ -27,12 +28,6 @@ public final class Changes {
    * there were fingerprints.
    */
   static final String DATA = "data";
-
-  /**
-   * An experiment's arguments for the location of the data, which does not matter if the data are
-   * the same.
-   */
-  private static final Set<String> PLACES = Set.of("data-dir", "file", "test-file", "schema");
 
   /** Format 2 has these only for the bundled servers, and only if they went by their names. */
   private static final Set<String> OF_SERVERS =
@@ -118,12 +113,20 @@ public final class Changes {
     Map<String, JsonElement> other = args(second);
     List<String> differing =
         Sets.union(one.keySet(), other.keySet()).stream()
-            .filter(name -> !key.equals("experiment") || !PLACES.contains(name))
+            .filter(name -> !key.equals("experiment") || !hasOnlyMoved(name, first, second))
             // An optional argument that a later version has added changes nothing
             .filter(name -> one.containsKey(name) || !text(other.get(name)).equals("unset"))
             .filter(differs)
             .toList();
     return line(option(key) + "-args", args(one, differing), args(other, differing));
+  }
+
+  /** The location of an experiment's data does not matter if the data are the same. */
+  private static boolean hasOnlyMoved(String argument, JsonObject first, JsonObject second) {
+    return DataPlaces.isPlace(first.get("name").getAsString(), argument)
+        || (argument.matches("(site-|test-)?data")
+            && DataPlaces.removedFrom(text(args(first).get(argument)))
+                .equals(DataPlaces.removedFrom(text(args(second).get(argument)))));
   }
 
   private static Map<String, JsonElement> args(JsonElement plugin) {

@@ -18,7 +18,9 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.DataPlaces;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.state.internal.InitialWeights;
@@ -55,6 +57,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   private static final String BUILD = "garrison";
   private static final String DATA = "data";
   private static final String PLUGINS = "--plugins";
+  private static final String SITE_TESTS = "the hash of the sites' test examples";
 
   /**
    * The setting of a command. Reads the data.
@@ -76,6 +79,13 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     InitialWeights.of(config).ifPresent(weights -> values.put("--init-from", weights.hash()));
     Experiment experiment =
         Experiment.create(registry, config.experiment(), config.numerics().seed());
+    if (experiment instanceof Federated sites && !sites.rehearsed().isEmpty()) {
+      Hasher tests = Hashing.murmur3_128().newHasher();
+      sites
+          .rehearsed()
+          .forEach(site -> tests.putUnencodedChars(site.test().fingerprint().contents()));
+      values.put(SITE_TESTS, tests.hash().toString());
+    }
     return new Setting(
         ImmutableSortedMap.copyOfSorted(values),
         experiment.fingerprint(),
@@ -161,12 +171,20 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     boolean sameBuild = isOfSameBuild(there);
     Stream<String> named =
         Sets.union(there.values.keySet(), values.keySet()).stream()
-            .filter(name -> sameBuild || !Set.of(BUILD, PLUGINS).contains(name))
-            .filter(name -> !text(name).equals(there.text(name)))
+            .filter(name -> sameBuild || !Set.of(BUILD, PLUGINS, SITE_TESTS).contains(name))
+            .filter(name -> !text(name).equals(there.text(name)) && !hasOnlyMoved(name, there))
             .map(name -> "%s is %s there, %s here".formatted(name, there.text(name), text(name)));
     return Stream.concat(
             named, data.difference(there.data, "here", "there").filter(text -> sameBuild).stream())
         .collect(Collectors.joining("; "));
+  }
+
+  private boolean hasOnlyMoved(String name, Setting there) {
+    return data.equals(there.data)
+        && (name.equals("--schema")
+            || (name.matches("--(experiment(-args)?|site-data|test-data)")
+                && DataPlaces.removedFrom(text(name))
+                    .equals(DataPlaces.removedFrom(there.text(name)))));
   }
 
   private String text(String name) {

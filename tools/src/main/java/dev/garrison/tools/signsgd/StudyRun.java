@@ -3,6 +3,8 @@ package dev.garrison.tools.signsgd;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.internal.FolderLock;
@@ -11,6 +13,7 @@ import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.training.Training;
 import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
@@ -182,10 +185,32 @@ final class StudyRun {
           "%s: holds another run, with the model %s; this one has %s; give --results another folder"
               .formatted(request.folder(), there.study().net(), request.study().net()));
     }
-    if (!there.data().equals(request.data()) && !request.overwrite()) {
+    if (!there.data().equals(request.data()) && !request.overwrite() && !hasSameExamples()) {
       throw new UserException(
           "%s: holds a run on the data in %s; this one is on that in %s; --overwrite replaces it, --results DIR keeps both"
               .formatted(request.folder(), text(there.data()), text(request.data())));
+    }
+  }
+
+  /** Whether the stored run's fingerprint shows that its data have only moved. */
+  private boolean hasSameExamples() {
+    Optional<DataFingerprint> stored =
+        SavedRun.findIntact(request.folder())
+            .filter(SavedRun::hasIdentity)
+            .map(run -> run.identity().get("data"))
+            .map(DataFingerprint::of);
+    if (stored.isEmpty()) {
+      return false;
+    }
+    RunConfig config = config();
+    try {
+      return RunRules.inOption(
+              Flags.EXPERIMENT.name(),
+              () -> Experiment.create(registry, config.experiment(), config.numerics().seed()))
+          .fingerprint()
+          .equals(stored.get());
+    } catch (UserException e) {
+      throw inWordsOfTheStudy(e);
     }
   }
 
