@@ -76,7 +76,7 @@ public final class Aksel implements Aggregator {
       squared[i] = distances.squared(i);
     }
     int[] nearest = KrumScores.least(squared, mode == Mode.HALF ? (n + 1) / 2 : n - rows.f());
-    rows.excludeAllBut(nearest);
+    rows.keep(nearest);
     RowMeans.mean(rows.select(nearest), out);
   }
 }

@@ -48,6 +48,7 @@ public final class Average implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
+    proposals.weigh(() -> Weights.shares(weights.ofRows(proposals)));
     if (weights.isEqual()) {
       RowMeans.mean(proposals.rows(), out);
     } else {

@@ -39,6 +39,7 @@ public final class AverageNan implements Aggregator {
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
     float[][] rows = proposals.rows();
+    proposals.weigh(() -> ColumnInfluence.ALL.of(rows, 0, proposals.step()));
     ColumnBlocks.forEach(
         out.length, (from, to, block) -> RowMeans.meanOfFinite(rows, from, to, out));
   }

@@ -84,13 +84,19 @@ public final class Bulyan implements Aggregator {
     int f = rows.f();
     if (variant == Variant.PAPER) {
       int[] selection = BulyanSelection.paper(rows.count(), f, rows::squaredDistance);
-      rows.excludeAllBut(selection);
+      rows.keep(
+          selection,
+          () -> ColumnInfluence.NEAR_MEDIAN.of(rows.select(selection), 2 * f, proposals.step()));
       sorter.combine(rows.select(selection), 2 * f, out);
     } else {
       int[][] rounds = BulyanSelection.multiKrum(rows.count(), f, rows::squaredDistance);
       rows.excludeAllBut(Arrays.stream(rounds).flatMapToInt(Arrays::stream).toArray());
       float[][][] groups = Arrays.stream(rounds).map(rows::select).toArray(float[][][]::new);
       mixtures.combine(groups, 2 * f, out);
+      rows.weigh(
+          () ->
+              ColumnInfluence.NEAR_UPPER_MEDIAN.ofMeans(
+                  rows.all(), groups, 2 * f, proposals.step()));
     }
   }
 

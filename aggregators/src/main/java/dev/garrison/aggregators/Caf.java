@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.CovarianceFilter;
 import dev.garrison.aggregators.algorithms.RowGeometry;
-import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Plugin;
 
 /**
@@ -54,6 +53,6 @@ public final class Caf implements Aggregator {
     float[][] finite = rows.all();
     geometry.measure(finite, rows::squaredDistance);
     double[] weights = new CovarianceFilter(geometry).weights(rows.count() - 2 * rows.f());
-    WeightedSums.sum(weights, finite, out);
+    rows.sum(weights, out);
   }
 }

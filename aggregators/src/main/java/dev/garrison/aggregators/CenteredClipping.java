@@ -7,6 +7,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.internal.Caution;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 
@@ -145,6 +146,7 @@ public final class CenteredClipping implements Aggregator, Stateful {
     }
     float[] next = spare.length == centre.length ? spare : new float[centre.length];
     WeightedSums.sum(weights, terms, next);
+    rows.weigh(() -> Arrays.copyOfRange(weights, 1, n + 1));
     spare = handedOver ? NONE : centre;
     centre = next;
     handedOver = false;

@@ -51,7 +51,7 @@ public final class Cge implements Aggregator {
       squared[i] = norms.squared(rows.index(i));
     }
     int[] shortest = KrumScores.least(squared, rows.count() - rows.f());
-    rows.excludeAllBut(shortest);
+    rows.keep(shortest);
     RowMeans.mean(rows.select(shortest), out);
   }
 }

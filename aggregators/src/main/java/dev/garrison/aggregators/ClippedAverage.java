@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.WeightedMedian;
 import dev.garrison.aggregators.kernels.RowNorms;
-import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.OptionalDouble;
@@ -69,6 +68,6 @@ public final class ClippedAverage implements Aggregator {
     for (int i = 0; i < shares.length; i++) {
       shares[i] *= lengths[i] <= longest ? 1 : longest / lengths[i];
     }
-    WeightedSums.sum(shares, rows.all(), out);
+    rows.sum(shares, out);
   }
 }

@@ -109,7 +109,15 @@ final class ClippedRows {
         rows[i] = scaled(i, rows[i], threshold / norms[i]);
       }
     }
-    return proposals.withRows(rows);
+    return proposals
+        .withRows(rows)
+        .madeOf(
+            proposals,
+            weights ->
+                IntStream.range(0, weights.length)
+                    .mapToDouble(
+                        i -> norms[i] > threshold ? weights[i] * threshold / norms[i] : weights[i])
+                    .toArray());
   }
 
   private float[] own(int i) {

@@ -59,7 +59,7 @@ public final class Clustering implements Aggregator {
       }
     }
     int[] larger = AverageLinkage.larger(distances);
-    rows.excludeAllBut(larger);
+    rows.keep(larger, () -> lengths.clippedMean(larger));
     WeightedSums.sum(lengths.clippedMean(larger), rows.select(larger), out);
   }
 }

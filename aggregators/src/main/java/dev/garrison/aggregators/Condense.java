@@ -1,10 +1,12 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.core.internal.Caution;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
@@ -51,7 +53,7 @@ public final class Condense implements Aggregator {
       @Arg(name = "p", value = "0.9", min = 0, max = 1, help = "probability of the median")
           double p,
       Seed seed) {
-    this.step = new SortingStep(Condense.class, cohort, Median.MIDDLE);
+    this.step = new SortingStep(Condense.class, cohort, Median.MIDDLE, ColumnInfluence.MEDIAN);
     this.p = p;
     this.seed = seed;
   }
@@ -59,6 +61,7 @@ public final class Condense implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     step.aggregate(proposals, out);
+    proposals.weigh(() -> expectedInfluence(proposals));
     float[] first = proposals.row(0);
     ColumnBlocks.forEach(
         out.length,
@@ -70,5 +73,14 @@ public final class Condense implements Aggregator {
             }
           }
         });
+  }
+
+  private double[] expectedInfluence(Proposals proposals) {
+    double[] ofMedian = step.influence(proposals);
+    double[] weights = Arrays.stream(ofMedian).map(weight -> p * weight).toArray();
+    if (Vectors.allFinite(proposals.row(0))) {
+      weights[0] += (1 - p) * Arrays.stream(ofMedian).sum();
+    }
+    return weights;
   }
 }

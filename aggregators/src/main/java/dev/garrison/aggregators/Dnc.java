@@ -101,7 +101,7 @@ public final class Dnc implements Aggregator {
       }
     }
     int[] survivors = IntStream.range(0, n).filter(i -> survived[i] == needed).toArray();
-    rows.excludeAllBut(survivors);
+    rows.keep(survivors);
     if (survivors.length == 0) {
       throw new NotEnoughProposalsException(
           "dnc: no proposal survived all rounds, n=" + n + ", f=" + rows.f() + ", c=" + c);

@@ -4,6 +4,8 @@ import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowGram;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.kernels.WeightedSums;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -167,5 +169,32 @@ final class FiniteRows {
     ColumnBlocks.forEach(
         finite.length, 1, (i, next, block) -> finite[i] = Vectors.allFinite(step.row(i)));
     return finite;
+  }
+
+  /** Notes the weight of each finite row in the result. */
+  void weigh(Influence influence) {
+    proposals.weigh(
+        () ->
+            Influence.ofSome(proposals.count(), Arrays.copyOf(index, count), influence.weights()));
+  }
+
+  /** Notes that the result is the mean of the rows with these numbers, and excludes the others. */
+  void keep(int[] numbers) {
+    keep(numbers, () -> Influence.equal(numbers.length));
+  }
+
+  /**
+   * Notes that the result is a weighted sum of the rows with these numbers, and excludes the
+   * others.
+   */
+  void keep(int[] numbers, Influence ofThose) {
+    excludeAllBut(numbers);
+    weigh(() -> Influence.ofSome(count, numbers, ofThose.weights()));
+  }
+
+  /** Writes a weighted sum of the finite rows, and notes its weights. */
+  void sum(double[] factors, float[] out) {
+    WeightedSums.sum(factors, all(), out);
+    weigh(() -> factors);
   }
 }

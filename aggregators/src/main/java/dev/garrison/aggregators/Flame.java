@@ -60,7 +60,7 @@ public final class Flame implements Aggregator {
     proposals.checkOutput(out);
     NormMedian lengths = new NormMedian(rows.selectByNorm(proposals, gram));
     int[] kept = majority(rows.count());
-    rows.excludeAllBut(kept);
+    rows.keep(kept, () -> lengths.clippedMean(kept));
     WeightedSums.sum(lengths.clippedMean(kept), rows.select(kept), out);
     if (lambda > 0) {
       // Its normal values are the same on every JVM

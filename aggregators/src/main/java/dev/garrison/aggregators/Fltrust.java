@@ -1,7 +1,6 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ReferenceProducts;
-import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Plugin;
 
 /**
@@ -64,7 +63,7 @@ public final class Fltrust implements Aggregator {
           "fltrust: the server's own gradient of step " + proposals.step() + " is not finite");
     }
     rows.select(proposals, i -> Double.isFinite(products.squared(i)));
-    WeightedSums.sum(weights(length), rows.all(), out);
+    rows.sum(weights(length), out);
   }
 
   private double[] weights(double length) {

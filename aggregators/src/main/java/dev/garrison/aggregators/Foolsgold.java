@@ -4,7 +4,6 @@ import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowGram;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
@@ -80,7 +79,7 @@ public final class Foolsgold implements Aggregator, Stateful {
         weights[i] /= total;
       }
     }
-    WeightedSums.sum(weights, rows.all(), out);
+    rows.sum(weights, out);
   }
 
   private static void add(float[] row, float[] sum, int from, int to) {

@@ -87,7 +87,7 @@ public final class Gas implements Aggregator {
             scores(
                 proposals.only(IntStream.range(0, rows.count()).map(rows::index).toArray()), out),
             rows.count() - rows.f());
-    rows.excludeAllBut(kept);
+    rows.keep(kept);
     RowMeans.mean(rows.select(kept), out);
   }
 

@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.RowGeometry;
 import dev.garrison.aggregators.algorithms.Weiszfeld;
-import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
@@ -92,6 +91,6 @@ public final class GeometricMedian implements Aggregator {
     rows.measureInFloat(proposals);
     long[] counts = rows.weights();
     geometry.measure(rows.all(), counts, rows::squaredDistance);
-    WeightedSums.sum(weiszfeld.weights(counts), rows.all(), out);
+    rows.sum(weiszfeld.weights(counts), out);
   }
 }

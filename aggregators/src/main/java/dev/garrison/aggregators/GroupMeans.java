@@ -29,6 +29,7 @@ final class GroupMeans {
           }
         });
     int[] workers = Arrays.stream(groups).mapToInt(group -> proposals.worker(group[0])).toArray();
-    return new Proposals(proposals.step(), workers, means);
+    return new Proposals(proposals.step(), workers, means)
+        .madeOf(proposals, weights -> Influence.throughMeans(proposals.rows(), rows, weights));
   }
 }

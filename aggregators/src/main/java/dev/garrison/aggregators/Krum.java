@@ -47,7 +47,7 @@ public final class Krum implements Aggregator {
     double[] scores =
         KrumScores.of(rows.count(), rows::squaredDistance, rows.count() - rows.f() - 2);
     int[] best = KrumScores.least(scores, 1);
-    rows.excludeAllBut(best);
+    rows.keep(best);
     System.arraycopy(rows.row(best[0]), 0, out, 0, out.length);
   }
 }

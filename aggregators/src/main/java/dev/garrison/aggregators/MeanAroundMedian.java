@@ -42,7 +42,8 @@ public final class MeanAroundMedian implements Aggregator {
    * @param cohort n ≥ 2f + 1
    */
   public MeanAroundMedian(Cohort cohort) {
-    this.step = new SortingStep(MeanAroundMedian.class, cohort, NEAREST);
+    this.step =
+        new SortingStep(MeanAroundMedian.class, cohort, NEAREST, ColumnInfluence.NEAR_MEDIAN);
   }
 
   @Override

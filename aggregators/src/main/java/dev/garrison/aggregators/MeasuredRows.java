@@ -85,4 +85,27 @@ final class MeasuredRows {
   void excludeAllBut(int[] numbers) {
     rows.excludeAllBut(numbers);
   }
+
+  /** Notes the weight of each finite row in the result. */
+  void weigh(Influence influence) {
+    rows.weigh(influence);
+  }
+
+  /** Notes that the result is the mean of the rows with these numbers, and excludes the others. */
+  void keep(int[] numbers) {
+    rows.keep(numbers);
+  }
+
+  /**
+   * Notes that the result is a weighted sum of the rows with these numbers, and excludes the
+   * others.
+   */
+  void keep(int[] numbers, Influence ofThose) {
+    rows.keep(numbers, ofThose);
+  }
+
+  /** Writes a weighted sum of the finite rows, and notes its weights. */
+  void sum(double[] factors, float[] out) {
+    rows.sum(factors, out);
+  }
 }

@@ -46,6 +46,7 @@ public final class Median extends SortingRule {
             Median.class,
             cohort,
             MIDDLE,
+            ColumnInfluence.MEDIAN,
             weights,
             (sorted, heaviest, out, at) -> sorted.median(out, at)));
   }

@@ -78,7 +78,10 @@ public final class MedianOfMeans implements Aggregator {
     int n = proposals.count();
     int[][] groups =
         RowGroups.shuffled(n, seed.derive("median-of-means", proposals.step()), ends(n));
-    mixtures.combine(RowGroups.rows(proposals.rows(), groups), f, out);
+    float[][][] members = RowGroups.rows(proposals.rows(), groups);
+    mixtures.combine(members, f, out);
+    proposals.weigh(
+        () -> ColumnInfluence.MEDIAN.ofMeans(proposals.rows(), members, f, proposals.step()));
   }
 
   private int[] ends(int n) {

@@ -62,7 +62,7 @@ public final class MinimumDiameterAveraging implements Aggregator, LongSearch {
       }
     }
     int[] closest = new LeastDiameter(distances, LongSearch::checkInterrupt).choose(n - rows.f());
-    rows.excludeAllBut(closest);
+    rows.keep(closest);
     RowMeans.mean(rows.select(closest), out);
   }
 }

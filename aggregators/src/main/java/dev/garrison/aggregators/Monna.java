@@ -93,7 +93,7 @@ public final class Monna implements Aggregator {
       squared[i] = rows.index(i) == centre ? -1 : distances.squared(rows.index(i));
     }
     int[] nearest = KrumScores.least(squared, rows.count() - rows.f());
-    rows.excludeAllBut(nearest);
+    rows.keep(nearest);
     RowMeans.mean(rows.select(nearest), out);
   }
 

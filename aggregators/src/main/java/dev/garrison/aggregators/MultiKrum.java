@@ -71,7 +71,7 @@ public final class MultiKrum implements Aggregator {
     int neighbours = rows.count() - rows.f() - 2;
     double[] scores = KrumScores.of(rows.count(), rows::squaredDistance, neighbours);
     int[] best = KrumScores.least(scores, Math.min(m, neighbours));
-    rows.excludeAllBut(best);
+    rows.keep(best);
     return best;
   }
 }

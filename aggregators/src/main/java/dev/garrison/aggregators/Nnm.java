@@ -70,10 +70,12 @@ public final class Nnm extends MixingStep {
         proposals.rows(),
         IntStream.of(mixed).mapToObj(i -> groups[i]).toArray(float[][][]::new),
         IntStream.of(mixed).mapToObj(i -> own[i]).toArray(float[][]::new));
-    return proposals.withRows(
-        IntStream.range(0, groups.length)
-            .mapToObj(i -> distances.isFinite(i) ? own[first[i]] : proposals.row(i))
-            .toArray(float[][]::new));
+    return proposals
+        .withRows(
+            IntStream.range(0, groups.length)
+                .mapToObj(i -> distances.isFinite(i) ? own[first[i]] : proposals.row(i))
+                .toArray(float[][]::new))
+        .madeOf(proposals, weights -> Influence.throughMeans(proposals.rows(), groups, weights));
   }
 
   @Override

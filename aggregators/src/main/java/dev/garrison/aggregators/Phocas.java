@@ -42,7 +42,7 @@ public final class Phocas implements Aggregator {
    * @param cohort n ≥ 2f + 1
    */
   public Phocas(Cohort cohort) {
-    this.step = new SortingStep(Phocas.class, cohort, NEAREST);
+    this.step = new SortingStep(Phocas.class, cohort, NEAREST, ColumnInfluence.NEAR_TRIMMED);
   }
 
   @Override

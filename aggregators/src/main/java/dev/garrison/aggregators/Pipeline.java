@@ -129,6 +129,7 @@ public final class Pipeline implements Aggregator {
       sorting.step.check(groups.length);
       if (wanted) {
         sorting.step.aggregate(seen.rows(), groups, mixing.sawOnlyFinite(), out);
+        sorting.step.weigh(seen, groups);
       }
     } else {
       seen = last.apply(seen);
@@ -138,6 +139,7 @@ public final class Pipeline implements Aggregator {
         rule.select(seen, out);
       }
     }
+    proposals.weighThrough(seen, rule);
     if (seen != proposals && keepsRowsApart(proposals.count())) {
       noteExcluded(proposals, seen);
     }

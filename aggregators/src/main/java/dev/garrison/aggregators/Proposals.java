@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +32,9 @@ public final class Proposals {
   private Supplier<Optional<PairwiseDistances>> known = Optional::empty;
   private Optional<Change> change = Optional.empty();
 
+  private Optional<Influence> ofBundledRule = Optional.empty();
+  private Optional<Influence> ofOtherRule = Optional.empty();
+  private Optional<Origin> origin = Optional.empty();
   private final BitSet excluded = new BitSet();
   private final List<Disagreement> outvoted = new ArrayList<>();
 
@@ -193,6 +197,8 @@ public final class Proposals {
   public void clearExcluded() {
     excluded.clear();
     outvoted.clear();
+    ofBundledRule = Optional.empty();
+    ofOtherRule = Optional.empty();
   }
 
   /** Ids of the workers whose rows were left out, increasing. */
@@ -228,9 +234,10 @@ public final class Proposals {
   /** Some of the rows, by rising number, with their workers and this step. */
   Proposals only(int... numbers) {
     return new Proposals(
-        step,
-        IntStream.of(numbers).map(this::worker).toArray(),
-        IntStream.of(numbers).mapToObj(this::row).toArray(float[][]::new));
+            step,
+            IntStream.of(numbers).map(this::worker).toArray(),
+            IntStream.of(numbers).mapToObj(this::row).toArray(float[][]::new))
+        .madeOf(this, weights -> Influence.ofSome(count(), numbers, weights));
   }
 
   /**
@@ -274,4 +281,70 @@ public final class Proposals {
   public void offer(Supplier<Optional<PairwiseDistances>> measured) {
     known = measured;
   }
+
+  /**
+   * Notes how much each row counts in the result, for a run's report. A rule need not call this.
+   *
+   * @param weights one for each row, up to a common factor
+   * @throws IllegalArgumentException unless there is one for each row, finite and not negative
+   */
+  public void noteInfluence(double... weights) {
+    if (weights.length != count()
+        || !Arrays.stream(weights).allMatch(weight -> weight >= 0 && Double.isFinite(weight))) {
+      throw new IllegalArgumentException(
+          "weights: expected %d finite numbers of at least 0, got %s"
+              .formatted(count(), Arrays.toString(weights)));
+    }
+    double[] copy = weights.clone();
+    ofOtherRule = Optional.of(() -> copy);
+  }
+
+  /**
+   * Each row's share of the weight in the result. The shares add up to 1, unless no row counted.
+   * Under a coordinate-wise rule they are estimated from a sample of the columns.
+   *
+   * @param rule has aggregated these proposals, and nothing since
+   * @return empty if the rule or one of its pre-aggregators defines no weights
+   */
+  public Optional<double[]> influence(Aggregator rule) {
+    return notedBy(rule)
+        .map(Influence::weights)
+        .map(
+            weights -> {
+              double total = Arrays.stream(weights).sum();
+              return Arrays.stream(weights).map(weight -> total > 0 ? weight / total : 0).toArray();
+            });
+  }
+
+  /** A user's rule may call a bundled one on its way, whose weights are not those of the result. */
+  private Optional<Influence> notedBy(Aggregator rule) {
+    return rule.getClass().getPackage().equals(Proposals.class.getPackage())
+        ? ofBundledRule
+        : ofOtherRule;
+  }
+
+  /** Notes the weights of a bundled rule. */
+  void weigh(Influence influence) {
+    ofBundledRule = Optional.of(influence);
+  }
+
+  /** Notes the weights that a rule gave to rows made of these, if they can be traced back. */
+  void weighThrough(Proposals seen, Aggregator rule) {
+    Optional<Influence> traced = seen.notedBy(rule);
+    Proposals stage = seen;
+    while (stage != this && stage.origin.isPresent()) {
+      Origin made = stage.origin.get();
+      traced = traced.map(later -> () -> made.back().apply(later.weights()));
+      stage = made.source();
+    }
+    ofBundledRule = stage == this ? traced : Optional.empty();
+  }
+
+  /** Notes how weights of these rows become weights of the rows that they were made of. */
+  Proposals madeOf(Proposals source, UnaryOperator<double[]> back) {
+    origin = Optional.of(new Origin(source, back));
+    return this;
+  }
+
+  private record Origin(Proposals source, UnaryOperator<double[]> back) {}
 }

@@ -4,7 +4,6 @@ import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.algorithms.MeanDistances;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
-import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
@@ -95,7 +94,7 @@ public final class Rfa implements Aggregator {
       }
       point = pulls;
     }
-    WeightedSums.sum(point, rows.all(), out);
+    rows.sum(point, out);
   }
 
   /** Selects the finite rows, and returns their squared distances to the first point. */

@@ -51,7 +51,7 @@ public final class ServerMomentum implements PreAggregator, Stateful {
         rows[i] = momentum;
       }
     }
-    return proposals.withRows(rows);
+    return proposals.withRows(rows).madeOf(proposals, weights -> weights);
   }
 
   @Override

@@ -70,7 +70,7 @@ public final class Signguard implements Aggregator {
             .filter(i -> lengths.norm(i) >= SHORTEST * lengths.median())
             .filter(i -> lengths.norm(i) <= LONGEST * lengths.median())
             .toArray();
-    rows.excludeAllBut(kept);
+    rows.keep(kept, () -> lengths.clippedMean(kept));
     if (kept.length == 0) {
       throw new NotEnoughProposalsException(
           "signguard: no proposal has both usual norm and usual signs, n=" + rows.count());

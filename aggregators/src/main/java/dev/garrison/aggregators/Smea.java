@@ -67,7 +67,7 @@ public final class Smea implements Aggregator, LongSearch {
       }
     }
     int[] chosen = new LeastVariance(gram, n - rows.f(), LongSearch::checkInterrupt).choose();
-    rows.excludeAllBut(chosen);
+    rows.keep(chosen);
     RowMeans.mean(rows.select(chosen), out);
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.kernels.ColumnSorter;
 import dev.garrison.aggregators.kernels.RowMixtures;
 import dev.garrison.aggregators.kernels.WeightedSorter;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
 final class SortingStep {
   private final Requirement requirement;
   private final int f;
+  private final ColumnInfluence influence;
   private final ColumnSorter sorter;
   private final RowMixtures mixtures;
   private final Weights weights;
@@ -21,11 +23,13 @@ final class SortingStep {
   /**
    * @param rule class of the rule, for its name and requirement
    * @param combiner makes one value of the sorted ones
+   * @param influence tells which values the combiner uses
    * @throws IllegalArgumentException if the cohort does not meet the requirement
    */
-  SortingStep(Class<?> rule, Cohort cohort, ColumnSorter.Combiner combiner) {
+  SortingStep(
+      Class<?> rule, Cohort cohort, ColumnSorter.Combiner combiner, ColumnInfluence influence) {
     // With equal weights the last one is never called
-    this(rule, cohort, combiner, Weights.equal(), (sorted, heaviest, out, at) -> {});
+    this(rule, cohort, combiner, influence, Weights.equal(), (sorted, heaviest, out, at) -> {});
   }
 
   /**
@@ -37,10 +41,12 @@ final class SortingStep {
       Class<?> rule,
       Cohort cohort,
       ColumnSorter.Combiner combiner,
+      ColumnInfluence influence,
       Weights weights,
       WeightedSorter.Combiner weighted) {
     this.requirement = Requirement.of(rule).check(cohort);
     this.f = cohort.f();
+    this.influence = influence;
     this.sorter = new ColumnSorter(combiner);
     this.mixtures = new RowMixtures(sorter);
     this.weights = weights;
@@ -52,6 +58,7 @@ final class SortingStep {
   void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
     check(proposals.count());
+    proposals.weigh(() -> influence(proposals));
     if (weights.isEqual()) {
       sorter.combine(proposals.rows(), f, out);
     } else {
@@ -82,5 +89,16 @@ final class SortingStep {
     } else {
       mixtures.combine(rows, groups, f, out);
     }
+  }
+
+  /** The weight of each row in the result. */
+  double[] influence(Proposals proposals) {
+    double[] widths = Arrays.stream(weights.ofRows(proposals)).asDoubleStream().toArray();
+    return influence.of(proposals.rows(), widths, f, proposals.step());
+  }
+
+  /** Notes the weight of each row in the result for the means of groups. */
+  void weigh(Proposals proposals, float[][][] groups) {
+    proposals.weigh(() -> influence.ofMeans(proposals.rows(), groups, f, proposals.step()));
   }
 }

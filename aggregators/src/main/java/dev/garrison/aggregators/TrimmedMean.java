@@ -43,7 +43,12 @@ public final class TrimmedMean extends SortingRule {
   public TrimmedMean(Cohort cohort, Weights weights) {
     super(
         new SortingStep(
-            TrimmedMean.class, cohort, new WithoutEnds(), weights, WeightedColumns::trimmedMean));
+            TrimmedMean.class,
+            cohort,
+            new WithoutEnds(),
+            ColumnInfluence.TRIMMED,
+            weights,
+            WeightedColumns::trimmedMean));
   }
 
   /**
