@@ -76,14 +76,24 @@ final class Readiness {
     return links.stream().filter(NodeLink::isReady).mapToInt(l -> l.receptions().size()).sum();
   }
 
-  /** Names the sites that have not answered this step; empty if the workers are on nodes. */
-  Optional<String> sites() {
+  /**
+   * Names the sites that owe this step a proposal; empty if the workers are on nodes.
+   *
+   * @param declined those that answered without one
+   */
+  Optional<String> sites(List<NodeLink> declined) {
     String awaited =
         links.stream()
             .filter(link -> link.node() instanceof InboundRoute)
             .filter(
-                link -> !link.receptions().values().stream().allMatch(ProposalReceiver::isSettled))
-            .map(link -> link.node().toString())
+                link ->
+                    declined.contains(link)
+                        || !link.receptions().values().stream()
+                            .allMatch(ProposalReceiver::isSettled))
+            .map(
+                link ->
+                    link.node()
+                        + (declined.contains(link) ? " (answered without a valid proposal)" : ""))
             .collect(Collectors.joining(", "));
     return awaited.isEmpty()
         ? Optional.empty()
@@ -93,7 +103,12 @@ final class Readiness {
   /** Describes how many nodes are ready and which are missing. */
   @Override
   public String toString() {
-    return sites().orElseGet(this::nodes);
+    return awaited(List.of());
+  }
+
+  /** Says whom a step waits for; see {@link #sites}. */
+  String awaited(List<NodeLink> declined) {
+    return sites(declined).orElseGet(this::nodes);
   }
 
   private String nodes() {

@@ -25,6 +25,7 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.internal.InboundRoute;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.DatagramCounts;
 import dev.garrison.cluster.udp.DatagramReceiver;
@@ -56,7 +57,8 @@ import org.apache.logging.log4j.Logger;
  * nodes in the background. Steps go on without nodes that are not connected.
  *
  * <p>A step ends when all workers asked have answered, or at its timeout if there are enough
- * proposals. With fewer it continues, and nodes that reconnect are asked for it too.
+ * proposals. With fewer it continues, and nodes that reconnect are asked for it too. Sites that
+ * answered without a proposal are asked again.
  */
 public final class RemotePool implements WorkerPool {
   private static final Logger LOG = LogManager.getLogger();
@@ -297,24 +299,27 @@ public final class RemotePool implements WorkerPool {
     askIdle(announcement);
     ask(announcement);
     awaitAnswers(System.nanoTime() + most);
-    if (!isEnough(least) && !stopAsked.getAsBoolean()) {
+    Retries retries = new Retries(links, request::includes);
+    if (!isEnough(request, least) && !stopAsked.getAsBoolean()) {
       LOG.warn(
           "step {}: {} proposals, {} are needed; {}",
           step,
           board.proposals(),
           least,
-          readiness.sites().orElse("waiting"));
+          readiness.sites(retries.declined()).orElse("waiting"));
     }
     Waiting waiting = new Waiting(longestWait);
-    while (!isEnough(least) && !stopAsked.getAsBoolean()) {
-      waiting.look(() -> "step " + step + ": " + readiness);
+    long again = Math.min(most, longestWait.map(Duration::toNanos).orElse(most));
+    while (!isEnough(request, least) && !stopAsked.getAsBoolean()) {
+      waiting.look(() -> "step " + step + ": " + readiness.awaited(retries.declined()));
       board.awaitPoke(Readiness.GLANCE);
+      retries.reopenIfDue();
       if (ask(announcement)) {
-        awaitAnswers(System.nanoTime() + most);
+        awaitAnswers(System.nanoTime() + again);
       }
     }
     timeout.took(half.elapsed());
-    return isEnough(least) ? collect(request) : nothing();
+    return isEnough(request, least) ? collect(request) : nothing();
   }
 
   /** Takes the first proposals that arrive, also those that were asked for at earlier steps. */
@@ -330,6 +335,8 @@ public final class RemotePool implements WorkerPool {
         ImmutableList.sortedCopyOf(
             Comparator.comparingLong(one -> turns.get(one.worker()).onTime()), receptions.values());
     Waiting waiting = new Waiting(longestWait);
+    Retries retries =
+        new Retries(links, worker -> request.includes(worker) && !came.containsKey(worker));
     while (count < wanted && !stopAsked.getAsBoolean()) {
       ask(announcement);
       for (ProposalReceiver reception : byTurns) {
@@ -346,8 +353,9 @@ public final class RemotePool implements WorkerPool {
         }
       }
       if (count < wanted) {
-        waiting.look(() -> "step " + request.step() + ": " + readiness);
+        waiting.look(() -> "step " + request.step() + ": " + readiness.awaited(retries.declined()));
         board.awaitPoke(Readiness.GLANCE);
+        retries.reopenIfDue();
       }
     }
     ImmutableList<WorkerResult> answers = ImmutableList.copyOf(came.values());
@@ -449,7 +457,12 @@ public final class RemotePool implements WorkerPool {
   }
 
   /** Whether there are enough proposals, or too few can still arrive. */
-  private boolean isEnough(int least) {
+  private boolean isEnough(StepRequest request, int least) {
+    if (links.stream().anyMatch(link -> link.node() instanceof InboundRoute)) {
+      // Every site that takes part can still send one
+      return board.proposals() >= least
+          || receptions.keySet().stream().filter(request::includes).count() < least;
+    }
     long open = receptions.values().stream().filter(one -> !one.isSettled()).count();
     return board.proposals() >= least || board.proposals() + open < least;
   }

@@ -105,6 +105,14 @@ final class TestFederation implements AutoCloseable {
 
   /** A pool that does not listen yet; closed by the caller. */
   SitePool pool(int seats, float momentum) throws IOException {
+    return pool(
+        seats,
+        momentum,
+        new SitePool.Patience(
+            FixedTimeout.none(), 1, 1, () -> false, Optional.of(LONG), Optional.empty()));
+  }
+
+  SitePool pool(int seats, float momentum, SitePool.Patience patience) throws IOException {
     WorkerSettings workers =
         new WorkerSettings(
             seats, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), momentum, new Seed(1));
@@ -116,13 +124,7 @@ final class TestFederation implements AutoCloseable {
             D,
             ChosenCodec.FLOAT32,
             new SharedSetup(experiment.fingerprint(), ImmutableMap.of()));
-    return new SitePool(
-        federation,
-        run,
-        experiment,
-        OneDnn.byDefault(),
-        new SitePool.Patience(
-            FixedTimeout.none(), 1, 1, () -> false, Optional.of(LONG), Optional.empty()));
+    return new SitePool(federation, run, experiment, OneDnn.byDefault(), patience);
   }
 
   Future<Boolean> join(Invitation invitation, String home, String table) throws IOException {

@@ -202,6 +202,11 @@ public final class SitePool implements SeatedPool {
     desk.dismissAll(Status.OK);
   }
 
+  /** Tells the sites that the run is over and has failed, so that they end with an error. */
+  public void fail(String why) {
+    desk.dismissAll(Status.FAILED_PRECONDITION.withDescription("the run is over, but " + why));
+  }
+
   @Override
   public void whenVacated(IntConsumer listener) {
     vacated = listener;
