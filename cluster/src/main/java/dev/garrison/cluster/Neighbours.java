@@ -34,6 +34,22 @@ public interface Neighbours extends AutoCloseable {
    */
   void awaitAll(int radius, Duration patience, boolean alone, BooleanSupplier stop);
 
+  /**
+   * The same with a limit, which is ignored unless this is overridden.
+   *
+   * @param limit if present, the node never begins without a neighbour, and gives up after this
+   *     time
+   * @throws java.io.UncheckedIOException if it gives up
+   */
+  default void awaitAll(
+      int radius,
+      Duration patience,
+      boolean alone,
+      Optional<Duration> limit,
+      BooleanSupplier stop) {
+    awaitAll(radius, patience, alone, stop);
+  }
+
   /** Whether a neighbour is connected. */
   boolean isThere(int neighbour);
 

@@ -95,7 +95,7 @@ public final class Waiting {
               + text(waited)
               + ", "
               + what.get();
-      throw new UncheckedIOException(given, new IOException(given));
+      throw new UncheckedIOException(given, new Expired(given));
     }
     if (waited >= next) {
       LOG.info(
@@ -104,6 +104,19 @@ public final class Waiting {
           text(waited),
           jobsLimit ? "; a job gives up after " + text(IN_A_JOB.toNanos()) : "");
       next = waited + Math.min(waited, LONGEST_PAUSE);
+    }
+  }
+
+  /** Whether a failure is that of a wait that reached its limit. */
+  public static boolean gaveUp(Throwable failure) {
+    return failure.getCause() instanceof Expired;
+  }
+
+  private static final class Expired extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Expired(String message) {
+      super(message);
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 /** Starts nodes that train without a server, and waits until they are done. One thread. */
 final class PeersCommand {
   private static final int FAILED = 1;
+  private static final int DEGRADED = 3;
 
   private final PeersRequest request;
   private final Signals signals;
@@ -75,7 +76,13 @@ final class PeersCommand {
           "the same command with --checkpoint-dir %s in --runner goes on from there%n",
           request.folder());
     }
-    return results.size() == request.addresses().size() || stopped ? 0 : FAILED;
+    if (stopped) {
+      return 0;
+    }
+    if (results.size() < request.addresses().size()) {
+      return FAILED;
+    }
+    return PeersSummary.isDegraded(results) ? DEGRADED : 0;
   }
 
   private Deployment deployment(Distribution distribution) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.garrison.deploy;
 
+import dev.garrison.runner.internal.Degradation;
 import java.util.DoubleSummaryStatistics;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +13,13 @@ final class PeersSummary {
   private static final Pattern MISSED = Pattern.compile("(exchanges: .*?) (result: .*)");
 
   private PeersSummary() {}
+
+  /** Whether any node's result says that it did not do its work. */
+  static boolean isDegraded(Map<Integer, String> results) {
+    return results.values().stream()
+        .map(result -> result.replaceFirst(" dir=.*", ""))
+        .anyMatch(result -> result.contains(" " + Degradation.KEY + "="));
+  }
 
   /**
    * The lines of each node, and one about all if they classify.

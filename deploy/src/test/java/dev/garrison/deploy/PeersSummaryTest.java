@@ -1,11 +1,21 @@
 package dev.garrison.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PeersSummaryTest {
+  @Test
+  void oneDegradedNodeDegradesTheDeployment() {
+    String fine = "result: step=9 dir=a degraded=b";
+    assertFalse(PeersSummary.isDegraded(Map.of(0, fine)));
+    assertTrue(PeersSummary.isDegraded(Map.of(0, fine, 1, "result: step=9 degraded=alone dir=c")));
+  }
+
   @Test
   void namesMissedExchangesAndANodeThatEndedAlone() {
     assertEquals(

@@ -22,9 +22,9 @@ record CommonStart(Collection<PeerLink> links, News news, int wanted) {
   private static final long SLICE = Duration.ofMillis(100).toNanos();
 
   /** As {@link PeerNode#awaitAll}. */
-  void await(Duration patience, boolean alone, BooleanSupplier stop) {
+  void await(Duration patience, boolean alone, Optional<Duration> limit, BooleanSupplier stop) {
     long since = System.nanoTime();
-    Waiting contact = Waiting.forCluster(Optional.empty());
+    Waiting contact = Waiting.forCluster(limit);
     Waiting waiting = new Waiting(Optional.empty());
     for (int radius = radius(); radius < wanted; radius = radius()) {
       if (stop.getAsBoolean() || Thread.currentThread().isInterrupted()) {

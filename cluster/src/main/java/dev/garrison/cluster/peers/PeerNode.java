@@ -244,8 +244,22 @@ public final class PeerNode implements Neighbours {
 
   @Override
   public void awaitAll(int radius, Duration patience, boolean alone, BooleanSupplier stop) {
+    awaitAll(radius, patience, alone, Optional.empty(), stop);
+  }
+
+  @Override
+  public void awaitAll(
+      int radius,
+      Duration patience,
+      boolean alone,
+      Optional<Duration> limit,
+      BooleanSupplier stop) {
     new CommonStart(links.values(), news, radius)
-        .await(patience, alone, () -> stop.getAsBoolean() || schemas.isHopeless());
+        .await(
+            patience,
+            alone && limit.isEmpty(),
+            limit,
+            () -> stop.getAsBoolean() || schemas.isHopeless());
     schemas.refuseIfAllDiffer();
   }
 

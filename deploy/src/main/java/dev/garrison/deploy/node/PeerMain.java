@@ -2,6 +2,7 @@ package dev.garrison.deploy.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.garrison.cluster.Waiting;
 import dev.garrison.core.Failure;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
@@ -78,6 +79,9 @@ public final class PeerMain {
     } catch (IOException | RuntimeException | Error e) {
       if (!up) {
         deployer.println("@garrison failed " + Reason.of(e));
+      } else if (Waiting.gaveUp(e)) {
+        // Started again, it would only wait again
+        deployer.println("@garrison broken " + e.getMessage());
       }
       return Failure.report(e, System.err);
     }

@@ -15,7 +15,7 @@ public final class HelpPage {
   private static final String FOOTER =
       "\nPlugins are named like multi-krum or multi-krum,m:5; --aggregator-args m:5 is"
           + " the same. Exit status: 0 done, or shut down gracefully on a signal; 1 the machine"
-          + " failed; 2 a mistake in the command; 3 the model diverged, or every step was skipped; 130 ended at once by a"
+          + " failed; 2 a mistake in the command; 3 the model diverged, most steps were skipped, or a peer ended alone or never started; 130 ended at once by a"
           + " second Ctrl-C; with --client, the run's, or 130 if the client detached and the"
           + " run continues.";
 

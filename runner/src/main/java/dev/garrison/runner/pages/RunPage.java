@@ -11,6 +11,7 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.AttackNotes;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.EvaluationFile;
@@ -43,6 +44,7 @@ public final class RunPage {
   private final boolean earlierFormat;
   private final Map<Integer, BitSet> excluded = new HashMap<>();
   private final Optional<SitesSection> sites;
+  private final Optional<Degradation> degradation;
   private int steps;
   private long skipped;
 
@@ -51,6 +53,7 @@ public final class RunPage {
     SavedRun saved = SavedRun.read(dir);
     this.run = saved.json();
     this.identity = saved.identity();
+    this.degradation = Degradation.of(saved);
     this.earlierFormat = saved.format() < StoredFormat.RUN.current();
     this.sites = SitesSection.of(dir);
     MetricsFile.read(
@@ -88,6 +91,9 @@ public final class RunPage {
                         ? "attacked by " + name(identity.has("attack") ? "attack" : "local-attack")
                         : sites.isPresent() ? identity.get("nb-workers") + " seats" : "no attack"));
     RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
+    degradation
+        .filter(found -> curves.diverged().isEmpty())
+        .ifPresent(found -> page.lead("This run did not do its work: " + found.why() + "."));
     result(curves).ifPresent(page::lead);
     attackNotes(page);
     page.paragraph(Html.text(progress()));

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.SavedRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,13 @@ final class History {
    * run.
    */
   private static final List<String> ONCE =
-      List.of(NAME, Provenance.CHANGES, Provenance.ENDED, "dimension", SavedRun.INHERITED);
+      List.of(
+          NAME,
+          Provenance.CHANGES,
+          Provenance.ENDED,
+          Degradation.KEY,
+          "dimension",
+          SavedRun.INHERITED);
 
   private final ImmutableList<JsonObject> parts;
 

@@ -26,6 +26,7 @@ import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.internal.AddedArguments;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.optimizers.Optimizer;
@@ -134,7 +135,13 @@ public final class Provenance {
    * @param step updates made so far
    */
   public static String ended(String description, long step) {
+    return ended(description, step, Optional.empty());
+  }
+
+  /** The same, with the reason if the run did not do its work. */
+  public static String ended(String description, long step, Optional<Degradation> degradation) {
     JsonObject run = JsonParser.parseString(description).getAsJsonObject();
+    degradation.ifPresent(found -> run.add(Degradation.KEY, found.toJson()));
     run.addProperty(History.LAST, step);
     run.addProperty(ENDED, now());
     return GSON.toJson(run) + "\n";

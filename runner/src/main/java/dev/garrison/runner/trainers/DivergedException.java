@@ -4,7 +4,7 @@ import dev.garrison.core.ExitStatus;
 
 /**
  * The model has diverged: a loss or gradient is not finite, which ends the run. A program also ends
- * with it if every step was skipped. Carries no stack trace.
+ * with it if its run did not do its work, as when most steps were skipped. Carries no stack trace.
  */
 public final class DivergedException extends RuntimeException implements ExitStatus {
   private static final long serialVersionUID = 1L;

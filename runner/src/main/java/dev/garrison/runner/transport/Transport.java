@@ -66,4 +66,14 @@ public interface Transport {
    * The run has made its last step and written its results. Not called after a stop or a failure.
    */
   default void complete() {}
+
+  /**
+   * Called instead of {@link #complete} if the run did not do its work, as when it skipped most
+   * steps. Unless overridden, it calls that method.
+   *
+   * @param why the reason, in one line
+   */
+  default void completeDegraded(String why) {
+    complete();
+  }
 }

@@ -82,6 +82,10 @@ public final class Abilities {
   }
 
   void check(RunOption<?> option, OptionValues options) {
+    if (option.equals(Flags.MAX_WAIT) && HostFlags.PEERS.isGiven(options)) {
+      // A peer waits for its neighbours as a server does for its workers
+      return;
+    }
     option.used(options).forEach(used -> option.feature().ifPresent(one -> require(one, used, "")));
   }
 

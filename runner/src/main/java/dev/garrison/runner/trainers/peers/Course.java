@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.runner.trainers.local.LocalTraining;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -41,6 +43,11 @@ interface Course extends AutoCloseable {
     return false;
   }
 
+  /** Whether a neighbour has finished first, among nodes that never wait for each other. */
+  default boolean isFinishingLate() {
+    return false;
+  }
+
   /**
    * Makes a round.
    *
@@ -54,9 +61,10 @@ interface Course extends AutoCloseable {
    * Waits for nodes in other processes, if there are any.
    *
    * @param alone whether to begin even if nobody comes, since the others may be done
+   * @param limit if present, the wait fails after this time without any neighbour
    * @param stop ends the wait
    */
-  default void awaitReady(boolean alone, BooleanSupplier stop) {}
+  default void awaitReady(boolean alone, Optional<Duration> limit, BooleanSupplier stop) {}
 
   /** The traffic so far. */
   TrafficCounts traffic();

@@ -2,9 +2,11 @@ package dev.garrison.runner.trainers.peers;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.garrison.runner.internal.Degradation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a node has missed of its neighbours since its process began. One thread. */
@@ -34,8 +36,7 @@ final class ExchangeTally {
   /** The summary's line; empty if nothing was missed. */
   String line() {
     List<String> parts = new ArrayList<>();
-    // Nodes that a signal stops end a few rounds apart
-    if (alone > Rejoining.NEAR || (alone > 0 && alone == rounds)) {
+    if (endedAlone()) {
       parts.add("ended alone, after " + rounds(alone) + " without a neighbour");
     }
     if (!missed.isEmpty()) {
@@ -50,6 +51,32 @@ final class ExchangeTally {
       parts.add("skipped " + rounds(skipped) + " to rejoin");
     }
     return parts.isEmpty() ? "" : "exchanges: " + String.join("; ", parts) + "\n";
+  }
+
+  /** Whether the latest round was made without any neighbour. */
+  boolean isAlone() {
+    return alone > 0;
+  }
+
+  private boolean endedAlone() {
+    // Nodes that a signal stops end a few rounds apart
+    return alone > Rejoining.NEAR || (alone > 0 && alone == rounds);
+  }
+
+  /**
+   * Why the node's model does not stand for the network's, if it ended alone.
+   *
+   * @param late see {@link Course#isFinishingLate}. Some node is always the last, so that counts
+   *     only if it made most of its rounds alone.
+   */
+  Optional<Degradation> degradation(boolean late) {
+    return endedAlone() && (!late || 2 * alone > rounds)
+        ? Optional.of(
+            new Degradation(
+                Degradation.Kind.ALONE,
+                "this peer ended alone, after %s on its own data only; use another peer's model"
+                    .formatted(rounds(alone))))
+        : Optional.empty();
   }
 
   private static String rounds(long count) {

@@ -93,10 +93,11 @@ final class NodeMeetings implements Course {
   }
 
   @Override
-  public void awaitReady(boolean alone, BooleanSupplier stop) {
+  public void awaitReady(boolean alone, Optional<Duration> limit, BooleanSupplier stop) {
     // For the whole graph: a node that began early would make its rounds without anybody
     talk.neighbours()
-        .awaitAll(paces.units().size(), patience.multipliedBy(NodeRounds.STARTING), alone, stop);
+        .awaitAll(
+            paces.units().size(), patience.multipliedBy(NodeRounds.STARTING), alone, limit, stop);
     // A restart counts as a long silence
     heardAt = System.nanoTime() - (alone ? patience.toNanos() : 0);
     host.start();
@@ -118,6 +119,11 @@ final class NodeMeetings implements Course {
     int[] ids = talk.ids();
     return ids.length > 0
         && IntStream.of(ids).allMatch(id -> overdue.contains(id) || !talk.neighbours().isThere(id));
+  }
+
+  @Override
+  public boolean isFinishingLate() {
+    return IntStream.of(talk.ids()).anyMatch(talk.neighbours()::isDone);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -101,8 +102,8 @@ final class NodeRounds implements Course {
   }
 
   @Override
-  public void awaitReady(boolean resumed, BooleanSupplier stopped) {
-    talk.neighbours().awaitAll(1, patience.multipliedBy(STARTING), resumed, stopped);
+  public void awaitReady(boolean resumed, Optional<Duration> limit, BooleanSupplier stopped) {
+    talk.neighbours().awaitAll(1, patience.multipliedBy(STARTING), resumed, limit, stopped);
   }
 
   @Override

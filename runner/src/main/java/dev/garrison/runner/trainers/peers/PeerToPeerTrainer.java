@@ -8,6 +8,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.FalseAverages;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.TrafficCounts;
+import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
@@ -17,6 +18,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Weight;
 import dev.garrison.runner.config.Paces;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
@@ -31,6 +33,7 @@ import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.Degradable;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import dev.garrison.runner.trainers.local.MeanModel;
 import java.time.Duration;
@@ -61,7 +64,7 @@ import org.apache.logging.log4j.Logger;
   Feature.CODECS,
   Feature.SPARSE_CODECS
 })
-public final class PeerToPeerTrainer implements Trainer {
+public final class PeerToPeerTrainer implements Trainer, Degradable {
   private static final Logger LOG = LogManager.getLogger();
 
   private final TrainerParts run;
@@ -72,6 +75,7 @@ public final class PeerToPeerTrainer implements Trainer {
   private final MeanModel mean;
   private final ExchangeTally tally = new ExchangeTally();
   private final RateLimiter notices = RateLimiter.create(0.1);
+  private final Optional<Waiting> solitude;
   private long lastRound = Long.MAX_VALUE;
   private TrafficCounts traffic = TrafficCounts.NONE;
   private long round;
@@ -89,6 +93,8 @@ public final class PeerToPeerTrainer implements Trainer {
     this.options = options;
     this.parts = new PeerComponents(run, options);
     this.network = parts.network;
+    this.solitude =
+        run.config().behaviour().longestWait().map(limit -> new Waiting(Optional.of(limit)));
     this.models = new float[network.nodes()][];
     this.mean = new MeanModel(run.replica().dimension(), parts.states::join);
   }
@@ -140,7 +146,7 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public void awaitReady(Duration patience) {
-    parts.course.awaitReady(restored, run.stop()::isAsked);
+    parts.course.awaitReady(restored, run.config().behaviour().longestWait(), run.stop()::isAsked);
   }
 
   @Override
@@ -150,6 +156,7 @@ public final class PeerToPeerTrainer implements Trainer {
 
   @Override
   public boolean advance(StepListener listener) {
+    solitude.ifPresent(this::limitSolitude);
     long start = System.nanoTime();
     if (previousEnd == 0) {
       previousEnd = start;
@@ -195,6 +202,23 @@ public final class PeerToPeerTrainer implements Trainer {
             network.only().isPresent()
                 ? parts.course.summary(models)
                 : Consensus.summary(network, models, mean.values()));
+  }
+
+  /** Ends the run once the node has had no neighbour for {@code --max-wait}. */
+  private void limitSolitude(Waiting waiting) {
+    if (tally.isAlone() && !parts.course.isFinishingLate()) {
+      waiting.look(() -> "round " + round + ": no neighbour is heard");
+    } else {
+      waiting.beginAgain();
+    }
+  }
+
+  /** A node that attacks may be cut off by its neighbours, which is no fault of the run. */
+  @Override
+  public Optional<Degradation> degradation() {
+    return network.only().stream().anyMatch(network::isHonest)
+        ? tally.degradation(parts.course.isFinishingLate())
+        : Optional.empty();
   }
 
   /** Skips the rounds that the neighbours have made without this node; returns their number. */

@@ -197,4 +197,9 @@ public final class SiteTransport implements Transport {
   public void complete() {
     pool.complete();
   }
+
+  @Override
+  public void completeDegraded(String why) {
+    pool.fail(why);
+  }
 }

@@ -105,7 +105,7 @@ class NodeMeetingsTest {
 
   @Test
   void waitsForTheWholeGraph() {
-    node.awaitReady(false, () -> false);
+    node.awaitReady(false, Optional.empty(), () -> false);
     assertEquals(NODES, network.radius);
   }
 
@@ -137,7 +137,7 @@ class NodeMeetingsTest {
       boolean resumed, long second, long expected) {
     network.next = Optional.of(new Said(900, false, new float[replica.dimension()]));
     network.other = Optional.of(new Said(second, false, new float[replica.dimension()]));
-    node.awaitReady(resumed, () -> false);
+    node.awaitReady(resumed, Optional.empty(), () -> false);
     missingIn(0);
     assertEquals(expected, node.rejoin(1, new Rejoining(0, 1000), models));
     assertFalse(node.isAlone());

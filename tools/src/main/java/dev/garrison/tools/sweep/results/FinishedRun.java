@@ -5,6 +5,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.runner.internal.AttackNotes;
+import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.tools.internal.RunRecords;
@@ -62,6 +64,13 @@ record FinishedRun(
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  boolean skippedMostSteps() {
+    return SavedRun.findIntact(stored.folder())
+        .flatMap(Degradation::of)
+        .filter(found -> found.kind() == Degradation.Kind.SKIPPED)
+        .isPresent();
   }
 
   boolean isRegression() {

@@ -80,6 +80,7 @@ final class Tables {
 
   private static String remark(Cell cell) {
     long diverged = cell.runs().values().stream().filter(run -> run.result().diverged()).count();
+    long skipping = cell.runs().values().stream().filter(FinishedRun::skippedMostSteps).count();
     int missing = cell.entries().size() - cell.runs().size();
     return !cell.isPossible()
         ? "cannot be"
@@ -87,7 +88,8 @@ final class Tables {
                 Stream.of(
                     ((diverged > 0 ? diverged + " diverged " : "")
                             + (missing > 0 ? missing + " missing" : ""))
-                        .strip()),
+                        .strip(),
+                    skipping > 0 ? skipping + " skipped most steps" : ""),
                 cell.runs().values().stream().flatMap(run -> run.attackRemarks().stream()))
             .filter(text -> !text.isEmpty())
             .distinct()

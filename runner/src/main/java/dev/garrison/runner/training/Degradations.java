@@ -1,0 +1,97 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.core.Reason;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.internal.Degradation.Kind;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.internal.Degradable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+
+/** Decides whether a run did its work. */
+final class Degradations {
+  private static final String REMEDY =
+      ": the rule had too few usable proposals; take more workers or a smaller --f";
+
+  private Degradations() {}
+
+  /**
+   * Judges a run that has ended in order, and has closed its records.
+   *
+   * @param made steps of this command
+   * @param skipped those of them without an update
+   * @param stopped whether it ended before its last step
+   */
+  static Optional<Degradation> of(
+      RunConfig config, Trainer trainer, long made, long skipped, boolean stopped) {
+    if (stopped && made == 0 && (trainer.step() == 0 || config.peers().isPresent())) {
+      return Optional.of(
+          new Degradation(
+              Kind.NEVER_STARTED,
+              "it was stopped before it made a step; "
+                  + (config.peers().isPresent()
+                      ? "start it while its neighbours are running"
+                      : "give the command again")));
+    }
+    return (trainer instanceof Degradable own ? own.degradation() : Optional.<Degradation>empty())
+        .or(() -> ofSkips(skipped, made))
+        .or(
+            () ->
+                config
+                    .outputs()
+                    .runDir()
+                    .filter(dir -> made < trainer.step())
+                    .flatMap(dir -> ofRecords(dir, trainer.step())));
+  }
+
+  /** Describes the failure that ended a run. */
+  static Degradation of(Throwable failure) {
+    return new Degradation(
+        failure instanceof DivergedException ? Kind.DIVERGED : Kind.FAILED,
+        Reason.of(failure).lines().findFirst().orElse(""));
+  }
+
+  /** Judges a run that had all its steps before this command, also one of an earlier release. */
+  static Optional<Degradation> stored(Path dir, long step) {
+    return SavedRun.findIntact(dir)
+        // A longer run may have ended badly after this checkpoint, or for reasons outside its model
+        .filter(
+            run ->
+                run.get(json -> json.has("last-step") && json.get("last-step").getAsLong() == step))
+        .flatMap(Degradation::of)
+        .filter(found -> found.kind() != Kind.FAILED && found.kind() != Kind.NEVER_STARTED)
+        .or(() -> ofRecords(dir, step));
+  }
+
+  private static Optional<Degradation> ofRecords(Path dir, long step) {
+    Path file = dir.resolve(RunRecorder.METRICS);
+    LongSummaryStatistics skips = new LongSummaryStatistics();
+    try {
+      if (Files.exists(file)) {
+        MetricsFile.read(file, row -> skips.accept(row.skipped() && row.step() <= step ? 1 : 0));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return ofSkips(skips.getSum(), step);
+  }
+
+  private static Optional<Degradation> ofSkips(long skipped, long steps) {
+    if (2 * skipped <= steps) {
+      return Optional.empty();
+    }
+    String what =
+        skipped == steps
+            ? "every step was skipped, so the model is unchanged"
+            : skipped + " of " + steps + " steps were skipped";
+    return Optional.of(new Degradation(Kind.SKIPPED, what + REMEDY));
+  }
+}
