@@ -73,7 +73,8 @@ class RunTest {
             .lastLine()
             .matches(
                 "result: step=30 top1-X-acc=0\\.\\d{4} loss=\\d+\\.\\d{4} steps-per-s=\\d+\\.\\d+"
-                    + " dir=.*/run"),
+                    + " baseline-accuracy=\\S+ balanced-accuracy=\\S+ auc=\\S+ average-precision=\\S+"
+                    + "( useless=1)? dir=.*/run"),
         outcome.lastLine());
     assertEquals(
         List.of(
@@ -95,12 +96,15 @@ class RunTest {
             "report.html",
             "run.json",
             "schema.json",
+            "scores.json",
             "workers.csv"),
         files(dir));
     List<String> evaluations = Files.readAllLines(dir.resolve("eval"));
     assertEquals(4, evaluations.size(), evaluations.toString());
     assertTrue(
-        evaluations.get(3).matches("\\d+\\.\\d+\t30\ttop1-X-acc:[0-9.]+\tloss:[0-9.]+"),
+        evaluations
+            .get(3)
+            .matches("\\d+\\.\\d+\t30\ttop1-X-acc:[0-9.]+\tloss:[0-9.]+(\t[a-z0-9-]+:[0-9.]+)+"),
         evaluations.get(3));
     List<String> metrics = Files.readAllLines(dir.resolve("metrics.csv"));
     assertEquals(31, metrics.size());

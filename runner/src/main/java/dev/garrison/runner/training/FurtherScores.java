@@ -3,34 +3,44 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.attacks.TargetedAttack;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.runner.internal.scores.DataNames;
+import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an evaluation has beside its test scores: those on held-out examples, and an attack's
- * success.
+ * What an evaluation has beside its test accuracy and loss: the other test scores, those on
+ * held-out examples and at rehearsed sites, and an attack's success.
  */
 final class FurtherScores {
   private final Replica replica;
   private final int batchSize;
   private final Optional<Dataset> validation;
+  private final LocalEvaluator here;
+  private final List<Dataset> sites;
+  private final List<String> siteNames;
 
   /** By the name of their score. */
   private final Map<String, Dataset> triggered = new LinkedHashMap<>();
 
-  private long latestStep = -1;
+  private Scorecard card = Scorecard.empty(-1);
   private ImmutableMap<String, Double> latest = ImmutableMap.of();
 
-  FurtherScores(TrainerParts parts, Trainer trainer, Optional<TargetedAttack> measured) {
+  FurtherScores(
+      TrainerParts parts, Trainer trainer, Optional<TargetedAttack> measured, LocalEvaluator here) {
+    this.here = here;
     Experiment experiment = parts.experiment();
     replica = parts.replica();
     batchSize = experiment.evalBatchSize();
@@ -38,6 +48,11 @@ final class FurtherScores {
         experiment.partition().holdsOut()
             ? trainer.assignments().unused(experiment.train())
             : Optional.empty();
+    sites =
+        experiment instanceof Federated federated
+            ? federated.rehearsed().stream().map(Split::test).toList()
+            : List.of();
+    siteNames = DataNames.ofSites(parts.config().experiment(), sites.size());
     measured.ifPresent(
         attack -> {
           trigger("", experiment.test(), attack);
@@ -54,21 +69,35 @@ final class FurtherScores {
 
   /** The scores by their names in {@code eval}. Those of the latest step are not computed again. */
   synchronized ImmutableMap<String, Double> at(long step, Parameters parameters) {
-    if (step != latestStep) {
+    Optional<Scores> test = here.scores(step);
+    if (step != card.step() || (test.isPresent() && card.test().isEmpty())) {
       ImmutableMap.Builder<String, Double> scores = ImmutableMap.builder();
-      if (validation.isPresent()) {
-        Evaluation heldOut = replica.evaluate(parameters, validation.get(), batchSize);
+      Optional<Scores> heldOut = validation.map(data -> here.scoring().of(parameters, data));
+      if (heldOut.isPresent()) {
         scores.putAll(
-            new EvaluationLine(0, step, ImmutableMap.of()).withValidation(heldOut).metrics());
+            new EvaluationLine(0, step, ImmutableMap.of())
+                .withValidation(heldOut.get().evaluation())
+                .metrics());
       }
       triggered.forEach(
           (name, data) ->
               scores.put(
                   name, replica.evaluate(parameters, data, batchSize).accuracy().orElseThrow()));
-      latest = scores.buildOrThrow();
-      latestStep = step;
+      Scorecard own = Scorecard.of(step, test, heldOut);
+      card =
+          sites.isEmpty()
+              ? own
+              : own.withSites(siteNames, here.scoring().ofParts(parameters, sites));
+      latest = scores.putAll(card.named()).buildOrThrow();
     }
     return latest;
+  }
+
+  /** All scores of the run's final model, even if another node evaluated it. */
+  synchronized Scorecard complete(long step, Parameters parameters) {
+    here.catchUp(step, parameters);
+    at(step, parameters);
+    return card;
   }
 
   /** Empty before the first evaluation. */

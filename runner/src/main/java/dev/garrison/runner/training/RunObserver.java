@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
+import java.util.Map;
 
 /** Lets a program follow a run, for more than the runner's own files contain. */
 public interface RunObserver {
@@ -27,6 +28,9 @@ public interface RunObserver {
    * @param test the result on the test examples
    */
   default void evaluated(long step, Parameters parameters, Evaluation test) {}
+
+  /** Called after {@link #evaluated}, with all scores by their names in the file {@code eval}. */
+  default void scored(long step, Map<String, Double> scores) {}
 
   /**
    * Called before a checkpoint is written, after all evaluations up to it, on the thread that

@@ -7,6 +7,7 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.scores.LossTrend;
 import dev.garrison.runner.records.ChecksumChain;
 import dev.garrison.runner.records.DisagreementsFile;
 import dev.garrison.runner.records.EvaluationFile;
@@ -46,6 +47,7 @@ final class RunRecorder implements AutoCloseable {
   private final boolean restored;
   private final Trainer trainer;
   private final AttackTracker attack;
+  private final LossTrend trend;
   private final ChecksumChain checksums = new ChecksumChain();
   private final Background background = new Background("records");
   private final Trigger summaryTrigger;
@@ -64,9 +66,16 @@ final class RunRecorder implements AutoCloseable {
    * @param restored whether the run resumes from a checkpoint of that step
    * @param trainer tells the parameters and how the workers do
    * @param attack is shown all steps and evaluations
+   * @param trend is shown their losses
    */
   RunRecorder(
-      RunConfig config, long firstStep, boolean restored, Trainer trainer, AttackTracker attack) {
+      RunConfig config,
+      long firstStep,
+      boolean restored,
+      Trainer trainer,
+      AttackTracker attack,
+      LossTrend trend) {
+    this.trend = trend;
     this.attack = attack;
     this.config = config;
     this.firstStep = firstStep;
@@ -114,6 +123,7 @@ final class RunRecorder implements AutoCloseable {
         row -> {
           workers.add(row);
           attack.step(row);
+          trend.step(row.meanHonestLoss());
           checksums.resume(row.checksum());
         });
     return Optional.of(file);
@@ -138,6 +148,7 @@ final class RunRecorder implements AutoCloseable {
           .forEach(
               line -> {
                 evaluated = line.step();
+                line.evaluation().ifPresent(scores -> trend.evaluated(scores.loss()));
                 attack.evaluated(line.step(), line.metrics());
               });
     }
@@ -169,6 +180,7 @@ final class RunRecorder implements AutoCloseable {
   void step(StepReport report, Supplier<Map<String, Float>> details, boolean last) {
     background.check();
     StepMetrics row = row(report);
+    trend.step(row.meanHonestLoss());
     attack.step(row);
     workers.add(row);
     metrics.ifPresent(file -> background.submit(() -> append(file, row)));
@@ -197,6 +209,7 @@ final class RunRecorder implements AutoCloseable {
       return;
     }
     evaluated = step;
+    trend.evaluated(evaluation.loss());
     evaluations.ifPresent(
         file -> {
           try {

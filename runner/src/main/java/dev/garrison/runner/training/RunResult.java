@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.WorkerTotals;
@@ -65,7 +66,7 @@ public record RunResult(
     return report(Map.of());
   }
 
-  /** The same, with the attack's success if it is among the {@link Training#scores}. */
+  /** The same, with the main ones of the {@link Training#scores}. */
   public String report(Map<String, Double> scores) {
     return timing + faults() + pageLine(dir) + line(scores) + "\n";
   }
@@ -101,6 +102,7 @@ public record RunResult(
     if (skipped > 0) {
       line.append(" skipped=").append(skipped);
     }
+    line.append(ScoreLines.pairs(further));
     dir.ifPresent(folder -> line.append(" dir=").append(folder));
     return line.toString();
   }

@@ -5,6 +5,7 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.PeerModels;
@@ -38,7 +39,7 @@ final class RunSession {
 
   private final RunConfig config;
   private final TrainerParts parts;
-  private final LocalEvaluator here;
+  private final RunVerdict verdict;
   private final AttackTracker attack;
   private final FurtherScores further;
   private final StopSignal stop;
@@ -68,7 +69,7 @@ final class RunSession {
    * @param config with the run's actual outputs
    * @param trainer at the run's first step; closed by the caller
    * @param evaluator closed by the caller
-   * @param here gives the scores per class
+   * @param here scores the last step if another node evaluates it
    * @param store where checkpoints go; empty if none are saved
    * @param identity the run's identity, stored in checkpoints
    * @param restored whether the run resumes from a checkpoint of its first step
@@ -82,6 +83,7 @@ final class RunSession {
       LocalEvaluator here,
       AttackTracker attack,
       FurtherScores further,
+      RunVerdict verdict,
       StopSignal stop,
       Optional<RunObserver> observer,
       ProgressView progress,
@@ -91,7 +93,7 @@ final class RunSession {
       long last) {
     this.config = config;
     this.parts = parts;
-    this.here = here;
+    this.verdict = verdict;
     this.attack = attack;
     this.further = further;
     this.stop = stop;
@@ -101,7 +103,7 @@ final class RunSession {
     this.trainer = trainer;
     this.timing = new TimingReport();
     long firstStep = trainer.step();
-    this.records = new RunRecorder(config, firstStep, restored, trainer, attack);
+    this.records = new RunRecorder(config, firstStep, restored, trainer, attack, verdict.trend());
     this.proposals =
         config
             .behaviour()
@@ -123,9 +125,16 @@ final class RunSession {
                 : Evaluations.room(parts.replica().dimension()),
             firstStep,
             (step, parameters, result) -> {
+              if (step == last) {
+                here.catchUp(step, parameters);
+              }
               Map<String, Double> more = further.at(step, parameters);
               records.evaluation(step, result, more);
               observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
+              observer.ifPresent(
+                  looking ->
+                      looking.scored(
+                          step, EvaluationLine.of(0, step, result).with(more).metrics()));
               if (step > 0 && nodes.filter(NodeLog::showsProgress).isEmpty()) {
                 progress.evaluation(
                     step, RunResult.quality(result) + RunResult.success(more, "  %s %.4f"));
@@ -243,11 +252,9 @@ final class RunSession {
       }
       evaluation = Optional.of(result);
       ofNodes = nodes();
+      verdict.conclude(further.complete(left.step(), left.model()), left.step() == last);
       noteAttack(left);
-      config
-          .outputs()
-          .runDir()
-          .ifPresent(dir -> here.writeClassScores(dir, left.step(), left.model()));
+      config.outputs().runDir().ifPresent(verdict::write);
     }
   }
 
@@ -336,6 +343,7 @@ final class RunSession {
             + (config.behaviour().trace() ? timing.text() : timing.brief())
             + trainer.note()
             + ofNodes
+            + verdict.text()
             + notes.lines().stream()
                 .map(line -> "attack: " + line + "\n")
                 .collect(Collectors.joining()),

@@ -16,6 +16,7 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.EvaluationFile;
@@ -68,6 +69,7 @@ public final class Training implements AutoCloseable {
   private final Evaluator evaluator;
   private final AttackTracker attack;
   private final FurtherScores further;
+  private final RunVerdict verdict;
   private Optional<RunSession> finished = Optional.empty();
   private Optional<Ending> ending = Optional.empty();
 
@@ -88,7 +90,8 @@ public final class Training implements AutoCloseable {
     this.folder = folder;
 
     this.attack = new AttackTracker(parts);
-    this.further = new FurtherScores(parts, trainer, attack.measured());
+    this.here = new LocalEvaluator(parts.experiment(), parts.replica());
+    this.further = new FurtherScores(parts, trainer, attack.measured(), here);
     this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
     folder.claim();
     Resumption resumption = new Resumption(registry, this.config, trainer);
@@ -122,7 +125,7 @@ public final class Training implements AutoCloseable {
         resumption.restore(checkpoint, identity, observer.isPresent());
       }
     }
-    this.here = new LocalEvaluator(parts.experiment(), parts.replica());
+    this.verdict = new RunVerdict(parts, List.of());
     // Before the folder is written: the options for another machine may be wrong
     this.evaluator = trainer.evaluator(here);
   }
@@ -171,6 +174,7 @@ public final class Training implements AutoCloseable {
                 0,
                 Optional.empty())) {
       training.trainer.warnings().forEach(LOG::warn);
+      training.warnings().forEach(LOG::warn);
       RunPlugins.noteOptions(registry, named);
       return training.fit();
     }
@@ -202,6 +206,7 @@ public final class Training implements AutoCloseable {
         prepare(
             new TrainerParts(registry, config, transport, stop), terminalWidth, Optional.empty());
     training.trainer.warnings().forEach(LOG::warn);
+    training.warnings().forEach(LOG::warn);
     RunPlugins.noteOptions(registry, config);
     return training;
   }
@@ -291,6 +296,16 @@ public final class Training implements AutoCloseable {
         .metrics();
   }
 
+  /** The scores and the verdict of the result that {@link #run} returned. Not API. */
+  public Scorecard scorecard() {
+    return verdict.card();
+  }
+
+  /** How the settings are likely to harm the model on these data, a line each. */
+  public List<String> warnings() {
+    return verdict.warnings();
+  }
+
   /** Why the attack of the steps just made may have been weaker than its name suggests. */
   public List<String> attackRemarks() {
     return finished.map(RunSession::attackRemarks).orElse(List.of());
@@ -325,7 +340,7 @@ public final class Training implements AutoCloseable {
   /** The result of a run that already has all its steps. Writes only a missing export. */
   private RunResult done() {
     Evaluation evaluation = recorded().orElseGet(this::evaluateHere);
-    further.at(firstStep, trainer.parameters());
+    verdict.conclude(further.complete(firstStep, trainer.parameters()), false);
     config
         .outputs()
         .exportDir()
@@ -340,7 +355,8 @@ public final class Training implements AutoCloseable {
         0,
         config.outputs().runDir(),
         "--until-step %d: the run is at step %d already\n"
-            .formatted(config.resuming().untilStep(), firstStep),
+                .formatted(config.resuming().untilStep(), firstStep)
+            + verdict.text(),
         ImmutableList.of());
   }
 
@@ -399,6 +415,7 @@ public final class Training implements AutoCloseable {
         here,
         attack,
         further,
+        verdict,
         stop,
         observer,
         progress(last),
@@ -413,6 +430,7 @@ public final class Training implements AutoCloseable {
     RunFolder.describe(
         dir, provenance.json(config, parts.replica().dimension(), firstStep, before));
     ModelFiles.write(dir, parts.experiment());
+    verdict.write(dir);
   }
 
   /**

@@ -1,0 +1,125 @@
+package dev.garrison.runner.internal.scores;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.internal.ClassScores;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A model's scores on one set of examples, beside those of the best constant answer for that set.
+ *
+ * @param examples their number
+ * @param constant the commonest class in quotes, or the label's mean; empty if it is unknown
+ * @param values by {@link Metric#key} and {@link Metric#baselineKey}; undefined ones are absent
+ * @param classes by class number; empty unless the model gives an output per class
+ * @param diagnostics what a report draws
+ */
+public record Scores(
+    long examples,
+    String constant,
+    Map<String, Double> values,
+    List<ClassScores.Score> classes,
+    Diagnostics diagnostics) {
+  /** The key of the verdict: 1 for a useless model, otherwise 0. */
+  public static final String USELESS = "useless";
+
+  /** With more classes, an evaluation has no keys for single ones. */
+  private static final int NAMED_CLASSES = 20;
+
+  private static final Pattern UNFIT_FOR_KEYS = Pattern.compile("[^\\p{L}\\p{N}_.+-]");
+
+  /** Copies the collections, and checks that the parts fit each other. */
+  public Scores {
+    Objects.requireNonNull(constant);
+    values = ImmutableMap.copyOf(values);
+    classes = List.copyOf(classes);
+    classes.forEach(one -> Objects.requireNonNull(one.name()));
+    for (Diagnostics.Confusion cell : diagnostics.confusions()) {
+      Objects.checkIndex(cell.actual(), classes.size());
+      Objects.checkIndex(cell.predicted(), classes.size());
+    }
+  }
+
+  /** The scores that follow from {@code classes.json}, which is all that earlier releases kept. */
+  public static Scores of(ClassScores counts) {
+    ScoresBuilder scores =
+        new ScoresBuilder(counts.classes().stream().mapToLong(ClassScores.Score::examples).sum());
+    scores.classes(counts.classes());
+    return scores.build();
+  }
+
+  /** The model's score, if it is defined. */
+  public OptionalDouble value(Metric metric) {
+    return find(metric.key());
+  }
+
+  /** The constant answer's score, if it is defined. */
+  public OptionalDouble baseline(Metric metric) {
+    return find(metric.baselineKey());
+  }
+
+  private OptionalDouble find(String key) {
+    return values.containsKey(key) ? OptionalDouble.of(values.get(key)) : OptionalDouble.empty();
+  }
+
+  /** The loss and the accuracy. */
+  public Evaluation evaluation() {
+    return new Evaluation(value(Metric.LOSS).orElse(Double.NaN), value(Metric.ACCURACY));
+  }
+
+  /** The first class with the least recall, among those that occur. */
+  public Optional<ClassScores.Score> worstClass() {
+    return classes.stream()
+        .filter(one -> one.examples() > 0)
+        .min(Comparator.comparingDouble(ClassScores.Score::recall));
+  }
+
+  /** Why the model is useless, a clause for each reason; empty if it is not. */
+  public List<String> useless() {
+    return new Verdict(this).useless();
+  }
+
+  /** What the scores might hide about a model that is not useless, a clause each. */
+  public List<String> doubts() {
+    return new Verdict(this).doubts();
+  }
+
+  /** Everything but the {@link #evaluation}, by its key in {@code eval}. */
+  public Map<String, Double> named() {
+    Map<String, Double> named = new LinkedHashMap<>(values);
+    named.remove(Metric.ACCURACY.key());
+    named.remove(Metric.LOSS.key());
+    if (classes.size() <= NAMED_CLASSES) {
+      List<String> keys =
+          classes.stream().map(one -> UNFIT_FOR_KEYS.matcher(one.name()).replaceAll("_")).toList();
+      // Scripts search a line for the released keys, so no other key may end like one
+      boolean usable =
+          Set.copyOf(keys).size() == keys.size()
+              && keys.stream().noneMatch(key -> key.endsWith(Metric.LOSS.key()));
+      for (int k = 0; k < keys.size(); k++) {
+        ClassScores.Score one = classes.get(k);
+        String key = usable ? keys.get(k) : Integer.toString(k);
+        if (one.examples() > 0) {
+          named.put(Metric.RECALL + key, one.recall());
+          named.put(Metric.PRECISION + key, one.predicted() == 0 ? 0 : one.precision());
+        }
+      }
+    }
+    if (!constant.isEmpty()) {
+      named.put(USELESS, useless().isEmpty() ? 0.0 : 1.0);
+    }
+    return named;
+  }
+
+  Scores withoutDiagnostics() {
+    return new Scores(examples, constant, values, classes, Diagnostics.NONE);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.runner.internal.ClassScores;
+import dev.garrison.runner.internal.scores.LossTrend;
+import dev.garrison.runner.internal.scores.ScoreLines;
+import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Puts a run's final scores and its warnings together, for the console and the run's folder. */
+final class RunVerdict {
+  private final List<String> warnings;
+  private final boolean ofMedians;
+  private final LossTrend trend = new LossTrend();
+  private Optional<String> note = Optional.empty();
+  private Scorecard card;
+
+  RunVerdict(TrainerParts parts, List<String> warnings) {
+    this.warnings = List.copyOf(warnings);
+    ofMedians = parts.experiment().test() instanceof AbsentExamples;
+    card = Scorecard.empty(-1).withWarnings(warnings);
+  }
+
+  /** What is known before training. */
+  List<String> warnings() {
+    return warnings;
+  }
+
+  /** Is to be shown every step and evaluation, also those before a resume. */
+  LossTrend trend() {
+    return trend;
+  }
+
+  /** Takes the final scores. A run that stopped early gets no advice to train longer. */
+  void conclude(Scorecard scores, boolean complete) {
+    note = complete ? trend.note() : Optional.empty();
+    card = scores.withWarnings(Stream.concat(warnings.stream(), note.stream()).toList());
+  }
+
+  /** Has only the warnings until the run concludes. */
+  Scorecard card() {
+    return card;
+  }
+
+  /** Writes the card, and the counts per class if it has them. */
+  void write(Path dir) {
+    try {
+      card.write(dir);
+      List<ClassScores.Score> classes = card.test().map(Scores::classes).orElse(List.of());
+      if (!classes.isEmpty()) {
+        new ClassScores(card.step(), classes).write(dir);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The lines before the result. */
+  String text() {
+    String medians =
+        card.isPooled()
+            ? "sites: the result begins with the medians of the sites' scores; all other scores are on their pooled test examples\n"
+            : "sites: the result has the medians of the scores that the sites report, whatever their sizes\n";
+    return note.map(text -> "note: " + text + "\n").orElse("")
+        + (ofMedians ? medians : "")
+        + ScoreLines.of(card);
+  }
+}
