@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.CaseFormat;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.Batch;
@@ -23,7 +24,6 @@ import dev.garrison.experiments.Samples;
 import dev.garrison.experiments.Weight;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -127,7 +127,8 @@ abstract class ModelContract {
 
   @Test
   void isRegisteredUnderItsName() {
-    String name = model().getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    String name =
+        CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_HYPHEN, model().getClass().getSimpleName());
     try (PluginRegistry registry = PluginRegistry.load(List.of(Model.KIND), List.of())) {
       assertInstanceOf(
           model().getClass(), registry.create(Model.KIND, PluginSpec.of(name), Bindings.none()));
