@@ -12,5 +12,8 @@ public enum BatchOrder {
    * A batch begins at a random example and goes on in the dataset's order. Neighbours in a file are
    * often alike, so the gradients are noisier.
    */
-  CONSECUTIVE
+  CONSECUTIVE,
+
+  /** Every class of the shard comes equally often, so the examples of a rare one are repeated. */
+  BALANCED
 }

@@ -45,6 +45,7 @@ public final class BatchSampler implements AutoCloseable {
               case SHUFFLED, REPLAYED -> new Epochs(shard, seed, order == BatchOrder.SHUFFLED);
               case GIVEN -> new WholeBatches(shard, seed);
               case CONSECUTIVE -> new Stretches(shard, seed);
+              case BALANCED -> new BalancedBatches(data, shard, seed);
             });
   }
 

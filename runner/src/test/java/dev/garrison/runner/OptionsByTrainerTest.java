@@ -42,6 +42,8 @@ class OptionsByTrainerTest {
       --model mlp
       --batch-size 3
       --partition sorted
+      --class-weights balanced
+      --validation-share 0.2
       --aggregator krum
       --assignment groups,size:3
       --state-aggregator average | --dataset digits --model cnn-norm --batch-size 2 --max-step 1

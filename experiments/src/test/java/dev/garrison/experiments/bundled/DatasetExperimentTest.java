@@ -96,8 +96,8 @@ class DatasetExperimentTest {
   @Test
   void anUnknownPartitionListsThePartitions() {
     assertEquals(
-        "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: class-groups, classes,"
-            + " consecutive, dirichlet, holdout, iid, overlapping-classes, pytorch-halves, pytorch-iid, replayed, similarity, sorted",
+        "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: all-examples, class-balanced, class-groups, classes,"
+            + " consecutive, dirichlet, holdout, iid, overlapping-classes, pytorch-halves, pytorch-iid, replayed, similarity, sorted, validation-split",
         failure("linreg,model:for-tables,partition:dirichlett"));
   }
 

@@ -126,7 +126,7 @@ final class RunConfigReader {
         spec = spec.set(option, options.text(option).orElse(""));
       }
     }
-    return spec;
+    return PartitionOptions.apply(options, spec);
   }
 
   private static PluginSpec transport(OptionValues options, boolean network) {

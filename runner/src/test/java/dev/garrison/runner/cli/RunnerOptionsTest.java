@@ -66,6 +66,8 @@ class RunnerOptionsTest {
             --f 1
             --batch-size 5
             --partition sorted
+            --class-weights balanced
+            --validation-share 0.2
             --worker-clip 2
             --epochs 3
             --from {"seed":3}

@@ -56,6 +56,8 @@ class RedTeamOptionsTest {
                 --f 1 | only --aggregator=average --nb-workers=7 --nb-real-byz-workers=1
                 --batch-size 5
                 --partition sorted
+                --class-weights balanced
+                --validation-share 0.2
                 --worker-clip 2
                 --experiment-args model:mlp
                 --aggregator median

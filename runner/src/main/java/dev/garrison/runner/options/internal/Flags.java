@@ -39,6 +39,14 @@ public final class Flags {
               "NAME",
               "how workers share the examples, like dirichlet,alpha:0.5; default iid")
           .in(Scope.RESOLVED);
+  public static final RunOption<String> CLASS_WEIGHTS =
+      METHOD
+          .choice(
+              "class-weights",
+              "balanced|none",
+              "balanced: all classes count the same, since each worker draws them equally often")
+          .orElse("none")
+          .in(Scope.RESOLVED);
   public static final RunOption<String> SCHEMA =
       METHOD
           .text(
@@ -141,6 +149,15 @@ public final class Flags {
               "total number of steps, including earlier ones, instead of --max-step: the same command ends at once when they are done")
           .in(Scope.LENGTH)
           .insteadOf(MAX_STEP, MAX_STEPS, MAX_EPOCH);
+  public static final RunOption<Double> VALIDATION_SHARE =
+      COURSE
+          .one(
+              "validation-share",
+              "SHARE",
+              Parsers.real(share -> share >= 0 && share <= 0.5, "a share from 0 to 0.5, like 0.1"),
+              "share of the training examples that is held out for validation")
+          .orElse(0)
+          .in(Scope.RESOLVED);
   public static final RunOption<Double> L1_REGULARIZE =
       COURSE
           .real("l1-regularize", "S", "adds S times the l1 norm to the loss, non-positive for none")

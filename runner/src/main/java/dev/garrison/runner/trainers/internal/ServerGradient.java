@@ -7,6 +7,7 @@ import dev.garrison.cluster.LocalWork;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.GradientComputer;
@@ -49,6 +50,11 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
    * @throws UserException if the training data have fewer examples
    */
   public ServerGradient(Replica replica, Dataset train, int examples, float clip, Seed seed) {
+    this(replica, train, examples, clip, seed, BatchOrder.SHUFFLED);
+  }
+
+  private ServerGradient(
+      Replica replica, Dataset train, int examples, float clip, Seed seed, BatchOrder order) {
     this.clip = clip;
     if (examples > train.size()) {
       throw Flags.TRUSTED_EXAMPLES.refusal(
@@ -56,8 +62,8 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
     }
     batch = new Batch(train.shape(), examples);
     int[] all = IntStream.range(0, train.size()).toArray();
-    try (BatchSampler sampler = new BatchSampler(train, all, seed)) {
-      // The first batch of a seeded order contains no example twice.
+    try (BatchSampler sampler = new BatchSampler(train, all, seed, order)) {
+      // The first batch of a shuffled order contains no example twice.
       sampler.fill(0, batch);
     }
     draws = seed.derive("draws");
@@ -80,7 +86,10 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
               trustedData(parts),
               numerics.trustedExamples(),
               numerics.workerClip(),
-              numerics.seed().derive("trusted-examples")));
+              numerics.seed().derive("trusted-examples"),
+              parts.experiment().partition().order() == BatchOrder.BALANCED
+                  ? BatchOrder.BALANCED
+                  : BatchOrder.SHUFFLED));
     }
     Flags.TRUSTED_EXAMPLES.refuseIfGiven(
         config.options(),

@@ -33,7 +33,9 @@ public final class ExperimentObject implements Experiment {
    */
   public static RunConfig configure(RunConfig config, Experiment experiment) {
     for (String option : config.options().given()) {
-      if (Flags.EXPERIMENT.names().contains(option) || Flags.SHORTHANDS.contains(option)) {
+      if (Flags.names(Flags.EXPERIMENT, Flags.VALIDATION_SHARE, Flags.CLASS_WEIGHTS)
+              .contains(option)
+          || Flags.SHORTHANDS.contains(option)) {
         throw UserException.option(option, "the Experiment object decides that; leave it out");
       } else if (RunOptions.ELSEWHERE.contains(option)) {
         throw UserException.option(

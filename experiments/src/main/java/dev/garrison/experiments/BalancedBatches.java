@@ -1,0 +1,42 @@
+package dev.garrison.experiments;
+
+import dev.garrison.core.Seed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Takes one example of each class of a shard in every round, the classes in a seeded order. Each
+ * class goes through its own examples in {@link Epochs}. With n examples of k classes, the expected
+ * gradient is that of the loss in which a class of m examples has the weight n / (k·m).
+ */
+final class BalancedBatches extends ShardPlan {
+  private final List<Epochs> classes = new ArrayList<>();
+  private final Epochs rounds;
+  private final int[] drawn = new int[1];
+
+  BalancedBatches(Dataset data, int[] shard, Seed seed) {
+    super(shard, seed);
+    Map<Float, IntStream.Builder> byClass = new TreeMap<>();
+    for (int index : shard) {
+      byClass.computeIfAbsent(data.target(index), target -> IntStream.builder()).add(index);
+    }
+    for (IntStream.Builder members : byClass.values()) {
+      classes.add(
+          new Epochs(members.build().toArray(), seed.derive("class", classes.size()), true));
+    }
+    rounds = new Epochs(IntStream.range(0, classes.size()).toArray(), seed.derive("rounds"), true);
+  }
+
+  @Override
+  public void examples(long number, int[] indices) {
+    long first = Math.multiplyExact(number, indices.length);
+    for (int slot = 0; slot < indices.length; slot++) {
+      rounds.examples(first + slot, drawn);
+      classes.get(drawn[0]).examples((first + slot) / classes.size(), drawn);
+      indices[slot] = drawn[0];
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package dev.garrison.experiments.partitions;
+
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.YieldsName;
+import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Partition;
+
+/**
+ * The shards of another partition, which each worker reads as {@link BatchOrder#BALANCED} says.
+ * Weighting the loss has the same expected gradient, but makes an outlier of each batch with a rare
+ * example, and robust rules discard outliers. Immutable, any thread.
+ */
+@Plugin(
+    name = "class-balanced",
+    summary =
+        "another partition, each worker drawing its classes equally often; see --class-weights")
+@YieldsName
+public final class ClassBalanced implements Partition {
+  private final Partition inner;
+
+  /** Balances the shards of {@code of}, which must not have an order of its own. */
+  public ClassBalanced(
+      @Arg(name = "of", value = "iid", help = "the underlying partition") PluginSpec of,
+      PluginRegistry registry) {
+    inner = Partition.create(registry, of);
+    if (inner.order() != BatchOrder.SHUFFLED) {
+      throw new UserException(
+              "class-balanced: the partition %s has its own order of examples".formatted(of))
+          .withRemedy("take another partition, or leave --class-weights out");
+    }
+  }
+
+  @Override
+  public int[][] assign(Dataset data, int workers, Seed seed) {
+    if (!data.shape().isClassification() || data.shape().targets() != 1) {
+      throw new IllegalArgumentException(
+          "class-balanced: needs one class per example, got %s; leave --class-weights out"
+              .formatted(data.shape().isClassification() ? "sequences" : "a regression"));
+    }
+    return inner.assign(data, workers, seed);
+  }
+
+  @Override
+  public BatchOrder order() {
+    return BatchOrder.BALANCED;
+  }
+
+  @Override
+  public boolean holdsOut() {
+    return inner.holdsOut();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.garrison.experiments.partitions;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.NumberedDataset;
+import dev.garrison.experiments.Partition;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ValidationSplitTest {
+  private static final PluginRegistry REGISTRY =
+      PluginRegistry.load(List.of(Partition.KIND), List.of());
+
+  private static int[] trained(String arguments, Dataset data, int workers, long seed) {
+    return Arrays.stream(
+            Partition.create(REGISTRY, PluginSpec.parse("validation-split," + arguments))
+                .assign(data, workers, new Seed(seed)))
+        .flatMapToInt(IntStream::of)
+        .distinct()
+        .sorted()
+        .toArray();
+  }
+
+  @Test
+  void everyClassGivesItsShare() {
+    Dataset data = NumberedDataset.cyclic(200, 4);
+    for (int seed = 0; seed < 20; seed++) {
+      assertArrayEquals(
+          new int[] {40, 40, 40, 40},
+          PartitionContract.histogram(data, trained("share:0.2", data, 7, seed)));
+    }
+  }
+
+  @Test
+  void theSeedDecidesAndTheWorkersDoNot() {
+    Dataset data = NumberedDataset.cyclic(100, 3);
+    int[] trained = trained("of:iid", data, 3, 1);
+    assertEquals(90, trained.length);
+    assertArrayEquals(trained, trained("of:all-examples", data, 200, 1));
+    assertFalse(Arrays.equals(trained, trained("of:iid", data, 3, 2)));
+  }
+
+  @Test
+  void trainingKeepsAnExampleOfEveryClass() {
+    Dataset data = NumberedDataset.cyclic(5, 4);
+    assertArrayEquals(
+        new int[] {1, 1, 1, 1},
+        PartitionContract.histogram(data, trained("share:0.5", data, 1, 1)));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> trained("share:0.5", NumberedDataset.cyclic(4, 4), 1, 1));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.garrison.runner.config;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.RunOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Translates {@code --validation-share} and {@code --class-weights} into partitions around the
+ * experiment's own. That way they reach every trainer and node as part of the experiment.
+ */
+final class PartitionOptions {
+  private static final String INNER = "of";
+
+  private PartitionOptions() {}
+
+  /** Applying this twice changes nothing, since programs write the result back into options. */
+  static PluginSpec apply(OptionValues options, PluginSpec experiment) {
+    PluginSpec spec = experiment;
+    Optional<Double> share = Flags.VALIDATION_SHARE.unusual(options);
+    if (share.isPresent()) {
+      spec =
+          wrap(
+              spec,
+              Flags.VALIDATION_SHARE,
+              PluginSpec.of("validation-split").set("share", share.get().toString()));
+    }
+    return Flags.CLASS_WEIGHTS.unusual(options).isPresent()
+        ? wrap(spec, Flags.CLASS_WEIGHTS, PluginSpec.of("class-balanced"))
+        : spec;
+  }
+
+  private static PluginSpec wrap(PluginSpec experiment, RunOption<?> option, PluginSpec layer) {
+    if (Set.of("sites", Tensors.NAME).contains(experiment.name())) {
+      throw option.refusal("each site draws its batches from its own examples; leave it out");
+    }
+    String key = Flags.PARTITION.name();
+    PluginSpec partition =
+        OptionValues.spec(key, experiment.args().getOrDefault(key, "iid"), List.of());
+    return experiment.set(
+        key, replace(partition, layer).orElse(layer.set(INNER, partition.toString())).toString());
+  }
+
+  /** The partition with the layer in place of its namesake; empty if it has none. */
+  private static Optional<PluginSpec> replace(PluginSpec partition, PluginSpec layer) {
+    Optional<String> inner = Optional.ofNullable(partition.args().get(INNER));
+    if (partition.name().equals(layer.name())) {
+      return Optional.of(layer.set(INNER, inner.orElse("iid")));
+    }
+    return inner
+        .flatMap(text -> replace(PluginSpec.parse(text), layer))
+        .map(changed -> partition.set(INNER, changed.toString()));
+  }
+}
