@@ -93,6 +93,7 @@ class RunTest {
             "plots/accuracy.svg",
             "plots/loss.png",
             "plots/loss.svg",
+            "proposal-stats.csv",
             "report.html",
             "run.json",
             "schema.json",

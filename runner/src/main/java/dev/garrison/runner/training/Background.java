@@ -76,8 +76,13 @@ final class Background implements AutoCloseable {
    * failed jobs. Any thread.
    */
   void settle(Duration most) {
+    settle(() -> {}, most);
+  }
+
+  /** The same after one more job, whose failure is kept for {@link #check}. */
+  void settle(Runnable job, Duration most) {
     try {
-      Future<?> after = thread.submit(() -> {});
+      Future<?> after = thread.submit(() -> attempt(job));
       Uninterruptibles.getUninterruptibly(after, most);
     } catch (RejectedExecutionException | TimeoutException e) {
       // The thread has ended or takes too long: stop waiting.
@@ -89,13 +94,22 @@ final class Background implements AutoCloseable {
   private void run(Runnable job) {
     long start = System.nanoTime();
     try {
+      attempt(
+          () -> {
+            job.run();
+            Timeline.note(Thread.currentThread().getName(), start);
+          });
+    } finally {
+      done();
+    }
+  }
+
+  private void attempt(Runnable job) {
+    try {
       job.run();
-      Timeline.note(Thread.currentThread().getName(), start);
     } catch (Throwable e) {
       // Errors too: a job that ran out of memory must not count as done.
       failure.compareAndSet(null, e);
-    } finally {
-      done();
     }
   }
 

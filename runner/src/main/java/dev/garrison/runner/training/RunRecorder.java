@@ -56,6 +56,7 @@ final class RunRecorder implements AutoCloseable {
   private final Optional<EvaluationFile> evaluations;
   private final Optional<SummaryFile> summaries;
   private final WorkerSums workers;
+  private final Optional<ProposalStatsRecorder> stats;
   private long workersWritten = System.nanoTime();
   private long evaluated = -1;
 
@@ -84,6 +85,7 @@ final class RunRecorder implements AutoCloseable {
     this.summaryTrigger = new Trigger(config.summary(), firstStep);
     this.workers = new WorkerSums(config.population().workers(), draws(config, trainer));
     try {
+      stats = ProposalStatsRecorder.of(config, trainer, background);
       metrics = metrics();
       disagreements = disagreements();
       evaluations = evaluations();
@@ -125,6 +127,7 @@ final class RunRecorder implements AutoCloseable {
           attack.step(row);
           trend.step(row.meanHonestLoss());
           checksums.resume(row.checksum());
+          stats.ifPresent(recorder -> recorder.resume(row));
         });
     return Optional.of(file);
   }
@@ -184,6 +187,7 @@ final class RunRecorder implements AutoCloseable {
     attack.step(row);
     workers.add(row);
     metrics.ifPresent(file -> background.submit(() -> append(file, row)));
+    stats.ifPresent(recorder -> recorder.step(report));
     if (!report.disagreements().isEmpty()) {
       disagreements.ifPresent(file -> background.submit(() -> append(file, report)));
     }
@@ -228,7 +232,7 @@ final class RunRecorder implements AutoCloseable {
 
   /** Waits until all steps so far are in the files, for at most {@code most}. Any thread. */
   void settle(Duration most) {
-    background.settle(most);
+    background.settle(() -> stats.ifPresent(ProposalStatsRecorder::write), most);
   }
 
   private void writeWorkers() {
@@ -319,6 +323,7 @@ final class RunRecorder implements AutoCloseable {
       disagreements.ifPresent(file -> files.register(file::close));
       evaluations.ifPresent(file -> files.register(file::close));
       summaries.ifPresent(file -> files.register(file::close));
+      stats.ifPresent(recorder -> files.register(recorder::write));
       files.register(background::close);
       writeWorkers();
     } catch (IOException e) {

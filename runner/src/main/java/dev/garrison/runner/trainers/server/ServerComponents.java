@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.server;
 
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.SignAggregator;
 import dev.garrison.aggregators.Weights;
@@ -32,7 +33,9 @@ import dev.garrison.runner.trainers.internal.WorkerPlan;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.TransportRun;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -70,6 +73,8 @@ final class ServerComponents implements AutoCloseable {
   final Rounds rounds;
   private final Transport transport;
   private final TransportRun run;
+  private final Set<Integer> vacated = new HashSet<>();
+  private Weights weightsInUse;
 
   /**
    * @param parts closed by the caller, after this
@@ -100,6 +105,7 @@ final class ServerComponents implements AutoCloseable {
     AuditConditions.check(
         config, parts.copies(), plan.forgingAttack().isPresent(), settings.momentum());
     Weights weights = rounds.weighted() ? weights(cohort) : Weights.equal();
+    weightsInUse = weights;
     defence = rounds.weighted() ? defence(parts, cohort, weights) : unweighted;
     adversary =
         plan.adversary(
@@ -169,6 +175,7 @@ final class ServerComponents implements AutoCloseable {
     seats.whenVacated(
         seat -> {
           inUse.forget(seat);
+          vacated.add(seat);
           state.ifPresent(averages -> averages.forget(seat));
         });
     rounds
@@ -176,7 +183,13 @@ final class ServerComponents implements AutoCloseable {
         .ifPresent(
             cap ->
                 ClaimedWeights.follow(
-                    seats, cap, cohort, weights -> inUse.replace(defence(parts, cohort, weights))));
+                    seats,
+                    cap,
+                    cohort,
+                    weights -> {
+                      weightsInUse = weights;
+                      inUse.replace(defence(parts, cohort, weights));
+                    }));
   }
 
   private boolean spares(int workers) {
@@ -241,5 +254,17 @@ final class ServerComponents implements AutoCloseable {
     pool.close();
     graph.close();
     serverGradient.ifPresent(ServerGradient::close);
+  }
+
+  /** The workers' weights at the latest step. */
+  Weights weightsInUse() {
+    return weightsInUse;
+  }
+
+  /** The seats that sites have lost since the last call. */
+  Set<Integer> takeVacatedSeats() {
+    Set<Integer> taken = ImmutableSet.copyOf(vacated);
+    vacated.clear();
+    return taken;
   }
 }

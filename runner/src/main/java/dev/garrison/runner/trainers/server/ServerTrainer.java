@@ -15,6 +15,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.RecordedStep;
+import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
@@ -23,6 +24,7 @@ import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.MeasuringTrainer;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +34,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A server that updates its model with the aggregate of what workers send. One thread. */
-abstract class ServerTrainer implements Trainer {
+abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   /** Least time between two fetches of the state of workers on other machines: it costs them. */
   private static final Duration FETCHED_EVERY = Duration.ofSeconds(30);
 
@@ -231,5 +233,26 @@ abstract class ServerTrainer implements Trainer {
     }
     Proposals rows = current.proposals();
     return Optional.of(new RecordedStep(rows, honest, run.ranges().of(rows.dimension())));
+  }
+
+  @Override
+  public List<ProposalStats> measure(StepReport report) {
+    if (current.answers().isEmpty()) {
+      return List.of();
+    }
+    Proposals rows = current.proposals();
+    return ProposalMeter.measure(
+        rows,
+        current.aggregate(),
+        !report.skipped(),
+        report.skipped()
+            ? i -> Double.NaN
+            : ProposalMeter.influence(rows, parts.inUse.pipeline(), parts.weightsInUse()),
+        senders.workers());
+  }
+
+  @Override
+  public Set<Integer> takeVacatedSeats() {
+    return parts.takeVacatedSeats();
   }
 }

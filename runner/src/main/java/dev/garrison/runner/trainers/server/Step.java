@@ -23,6 +23,7 @@ final class Step implements AutoCloseable {
   private final UnpackedRows unpacked;
   private final float[] aggregate;
   private final ImmutableList<WorkerResult> all;
+  private Proposals proposals;
 
   /**
    * @param round closed with this
@@ -87,9 +88,15 @@ final class Step implements AutoCloseable {
         number, workers, answers.stream().map(WorkerResult::row).toArray(float[][]::new));
   }
 
-  /** All answers, of which there must be at least one, in the form that rules take. */
+  /**
+   * All answers, of which there must be at least one, in the form that rules take. Always the same
+   * object, which keeps the notes of the rule.
+   */
   Proposals proposals() {
-    return proposals(number, all, unpacked);
+    if (proposals == null) {
+      proposals = proposals(number, all, unpacked);
+    }
+    return proposals;
   }
 
   @Override

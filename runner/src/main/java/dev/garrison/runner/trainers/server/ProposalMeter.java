@@ -1,0 +1,126 @@
+package dev.garrison.runner.trainers.server;
+
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.SignRow;
+import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.runner.records.internal.ProposalStats;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Compares a step's proposals with its aggregate, in double precision, which no finite row
+ * overflows. The loops are scalar: they run too seldom for the JVM to compile vector code in time.
+ */
+final class ProposalMeter {
+  /** Fewer values are read faster than another thread wakes. */
+  private static final int VALUES_PER_THREAD = 1 << 16;
+
+  private record Sums(double squared, double product) {}
+
+  private ProposalMeter() {}
+
+  /**
+   * The statistics of each row, in order.
+   *
+   * @param aggregate of length d; its values count only if {@code applied}
+   * @param influence of each row, as a multiple of its weight in the average
+   * @param workers their number; a worker with several rows has ids that differ by it
+   */
+  static List<ProposalStats> measure(
+      Proposals proposals,
+      float[] aggregate,
+      boolean applied,
+      IntToDoubleFunction influence,
+      int workers) {
+    Sums[] sums = new Sums[proposals.count()];
+    Optional<SignRow[]> signs = proposals.signs();
+    ColumnBlocks.forEach(
+        sums.length,
+        1 + VALUES_PER_THREAD / (aggregate.length + 1),
+        (from, to, block) -> {
+          for (int i = from; i < to; i++) {
+            sums[i] =
+                signs.isPresent()
+                    ? sums(signs.get()[i], aggregate)
+                    : sums(proposals.row(i), aggregate);
+          }
+        });
+    double ofAggregate = applied ? sums(aggregate, aggregate).squared() : Double.NaN;
+    double[] finite =
+        Arrays.stream(sums).mapToDouble(Sums::squared).filter(Double::isFinite).toArray();
+    Arrays.sort(finite);
+    float median = finite.length < 3 ? Float.NaN : root(finite[finite.length / 2]);
+    long step = proposals.step() + 1;
+    List<ProposalStats> all = new ArrayList<>();
+    for (int i = 0; i < sums.length; i++) {
+      double squared = sums[i].squared();
+      boolean compared = Double.isFinite(squared + ofAggregate);
+      double lengths = Math.sqrt(squared * ofAggregate);
+      float cosine = lengths == 0 ? 0 : (float) (sums[i].product() / lengths);
+      float weight = compared ? (float) influence.applyAsDouble(i) : Float.NaN;
+      all.add(
+          new ProposalStats(
+              proposals.worker(i) % workers,
+              step,
+              step,
+              1,
+              Double.isFinite(squared) ? 0 : 1,
+              compared ? 1 : 0,
+              root(squared),
+              root(squared),
+              median,
+              root(squared + ofAggregate - 2 * sums[i].product()),
+              compared ? cosine : Float.NaN,
+              weight,
+              weight));
+    }
+    return all;
+  }
+
+  /**
+   * Each row's weight in a rule's result, divided by its weight in the average; NaN if undefined.
+   */
+  static IntToDoubleFunction influence(Proposals proposals, Aggregator rule, Weights weights) {
+    Optional<double[]> shares = proposals.influence(rule);
+    long total =
+        IntStream.range(0, proposals.count()).map(proposals::worker).mapToLong(weights::of).sum();
+    return i ->
+        shares.isEmpty() ? Double.NaN : shares.get()[i] * total / weights.of(proposals.worker(i));
+  }
+
+  private static float root(double squared) {
+    return Double.isFinite(squared)
+        ? Vectors.saturated(Math.sqrt(Math.max(0, squared)))
+        : Float.NaN;
+  }
+
+  private static Sums sums(float[] row, float[] aggregate) {
+    double squared = 0;
+    double product = 0;
+    for (int c = 0; c < row.length; c++) {
+      double value = row[c];
+      squared += value * value;
+      product += value * aggregate[c];
+    }
+    return new Sums(squared, product);
+  }
+
+  private static Sums sums(SignRow row, float[] aggregate) {
+    long[] negatives = row.negatives();
+    long[] silent = row.silent();
+    double product = 0;
+    for (int c = 0; c < aggregate.length; c++) {
+      long sign =
+          1 - 2 * ((negatives[c / Long.SIZE] >>> c) & 1) - ((silent[c / Long.SIZE] >>> c) & 1);
+      product += (double) sign * aggregate[c];
+    }
+    return new Sums((double) (row.dimension() - row.countSilent()), product);
+  }
+}
