@@ -5,6 +5,8 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.schema.Schema;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Examples by index. Immutable, any thread. */
 public interface Dataset {
@@ -43,6 +45,16 @@ public interface Dataset {
 
   /** Target of one example: its class number, or its real value. */
   float target(int index);
+
+  /** Where an example comes from, if that is known: a table's line, an array's row, or a file. */
+  default Optional<String> source(int index) {
+    return Optional.empty();
+  }
+
+  /** A hash that is equal for examples that no split may separate; empty if splits are random. */
+  default OptionalLong splitKey(int index) {
+    return OptionalLong.empty();
+  }
 
   /**
    * Looks for examples that cannot be read. Unless overridden, it reads them all or does nothing.

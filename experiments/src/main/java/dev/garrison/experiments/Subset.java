@@ -4,6 +4,8 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.schema.Schema;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A subset of a data set's examples, streamed by that data set. Immutable, any thread.
@@ -41,6 +43,16 @@ record Subset(Dataset all, int[] indices) implements Dataset {
   @Override
   public float target(int index) {
     return all.target(indices[index]);
+  }
+
+  @Override
+  public Optional<String> source(int index) {
+    return all.source(indices[index]);
+  }
+
+  @Override
+  public OptionalLong splitKey(int index) {
+    return all.splitKey(indices[index]);
   }
 
   /** Translates a plan for the subset into one for the whole data set. */

@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
+import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.schema.Schema;
 import java.util.function.Supplier;
 
@@ -23,14 +24,27 @@ public final class Csv extends DatasetExperiment {
    * @param options the user's choices
    * @param choices what the user says about the table
    * @param reading how its columns and cells are read
+   * @param further how its rows are split, and which inputs are made
    * @param registry finds model and partition
    */
   public Csv(
       @ArgGroup Options options,
       @ArgGroup CsvChoices choices,
       @ArgGroup CsvOptions reading,
+      @ArgGroup TableOptions further,
       PluginRegistry registry) {
-    this(options, registry, Suppliers.memoize(() -> CsvTable.read(choices, reading)));
+    this(options, registry, Suppliers.memoize(() -> CsvTable.read(choices, reading, further)));
+  }
+
+  /**
+   * With a random split.
+   *
+   * @deprecated create the experiment from its arguments, with {@code Experiment.create}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Csv(Options options, CsvChoices choices, CsvOptions reading, PluginRegistry registry) {
+    this(options, choices, reading, TableOptions.DEFAULTS, registry);
   }
 
   /**

@@ -5,6 +5,8 @@ import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.datasets.ImagenetFiles;
+import dev.garrison.experiments.internal.TestShare;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -24,6 +26,9 @@ public final class Imagenet extends DatasetExperiment {
    * @param options the user's choices
    * @param dataDir folder of the images
    * @param imageSize height and width of examples
+   * @param augment whether training images are changed at random
+   * @param share what is held out of a folder without a test part
+   * @param revision of the reader, which stored runs keep
    * @param registry finds model and partition
    */
   public Imagenet(
@@ -31,7 +36,7 @@ public final class Imagenet extends DatasetExperiment {
       @Arg(
               name = "data-dir",
               help =
-                  "folder with train/CLASS/*.JPEG and val/CLASS/*.JPEG (or .JPG, .PNG), or with"
+                  "folder with CLASS/*.JPEG, or train/CLASS/*.JPEG and val/CLASS/*.JPEG (or .JPG, .PNG), or with"
                       + " TFRecord files train-00000-of-01024 or train*.tfrecord and validation"
                       + " likewise; unset: $GARRISON_DATA_DIR/imagenet")
           Optional<Path> dataDir,
@@ -41,12 +46,53 @@ public final class Imagenet extends DatasetExperiment {
               min = 8,
               help = "height and width of the part of an image that a net gets")
           int imageSize,
+      @Arg(
+              name = "augment",
+              value = "standard",
+              help =
+                  "standard: training images are cropped and mirrored at random; none: they are not")
+          ImageOptions.Augment augment,
+      @ArgGroup TestShare share,
+      @Arg(
+              name = "revision",
+              value = "2",
+              earlier = "1",
+              min = 1,
+              max = 2,
+              help =
+                  "of the reader; 1 ignores subfolders, .jfif files, EXIF rotation and transparency")
+          int revision,
       PluginRegistry registry) {
     super(
         "imagenet",
         "resnet18",
         options.asOptions(),
         registry,
-        () -> new ImagenetFiles().load(dataDir, imageSize));
+        () ->
+            new ImagenetFiles()
+                .load(
+                    dataDir,
+                    imageSize,
+                    new FolderOptions(
+                        share, augment == ImageOptions.Augment.STANDARD, revision > 1)));
+  }
+
+  /**
+   * With augmentation and the default test share.
+   *
+   * @deprecated create the experiment from its arguments, with {@code Experiment.create}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Imagenet(
+      ImagenetOptions options, Optional<Path> dataDir, int imageSize, PluginRegistry registry) {
+    this(
+        options,
+        dataDir,
+        imageSize,
+        ImageOptions.Augment.STANDARD,
+        TestShare.DEFAULTS,
+        2,
+        registry);
   }
 }

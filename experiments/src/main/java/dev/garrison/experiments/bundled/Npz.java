@@ -14,6 +14,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.CsvChoices;
+import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.internal.npz.NpzData;
 import dev.garrison.experiments.models.CharGru;
 import dev.garrison.experiments.schema.ArrayInputs;
@@ -39,11 +40,15 @@ public final class Npz extends DatasetExperiment {
    * @param file with the arrays
    * @param task what the targets are
    * @param classes their number, if they are numbered from 0
+   * @param share what is held out of a file without test arrays
    * @param registry finds model and partition
    */
   public Npz(
       @ArgGroup Options options,
-      @Arg(name = "file", help = "file of numpy.savez with x_train, y_train, x_test and y_test")
+      @Arg(
+              name = "file",
+              help =
+                  "file of numpy.savez with x and y, or with x_train, y_train, x_test and y_test")
           Path file,
       @Arg(
               name = "task",
@@ -58,8 +63,25 @@ public final class Npz extends DatasetExperiment {
               max = NpzData.MAX_CLASSES,
               help = "number of classes, which y counts from 0; unset: as found in y")
           OptionalInt classes,
+      @ArgGroup TestShare share,
       PluginRegistry registry) {
-    this(options, registry, Suppliers.memoize(() -> NpzData.load(file, task, classes)));
+    this(options, registry, Suppliers.memoize(() -> NpzData.load(file, task, classes, share)));
+  }
+
+  /**
+   * With the default test share.
+   *
+   * @deprecated create the experiment from its arguments, with {@code Experiment.create}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Npz(
+      Options options,
+      Path file,
+      CsvChoices.Task task,
+      OptionalInt classes,
+      PluginRegistry registry) {
+    this(options, file, task, classes, TestShare.DEFAULTS, registry);
   }
 
   private Npz(Options options, PluginRegistry registry, Supplier<NpzData> data) {

@@ -65,6 +65,10 @@ public final class Slim implements Experiment {
     options.batchSize().ifPresent(value -> args.put("batch-size", "" + value));
     options.preprocessing().ifPresent(value -> args.put("preprocessing", value));
     options.evalBatchSize().ifPresent(value -> args.put("eval-batch-size", "" + value));
+    if (dataset.equals("imagenet")) {
+      // TF-Slim takes the pixels as they are stored
+      args.put("revision", "1");
+    }
     experiment =
         registry.create(
             KIND,

@@ -39,7 +39,7 @@ public record CsvChoices(
             name = "test-share",
             min = 0.01,
             max = 0.99,
-            help = "share of the rows held out for testing, drawn at random; unset: 0.2")
+            help = "share of the rows held out for testing; unset: 0.2")
         OptionalDouble testShare,
     @Arg(
             name = "data-seed",
@@ -57,7 +57,7 @@ public record CsvChoices(
             name = "missing",
             value = "refuse",
             help =
-                "missing cells: refuse the table (or do as a schema says), take the column's mean, or drop their rows")
+                "missing cells: refuse the table (or do as a schema says), take the column's mean and drop rows without a label, or drop their rows")
         Missing missing,
     @Arg(name = "separator", value = "auto", help = "between cells; auto looks at the first lines")
         Separator separator) {

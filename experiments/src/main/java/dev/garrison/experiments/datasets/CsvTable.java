@@ -7,6 +7,7 @@ import dev.garrison.core.internal.UserText;
 import dev.garrison.experiments.internal.tables.Kind;
 import dev.garrison.experiments.internal.tables.Table;
 import dev.garrison.experiments.internal.tables.TableFormat;
+import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -38,6 +39,11 @@ public final class CsvTable {
    * @throws dev.garrison.core.UserException naming file and line of a mistake, and what to do
    */
   public static CsvTable read(CsvChoices choices, CsvOptions options) {
+    return read(choices, options, TableOptions.DEFAULTS);
+  }
+
+  /** Reads the table with further options. */
+  public static CsvTable read(CsvChoices choices, CsvOptions options, TableOptions further) {
     ImmutableMap.Builder<Kind, String> kinds = ImmutableMap.builder();
     options.drop().ifPresent(list -> kinds.put(Kind.DROP, list));
     options.category().ifPresent(list -> kinds.put(Kind.CATEGORY, list));
@@ -62,7 +68,7 @@ public final class CsvTable {
                 .map(ImmutableList::copyOf),
             options.scale(),
             options.schema().map(Schema::read));
-    return new CsvTable(Table.load(request), choices.file());
+    return new CsvTable(Table.load(request, further), choices.file());
   }
 
   private static TableFormat format(CsvChoices choices, CsvOptions options) {

@@ -43,9 +43,20 @@ final class EncodedImageDataset implements Dataset {
    * @param place file or folder of the images
    */
   static Split split(EncodedImages train, EncodedImages test, int classes, int side, Path place) {
+    return split(train, test, classes, side, place, true);
+  }
+
+  /** The same, with or without augmentation. */
+  static Split split(
+      EncodedImages train,
+      EncodedImages test,
+      int classes,
+      int side,
+      Path place,
+      boolean augmented) {
     DataShape shape = new DataShape(ImmutableList.of(side, side, CHANNELS), classes);
     return new Split(
-        new EncodedImageDataset(shape, train, true),
+        new EncodedImageDataset(shape, train, augmented),
         new EncodedImageDataset(shape, test, false),
         Optional.of(place));
   }
@@ -106,6 +117,11 @@ final class EncodedImageDataset implements Dataset {
   @Override
   public float target(int index) {
     return images.label(index);
+  }
+
+  @Override
+  public Optional<String> source(int index) {
+    return Optional.of(images.file(index));
   }
 
   @Override

@@ -2,12 +2,17 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Lists;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Reason;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.HeldOut;
+import dev.garrison.experiments.internal.TestShare;
+import dev.garrison.experiments.internal.images.ImageListing;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,15 +20,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /** Images as files, in a folder for each class. Names are kept, nothing is read. Immutable. */
 final class FolderImages implements EncodedImages {
-  private static final ImmutableSet<String> ENDINGS = ImmutableSet.of(".jpeg", ".jpg", ".png");
+  private static final Logger LOG = LogManager.getLogger();
 
   private static final Duration LOOK = Duration.ofSeconds(2);
   private static final int ALWAYS_LOOKED_AT = 1000;
@@ -55,13 +61,20 @@ final class FolderImages implements EncodedImages {
    * @throws UserException if a folder is no class, has no image or cannot be read
    */
   static FolderImages list(Path root, ImmutableList<String> classes) {
+    return list(root, classes, false);
+  }
+
+  /** Lists them as they are stored, or as {@code FolderOptions.displayed} says. */
+  static FolderImages list(Path root, ImmutableList<String> classes, boolean displayed) {
     ImmutableMap<String, Integer> numbers =
         IntStream.range(0, classes.size())
             .boxed()
             .collect(ImmutableMap.toImmutableMap(classes::get, k -> k));
     ImmutableList<Path> folders =
         folders(root).stream().map(root::resolve).collect(ImmutableList.toImmutableList());
-    List<ImmutableList<String>> perFolder = AllFiles.map(folders, FolderImages::images);
+    List<ImageListing> listings = AllFiles.map(folders, one -> images(one, displayed));
+    List<List<String>> perFolder = Lists.transform(listings, ImageListing::images);
+    warnOfSkipped(root, folders, listings, displayed);
     int size = perFolder.stream().mapToInt(List::size).reduce(0, Math::addExact);
     int[] folder = new int[size];
     String[] names = new String[size];
@@ -105,18 +118,42 @@ final class FolderImages implements EncodedImages {
     return names(root, Files::isDirectory);
   }
 
-  /** By name alone: to ask the file system about a million files would take long. */
-  private static ImmutableList<String> images(Path folder) {
-    ImmutableList<String> images = names(folder, FolderImages::isImage);
-    if (images.isEmpty()) {
-      throw new UserException(folder + ": no images (files ending in .JPEG, .JPG or .PNG)");
-    }
-    return images;
+  /** Chooses test images by the hashes of their names, so that an added one moves few others. */
+  HeldOut holdOut(TestShare share) {
+    Seed seed = share.seed();
+    return HeldOut.perClass(
+        labels,
+        Stream.of(names).mapToLong(name -> seed.derive(name).value()).toArray(),
+        share.value());
   }
 
-  private static boolean isImage(Path file) {
-    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    return ENDINGS.stream().anyMatch(name::endsWith);
+  private static ImageListing images(Path folder, boolean displayed) {
+    ImageListing listing = ImageListing.of(folder, displayed);
+    if (listing.images().isEmpty()) {
+      throw new UserException(folder + ": no images (files ending in .JPEG, .JPG or .PNG)");
+    }
+    return listing;
+  }
+
+  private static void warnOfSkipped(
+      Path root, List<Path> folders, List<ImageListing> listings, boolean displayed) {
+    List<String> skipped =
+        IntStream.range(0, folders.size())
+            .boxed()
+            .flatMap(
+                k ->
+                    listings.get(k).skipped().stream()
+                        .map(name -> folders.get(k).getFileName() + "/" + name))
+            .toList();
+    if (!skipped.isEmpty()) {
+      LOG.warn(
+          "{}: skipped {} of {} {}, such as {}; convert other images to JPEG or PNG",
+          root,
+          skipped.size(),
+          skipped.size() + listings.stream().mapToInt(listing -> listing.images().size()).sum(),
+          displayed ? "files" : "files and subfolders",
+          Escape.excerpt(skipped.get(0)));
+    }
   }
 
   private static ImmutableList<String> names(Path folder, Predicate<Path> wanted) {

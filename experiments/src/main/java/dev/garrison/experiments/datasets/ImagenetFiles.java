@@ -4,6 +4,7 @@ import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,8 +17,9 @@ import java.util.stream.Stream;
  * $GARRISON_DATA_DIR/imagenet}. Either as files, {@code train/CLASS/NAME.JPEG} and {@code
  * val/CLASS/NAME.JPEG}, classes numbered in the order of their names; or as TFRecord files {@code
  * train-00000-of-01024} or {@code train….tfrecord} and {@code validation…}, in the folder or in its
- * folders {@code train} and {@code validation}, labels from 1 on. Class folders go first. Files are
- * looked for here and their images counted; images are read when they are wanted. Any thread.
+ * folders {@code train} and {@code validation}, labels from 1 on. Class folders go first. {@code
+ * ClassFolders} knows their other layouts. Files are looked for here and their images counted;
+ * images are read when they are wanted. Any thread.
  */
 public final class ImagenetFiles {
   private static final String DATA_DIR_VARIABLE = "GARRISON_DATA_DIR";
@@ -25,7 +27,7 @@ public final class ImagenetFiles {
   private static final Pattern TRAIN = RecordFiles.named("train");
   private static final Pattern TEST = RecordFiles.named("val(idation)?");
   private static final String LAYOUTS =
-      "needs train/CLASS/*.JPEG and val/CLASS/*.JPEG, or TFRecord files train-00000-of-01024 or"
+      "needs CLASS/*.JPEG or train/CLASS/*.JPEG for at least 2 classes, or TFRecord files train-00000-of-01024 or"
           + " train*.tfrecord and validation likewise";
   private static final int LEAST_CLASSES = 2;
 
@@ -69,6 +71,11 @@ public final class ImagenetFiles {
    * @throws UserException if there are none, or a file is not sound; the message names it
    */
   public Split load(Optional<Path> dataDir, int side) {
+    return load(dataDir, side, FolderOptions.DEFAULTS);
+  }
+
+  /** Finds the images, with further options. */
+  public Split load(Optional<Path> dataDir, int side, FolderOptions options) {
     Path folder =
         place(dataDir)
             .orElseThrow(
@@ -84,8 +91,27 @@ public final class ImagenetFiles {
       throw new UserException(
           "imagenet: %s: %s; %s".formatted(subject, LAYOUTS, FolderListing.of(folder)));
     }
-    Found found = find(subject, folder);
-    return EncodedImageDataset.split(found.train(), found.test(), found.classes(), side, folder);
+    ImmutableList<Path> records = records(folder, "train", TRAIN);
+    Path inner = folder.resolve("train");
+    if (!records.isEmpty()
+        && !(Files.isDirectory(inner) && FolderImages.folders(inner).size() >= LEAST_CLASSES)) {
+      Found found = inRecords(subject, folder, records);
+      options.share().refuseFor(folder);
+      return EncodedImageDataset.split(
+          found.train(), found.test(), found.classes(), side, folder, options.augmented());
+    }
+    ClassFolders layout = new ClassFolders(folder);
+    if (layout.classes().size() < LEAST_CLASSES) {
+      throw new UserException(
+          "imagenet: %s: %s; %s"
+              .formatted(
+                  subject,
+                  LAYOUTS,
+                  Files.isDirectory(inner)
+                      ? "train " + FolderListing.of(inner)
+                      : FolderListing.of(folder)));
+    }
+    return layout.read(layout.classes(), side, options);
   }
 
   /**
@@ -95,60 +121,24 @@ public final class ImagenetFiles {
    * @throws UserException if a folder is none of them
    */
   public static Split ofClasses(Path folder, ImmutableList<String> classes, int side) {
-    return EncodedImageDataset.split(
-        among(folder.resolve("train"), classes),
-        among(folder.resolve("val"), classes),
-        classes.size(),
-        side,
-        folder);
+    return ofClasses(folder, classes, side, FolderOptions.DEFAULTS);
   }
 
-  private static FolderImages among(Path root, ImmutableList<String> classes) {
-    if (!Files.isDirectory(root) || FolderImages.folders(root).isEmpty()) {
+  /** Finds images of some of the classes, with further options. */
+  public static Split ofClasses(
+      Path folder, ImmutableList<String> classes, int side, FolderOptions options) {
+    ClassFolders layout = new ClassFolders(folder);
+    if (layout.classes().isEmpty()) {
       throw new UserException(
-          root + ": has no class folders; put the images in train/CLASS and val/CLASS");
+          folder + ": has no class folders; put the images in train/CLASS and val/CLASS");
     }
-    for (String name : FolderImages.folders(root)) {
-      if (!classes.contains(name)) {
+    for (Path one : layout.all().toList()) {
+      if (!classes.contains(one.getFileName().toString())) {
         throw new UserException(
-            root.resolve(name) + ": is not a class of the schema; rename or remove the folder");
+            one + ": is not a class of the schema; rename or remove the folder");
       }
     }
-    return FolderImages.list(root, classes);
-  }
-
-  private static Found find(String subject, Path folder) {
-    Path inner = folder.resolve("train");
-    ImmutableList<String> names =
-        Files.isDirectory(inner) ? FolderImages.folders(inner) : ImmutableList.of();
-    if (names.size() < LEAST_CLASSES) {
-      ImmutableList<Path> train = records(folder, "train", TRAIN);
-      if (!train.isEmpty()) {
-        return inRecords(subject, folder, train);
-      }
-    }
-    if (!Files.isDirectory(inner)) {
-      throw new UserException(
-          "imagenet: %s: %s; %s".formatted(subject, LAYOUTS, FolderListing.of(folder)));
-    }
-    return inFolders(subject, folder, names);
-  }
-
-  private static Found inFolders(String subject, Path folder, ImmutableList<String> names) {
-    if (names.size() < LEAST_CLASSES) {
-      throw new UserException(
-          "imagenet: %s: %s; in train are %d class folders, at least %d are needed"
-              .formatted(subject, LAYOUTS, names.size(), LEAST_CLASSES));
-    }
-    Path test = folder.resolve("val");
-    if (!Files.isDirectory(test) || FolderImages.folders(test).isEmpty()) {
-      throw new UserException(
-          "imagenet: %s: %s; has no class folders in val".formatted(subject, LAYOUTS));
-    }
-    return new Found(
-        FolderImages.list(folder.resolve("train"), names),
-        FolderImages.list(test, names),
-        names.size());
+    return layout.read(classes, side, options);
   }
 
   private static Found inRecords(String subject, Path folder, ImmutableList<Path> trainFiles) {

@@ -2,6 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ImagenetFilesTest {
   private static final String LAYOUTS =
-      "needs train/CLASS/*.JPEG and val/CLASS/*.JPEG, or TFRecord files train-00000-of-01024 or"
+      "needs CLASS/*.JPEG or train/CLASS/*.JPEG for at least 2 classes, or TFRecord files train-00000-of-01024 or"
           + " train*.tfrecord and validation likewise";
   private static final byte[] EMPTY = {};
 
@@ -74,6 +75,31 @@ class ImagenetFilesTest {
     assertEquals(new DataShape(ImmutableList.of(48, 48, 3), 3), split.train().shape());
     assertEquals(List.of(0, 0, 1, 2), labels(split.train()));
     assertEquals(List.of(0, 2), labels(split.test()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', , 8",
+    "train/, , 8",
+    "train/, test/t.jpg, 8",
+    "train/, test/bus/t.jpg, 10",
+    "Train/, valid/bus/t.jpg, 10"
+  })
+  void eachClassIsSplitUnlessThereIsATestPart(String part, String other, int training)
+      throws IOException {
+    for (int k = 0; k < 5; k++) {
+      touch(part + "bus/" + k + ".jpg", part + "train/" + k + ".jpg");
+    }
+    if (other != null) {
+      touch(other);
+    }
+    Split split = load(folder);
+    assertEquals(training, split.train().size());
+    assertEquals(training == 8 ? List.of(0, 1) : List.of(0), labels(split.test()));
+    assertTrue(
+        IntStream.range(0, training)
+            .mapToObj(split.train()::source)
+            .noneMatch(split.test().source(0)::equals));
   }
 
   @Test
@@ -187,12 +213,12 @@ class ImagenetFilesTest {
     assertEquals("imagenet: data-dir %s: %s; is empty".formatted(folder, LAYOUTS), failure());
     touch("train/a.JPEG", "train/b.JPEG");
     assertEquals(
-        "imagenet: data-dir %s: %s; in train are 0 class folders, at least 2 are needed"
-            .formatted(folder, LAYOUTS),
+        "imagenet: data-dir %s: %s; train has a.JPEG, b.JPEG".formatted(folder, LAYOUTS),
         failure());
     touch("train/a/i.JPEG", "train/b/i.JPEG", "val/a.JPEG");
     assertEquals(
-        "imagenet: data-dir %s: %s; has no class folders in val".formatted(folder, LAYOUTS),
+        folder.resolve("train")
+            + ": has only one image of each class, so none is left for tests; add some",
         failure());
   }
 

@@ -10,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.schema.Notation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads tables with arguments as a user types them. The label is last unless they name it. */
@@ -58,7 +61,13 @@ final class Tables {
             text("encoding"),
             text("skip-lines").map(Integer::valueOf).orElse(0),
             text("schema").map(Path::of),
-            constant("reading", CsvOptions.Reading.AUTO)));
+            constant("reading", CsvOptions.Reading.AUTO)),
+        new TableOptions(
+            text("split").map(word -> constant("split", TableOptions.Method.RANDOM)),
+            text("split-by"),
+            text("calendar").map(Boolean::valueOf).orElse(false),
+            constant("identifiers", TableOptions.Identifiers.KEEP),
+            text("revision").map(Integer::valueOf).orElse(2)));
   }
 
   /** A new file, with a line end for each tilde. */
@@ -68,6 +77,13 @@ final class Tables {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A new file with a first line, and a row for each number below the count. */
+  static Path write(Path folder, String first, int count, IntFunction<String> row) {
+    return write(
+        folder,
+        IntStream.range(0, count).mapToObj(row).collect(Collectors.joining("~", first + "~", "")));
   }
 
   static DataFingerprint fingerprint(CsvTable table) {

@@ -1,10 +1,12 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
@@ -20,11 +22,13 @@ import java.util.Optional;
  */
 public final class ExampleEncoder implements AutoCloseable {
   private final Schema schema;
+  private final Map<String, DatePart.Source> dateParts;
   private final Optional<ImageEncoder> images;
 
   /** The caller closes it. */
   public ExampleEncoder(Schema schema) {
     this.schema = schema;
+    dateParts = schema.inputs() instanceof TableInputs table ? DatePart.sources(table) : Map.of();
     images =
         schema.inputs() instanceof ImageInputs image
             ? Optional.of(new ImageEncoder(image))
@@ -105,25 +109,34 @@ public final class ExampleEncoder implements AutoCloseable {
     float[] encoded = new float[table.width()];
     int at = 0;
     for (Column column : table.columns()) {
-      if (!row.containsKey(column.name())) {
+      DatePart.Source source = row.containsKey(column.name()) ? null : dateParts.get(column.name());
+      if (source == null && !row.containsKey(column.name())) {
         throw new UserException(
             "the row has no column \"%s\"; give null for a missing cell".formatted(column.name()));
       }
-      Object cell = row.get(column.name());
+      Object cell = source == null ? row.get(column.name()) : datePart(source, row);
       if (column instanceof Column.Numeric numeric) {
         encoded[at] = scaled(numeric, number(numeric, cell));
       } else if (cell != null) {
         int category = ((Column.Categorical) column).categories().indexOf(cell.toString());
-        if (category < 0) {
+        if (category >= 0) {
+          encoded[at + category] = 1;
+        } else if (source == null) {
           throw new UserException(
               "column \"%s\" has no category \"%s\"; spell it as the schema does, or give null"
                   .formatted(column.name(), cell));
         }
-        encoded[at + category] = 1;
       }
       at += column.width();
     }
     return encoded;
+  }
+
+  /** Null for a missing date. */
+  private static String datePart(DatePart.Source source, Map<String, ?> row) {
+    double days =
+        number(new Column.Numeric(source.date(), true, Scaling.NONE, 0), row.get(source.date()));
+    return Double.isNaN(days) ? null : source.part().of(days);
   }
 
   /** A flat example fits too, and axes of length 1 do not count. */

@@ -5,6 +5,7 @@ import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.images.ImageListing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -21,7 +21,6 @@ import org.apache.logging.log4j.Logger;
 /** One image, or those in a folder and below it, in the order of their paths. One thread. */
 final class ImageExamples implements Examples {
   private static final Logger LOG = LogManager.getLogger();
-  private static final Pattern IMAGE = Pattern.compile("(?i)\\.(jpe?g|png)$");
 
   private final ImageEncoder encoder;
   private final Path root;
@@ -36,7 +35,7 @@ final class ImageExamples implements Examples {
   }
 
   static boolean isImage(Path file) {
-    return IMAGE.matcher(file.toString()).find();
+    return ImageListing.isImage(file.toString());
   }
 
   private static List<Path> list(Path folder) {

@@ -1,24 +1,30 @@
 package dev.garrison.experiments.internal.npz;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
+import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.HeldOut;
+import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
  * The examples of an .npz file with {@code x_train}, {@code y_train}, {@code x_test} and {@code
- * y_test}.
+ * y_test}, or with only {@code x} and {@code y}, which are split.
  *
  * @param split the examples, unscaled
  * @param classes names by number; empty for a regression
@@ -36,19 +42,26 @@ public record NpzData(Split split, ImmutableList<String> classes) {
    * @throws UserException naming the file and the array
    */
   public static NpzData load(Path file, CsvChoices.Task task, OptionalInt classes) {
+    return load(file, task, classes, TestShare.DEFAULTS);
+  }
+
+  /** Reads a file, and holds out a share if it has no test part. */
+  public static NpzData load(
+      Path file, CsvChoices.Task task, OptionalInt classes, TestShare share) {
     if (task == CsvChoices.Task.REGRESSION && classes.isPresent()) {
       throw new UserException("npz: task:regression has no classes; leave one of the two out");
     }
     return load(
         file,
-        (train, test) -> NpzLabels.read(train, test, task, classes),
+        share,
+        y -> NpzLabels.read(y, task, classes),
         task == CsvChoices.Task.AUTO && classes.isEmpty());
   }
 
   /** Reads a file whose targets a schema describes. It may lack classes. */
   public static NpzData load(Path file, Label label) {
     if (label instanceof Label.Classes classes) {
-      return load(file, (train, test) -> NpzLabels.among(classes.names(), train, test), false);
+      return load(file, TestShare.DEFAULTS, y -> NpzLabels.among(classes.names(), y), false);
     } else if (!((Label.Value) label).scaling().equals(Scaling.NONE)) {
       throw new UserException(
           file
@@ -58,41 +71,75 @@ public record NpzData(Split split, ImmutableList<String> classes) {
   }
 
   private static NpzData load(
-      Path file, BiFunction<NpyArray, NpyArray, NpzLabels> reader, boolean guessed) {
+      Path file, TestShare share, Function<NpzParts, NpzLabels> reader, boolean guessed) {
     try (NpzFile npz = NpzFile.open(file)) {
-      NpyArray xTrain = npz.array("x_train");
-      NpyArray yTrain = npz.array("y_train");
-      NpyArray xTest = npz.array("x_test");
-      NpyArray yTest = npz.array("y_test");
-      checkRows(xTrain, yTrain);
-      checkRows(xTest, yTest);
-      checkAlike(xTrain, xTest);
-      checkAlike(yTrain, yTest);
+      NpzParts x = NpzParts.open(npz, "x");
+      NpzParts y = NpzParts.open(npz, "y");
+      NpyArray xTrain = x.train();
+      NpyArray yTrain = y.train();
+      Streams.forEachPair(x.stream(), y.stream(), NpzData::checkRows);
+      checkAlike(x);
+      checkAlike(y);
       checkMemory(
           file,
-          values(xTrain) * NpzDataset.bytesPerValue(xTrain)
-              + values(xTest) * NpzDataset.bytesPerValue(xTest)
-              + (values(yTrain) + values(yTest)) * Float.BYTES);
-      NpzLabels labels = reader.apply(yTrain, yTest);
+          x.stream().mapToLong(array -> values(array) * NpzDataset.bytesPerValue(array)).sum()
+              + y.stream().mapToLong(NpzData::values).sum() * Float.BYTES);
+      NpzLabels labels = reader.apply(y);
       if (labels.perExample() > 1 && labels.perExample() != xTrain.rowShape().get(0)) {
         throw yTrain.error(
             "has %d values per example; expected one, a one-hot row, or a class for each of the %d positions of x_train"
                 .formatted(labels.perExample(), xTrain.rowShape().get(0)));
       }
-      Split split =
-          new Split(
-              new NpzDataset(xTrain, labels, 0),
-              new NpzDataset(xTest, labels, xTrain.rows()),
-              Optional.of(file));
+      Split split = split(file, x, labels, share);
+      warnOfUntrainedClasses(split, labels);
+      List<String> endings = NpzParts.endings(npz);
       if (guessed) {
-        LOG.info("npz: y_train is read as {}", meaning(yTrain, labels));
+        LOG.info("npz: y{} is read as {}", endings.get(0), meaning(yTrain, labels));
       }
       List<String> unused =
-          npz.names().stream().filter(name -> !name.matches("(?i)[xy]_(train|test)")).toList();
+          npz.names().stream()
+              .filter(name -> !name.matches("(?i)[xy](" + String.join("|", endings) + ")"))
+              .toList();
       if (!unused.isEmpty()) {
         LOG.info("npz: arrays that are not used: {}", Escape.excerpt(String.join(", ", unused)));
       }
       return new NpzData(split, labels.classes());
+    }
+  }
+
+  private static Split split(Path file, NpzParts x, NpzLabels labels, TestShare share) {
+    NpzDataset first = new NpzDataset(x.train(), labels, 0);
+    if (x.test().isPresent()) {
+      share.refuseFor(file);
+      return new Split(
+          first, new NpzDataset(x.test().get(), labels, first.size()), Optional.of(file));
+    } else if (first.size() < 2) {
+      throw x.train().error("has one example, but training and tests need one each; add some");
+    }
+    HeldOut division = HeldOut.atRandom(first.size(), share.value(), share.seed());
+    LOG.info(
+        "npz: there is no x_test, so {} of {} examples are held out for tests",
+        division.held().length,
+        first.size());
+    return new Split(
+        new SomeRows(first, ImmutableIntArray.copyOf(division.kept()), labels.classes()),
+        new SomeRows(first, ImmutableIntArray.copyOf(division.held()), labels.classes()),
+        Optional.of(file));
+  }
+
+  private static void warnOfUntrainedClasses(Split split, NpzLabels labels) {
+    if (labels.classes().isEmpty() || labels.perExample() > 1) {
+      return;
+    }
+    BitSet untrained = new BitSet();
+    IntStream.range(0, split.test().size())
+        .forEach(k -> untrained.set((int) split.test().target(k)));
+    IntStream.range(0, split.train().size())
+        .forEach(k -> untrained.clear((int) split.train().target(k)));
+    if (!untrained.isEmpty()) {
+      LOG.warn(
+          "npz: test examples have classes that no training example has, such as \"{}\"; check that both spell them alike",
+          Escape.excerpt(labels.classes().get(untrained.nextSetBit(0))));
     }
   }
 
@@ -115,13 +162,15 @@ public record NpzData(Split split, ImmutableList<String> classes) {
     }
   }
 
-  private static void checkAlike(NpyArray train, NpyArray test) {
+  private static void checkAlike(NpzParts parts) {
+    NpyArray train = parts.train();
+    NpyArray test = parts.test().orElse(train);
     if (!train.rowShape().equals(test.rowShape())) {
       throw test.error(
           "expected examples of shape %s, as for training, got %s"
               .formatted(train.rowShape(), test.rowShape()));
     }
-    if (values(train) + values(test) > ArrayLength.MOST) {
+    if (parts.stream().mapToLong(NpzData::values).sum() > ArrayLength.MOST) {
       throw train.error(
           "with the test examples it has more values than the limit of %d; use fewer examples"
               .formatted(ArrayLength.MOST));

@@ -6,6 +6,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import java.util.Optional;
 
 /** An array's examples in memory. Pixels of one byte stay one byte. Immutable, any thread. */
 final class NpzDataset implements Dataset {
@@ -67,6 +68,11 @@ final class NpzDataset implements Dataset {
     int targets = shape.targets();
     System.arraycopy(
         labels.values(), (first + index) * targets, batch.targets(), slot * targets, targets);
+  }
+
+  @Override
+  public Optional<String> source(int index) {
+    return Optional.of(Integer.toString(index));
   }
 
   /** For a sequence, the target at its last position. */

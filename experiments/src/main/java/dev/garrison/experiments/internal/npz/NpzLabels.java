@@ -29,11 +29,13 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
   private static final int EXACT = 1 << 24;
 
   /**
-   * Reads two arrays with rows of one size.
+   * Reads arrays with rows of one size.
    *
    * @param count of the classes, if the user gave it
    */
-  static NpzLabels read(NpyArray train, NpyArray test, CsvChoices.Task task, OptionalInt count) {
+  static NpzLabels read(NpzParts parts, CsvChoices.Task task, OptionalInt count) {
+    NpyArray train = parts.train();
+    NpyArray test = parts.test().orElse(train);
     int width = train.rowSize();
     boolean text = train.type().isText();
     boolean regression = task == CsvChoices.Task.REGRESSION;
@@ -44,11 +46,11 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
     } else if (text && (regression || count.isPresent())) {
       throw train.error("holds names of classes; leave the arguments task and classes out");
     } else if (text) {
-      return named(train, test);
+      return named(parts);
     }
-    float[] values = new float[(train.rows() + test.rows()) * width];
+    float[] values = new float[parts.rows() * width];
     for (int row = 0; row < values.length / width; row++) {
-      (row < train.rows() ? train : test).read(values, row * width);
+      parts.of(row).read(values, row * width);
     }
     if (regression) {
       return new NpzLabels(values, 1, ImmutableList.of());
@@ -65,17 +67,17 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
   }
 
   /** Reads names, whole numbers or one-hot rows, each of which must be one of some classes. */
-  static NpzLabels among(ImmutableList<String> classes, NpyArray train, NpyArray test) {
-    if (train.rowSize() > 1) {
+  static NpzLabels among(ImmutableList<String> classes, NpzParts parts) {
+    if (parts.train().rowSize() > 1) {
       NpzLabels numbered =
-          read(train, test, CsvChoices.Task.CLASSIFICATION, OptionalInt.of(classes.size()));
+          read(parts, CsvChoices.Task.CLASSIFICATION, OptionalInt.of(classes.size()));
       return new NpzLabels(numbered.values(), numbered.perExample(), classes);
     }
     Map<String, Integer> numbers = new HashMap<>();
     IntStream.range(0, classes.size()).forEach(k -> numbers.putIfAbsent(classes.get(k), k));
-    float[] values = new float[train.rows() + test.rows()];
+    float[] values = new float[parts.rows()];
     for (int row = 0; row < values.length; row++) {
-      NpyArray array = row < train.rows() ? train : test;
+      NpyArray array = parts.of(row);
       String name = array.type().isText() ? array.readText() : readNumber(array);
       if (!numbers.containsKey(name)) {
         throw array.error(
@@ -140,14 +142,13 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
     return new NpzLabels(values, 1, names(IntStream.of(distinct)));
   }
 
-  private static NpzLabels named(NpyArray train, NpyArray test) {
+  private static NpzLabels named(NpzParts parts) {
     Map<String, String> seen = new TreeMap<>();
-    String[] labels = new String[train.rows() + test.rows()];
+    String[] labels = new String[parts.rows()];
     for (int row = 0; row < labels.length && seen.size() <= NpzData.MAX_CLASSES; row++) {
-      labels[row] =
-          seen.computeIfAbsent((row < train.rows() ? train : test).readText(), name -> name);
+      labels[row] = seen.computeIfAbsent(parts.of(row).readText(), name -> name);
     }
-    checkCount(train, seen.size());
+    checkCount(parts.train(), seen.size());
     ImmutableList<String> classes = ImmutableList.copyOf(seen.keySet());
     float[] values = new float[labels.length];
     for (int row = 0; row < labels.length; row++) {

@@ -18,6 +18,7 @@ import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Reads one party's examples by a federation's schema. Its errors may quote them. */
 public final class SiteData {
@@ -42,7 +43,9 @@ public final class SiteData {
     for (String key : spec.args().keySet()) {
       if (OF_THE_RUN.contains(key)) {
         throw new UserException("%s: the run decides %s; leave it out".formatted(kind, key));
-      } else if (kind.matches("npz|imagenet") && !key.equals(PLACES.get(kind))) {
+      } else if (kind.matches("npz|imagenet")
+          && !key.equals(PLACES.get(kind))
+          && !(kind.equals("imagenet") && key.matches("augment|revision"))) {
         throw new UserException(
             "%s: takes only %s here, and the rest from the schema; leave %s out"
                 .formatted(kind, PLACES.get(kind), key));
@@ -65,7 +68,9 @@ public final class SiteData {
 
   /** The same, but all rows of a table are test rows too, unless its arguments say which are. */
   SiteData forTests() {
-    boolean divided = spec.args().containsKey("test-file") || spec.args().containsKey("test-share");
+    boolean divided =
+        Stream.of("test-file", "test-share", "split", "split-by")
+            .anyMatch(spec.args()::containsKey);
     return kind.equals("csv") && !divided
         ? new SiteData(registry, spec.set("test-file", spec.args().get("file")))
         : this;

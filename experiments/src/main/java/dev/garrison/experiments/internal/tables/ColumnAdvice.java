@@ -35,12 +35,23 @@ final class ColumnAdvice {
   }
 
   static void onNumbers(Field field, double[] values, Notes notes) {
-    if (values.length >= MANY && ID.matcher(field.name()).find()) {
-      double[] sorted = DoubleStream.of(values).sorted().toArray();
-      if (IntStream.range(1, sorted.length).allMatch(k -> sorted[k] >= sorted[k - 1] + 1)) {
-        identifier(field, notes);
-      }
+    if (identifies(field.name(), values)) {
+      identifier(field, notes);
     }
+  }
+
+  /** Whether a column is named like an identifier, and no number occurs twice. */
+  static boolean identifies(String name, double[] values) {
+    if (values.length < MANY || !ID.matcher(name).find()) {
+      return false;
+    }
+    double[] sorted = DoubleStream.of(values).sorted().toArray();
+    return IntStream.range(1, sorted.length).allMatch(k -> sorted[k] >= sorted[k - 1] + 1);
+  }
+
+  /** Whether nearly every row has a word of its own. */
+  static boolean identifies(int words, long rows) {
+    return words >= MANY && words >= 0.9 * rows;
   }
 
   static void onWords(Field field, int rows, boolean label, Notes notes) {
@@ -57,7 +68,7 @@ final class ColumnAdvice {
                   noun,
                   Notes.quoted(odd.get()),
                   label ? "" : "; if it is an identifier, say " + field.argument(Kind.DROP)));
-    } else if (!label && words.size() >= MANY && words.size() >= 0.9 * rows) {
+    } else if (!label && !field.isComputed() && identifies(words.size(), rows)) {
       identifier(field, notes);
     }
     List<String> merged = field.vocabulary().merged();

@@ -31,10 +31,11 @@ final class ColumnSurvey {
     literal = file.format().literal();
   }
 
-  void add(String cell) {
+  /** Returns whether the cell is a word. */
+  boolean add(String cell) {
     filled += cell.isEmpty() ? 0 : 1;
     if (missing.test(cell)) {
-      return;
+      return false;
     }
     Readings number = asNumbers.observe(cell);
     if (number.isValid()) {
@@ -51,7 +52,9 @@ final class ColumnSurvey {
     } else {
       words++;
       codes &= cell.length() == 2 && CharMatcher.inRange('A', 'Z').matchesAllOf(cell);
+      return true;
     }
+    return false;
   }
 
   private void remember(double value) {

@@ -12,17 +12,20 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Rows that are encoded as they are read, so a category takes one value in memory. Immutable. */
 final class EncodedRows implements Dataset {
+  private final Rows examples;
   private final List<double[]> rows;
   private final DataShape shape;
   private final Label label;
   private final RowEncoder encoder;
 
   /** Takes the rows of {@link RawRows} over, with words numbered as in the schema. */
-  EncodedRows(List<double[]> rows, Schema schema, Notes notes) {
-    this.rows = rows;
+  EncodedRows(Rows examples, Schema schema, Notes notes) {
+    this.examples = examples;
+    rows = examples.values();
     shape = schema.shape();
     label = schema.label();
     encoder = new RowEncoder(Matching.table(schema, notes));
@@ -58,6 +61,18 @@ final class EncodedRows implements Dataset {
     return label instanceof Label.Value value
         ? value.scaling().apply(rawTarget(index))
         : (float) rawTarget(index);
+  }
+
+  @Override
+  public Optional<String> source(int index) {
+    return Optional.of(Long.toString(examples.lines().get(index)));
+  }
+
+  @Override
+  public OptionalLong splitKey(int index) {
+    return examples.keys().isEmpty()
+        ? OptionalLong.empty()
+        : OptionalLong.of(examples.keys().get(index));
   }
 
   private double rawTarget(int index) {

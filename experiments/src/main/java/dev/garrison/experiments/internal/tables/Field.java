@@ -19,6 +19,7 @@ final class Field {
   /** Whether the kind and the words come from this file, rather than from a schema. */
   private final boolean learns;
 
+  private Optional<DatePart> part = Optional.empty();
   private long gaps;
   private String marker = "";
   private long unknown;
@@ -58,11 +59,23 @@ final class Field {
     return new Field(position, name, Kind.CATEGORY, missing, Optional.empty(), words, learns);
   }
 
+  /** A column of categories that is computed from this column of dates. */
+  Field part(DatePart wanted, Vocabulary words) {
+    Field field =
+        new Field(position, wanted.column(name), Kind.CATEGORY, missing, parser, words, learns);
+    field.part = Optional.of(wanted);
+    return field;
+  }
+
+  boolean isComputed() {
+    return part.isPresent();
+  }
+
   /** Whether the row's cell is missing. Ask once a row: it counts them. */
   boolean lacks(Row row) {
     String cell = cell(row);
     boolean lacks = missing.test(cell);
-    if (lacks) {
+    if (lacks && !isComputed()) {
       gaps++;
       marker = marker.isEmpty() ? cell : marker;
     }
@@ -81,8 +94,12 @@ final class Field {
                 "%s: expected a %s, got %s; correct it%s"
                     .formatted(this, kind.argument(), Notes.quoted(cell), otherRemedy(row)));
       }
-      return value;
+      return part.isPresent() ? number(row, part.get().of(value)) : value;
     }
+    return number(row, cell);
+  }
+
+  private double number(Row row, String cell) {
     int number = learns ? vocabulary.learn(cell) : vocabulary.find(cell);
     if (number == Vocabulary.UNKNOWN && unknown++ == 0) {
       firstUnknown = Notes.quoted(cell) + " in line " + row.line();
@@ -119,7 +136,7 @@ final class Field {
     if (!firstRespelt.isEmpty()) {
       notes.info(this + ": other spellings are read as the schema's, like " + firstRespelt);
     }
-    if (unknown > 0) {
+    if (unknown > 0 && !(isComputed() && vocabulary.words().isEmpty())) {
       notes.warn(
           "%s: %s with a category that the model does not know, such as %s; such cells count as none"
               .formatted(this, Notes.count(unknown, "row"), firstUnknown));

@@ -15,6 +15,11 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
     return Iterables.getLast(all);
   }
 
+  /** All but the label. */
+  List<Field> inputs() {
+    return all.subList(0, all.size() - 1);
+  }
+
   List<ValueParser> parsers() {
     return all.stream().flatMap(field -> field.parser().stream()).toList();
   }

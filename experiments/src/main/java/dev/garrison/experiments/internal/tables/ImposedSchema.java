@@ -16,7 +16,7 @@ final class ImposedSchema {
   /**
    * The request's schema, with the request's way to treat missing cells unless that is to refuse.
    */
-  static Schema of(TableRequest request, Notes notes) {
+  static Schema of(TableRequest request, TableOptions options, Notes notes) {
     Schema schema = request.schema().orElseThrow();
     TableInputs table = Matching.table(schema, notes);
     boolean classes = schema.label() instanceof Label.Classes;
@@ -27,6 +27,10 @@ final class ImposedSchema {
                     column instanceof Column.Numeric numeric
                         && !numeric.scaling().equals(Scaling.NONE));
     check(request.classes().orElse(classes) == classes, "task", notes);
+    check(!options.calendar() || !DatePart.sources(table).isEmpty(), "calendar:true", notes);
+    if (options.identifiers() == TableOptions.Identifiers.DROP) {
+      notes.info("the schema chooses the columns, so identifiers:drop is ignored");
+    }
     check(request.scale() || !scaled, "scale:false", notes);
     check(
         request.missingValues().isEmpty()
@@ -44,7 +48,9 @@ final class ImposedSchema {
   static void checkColumns(TableRequest request, TableFile file, Fields fields) {
     ColumnNames names = file.names();
     Map<Integer, Kind> kinds =
-        fields.all().stream().collect(Collectors.toMap(Field::position, Field::kind));
+        fields.all().stream()
+            .filter(field -> !field.isComputed())
+            .collect(Collectors.toMap(Field::position, Field::kind));
     int last =
         IntStream.range(0, names.size())
             .filter(

@@ -1,6 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.SetMultimap;
+import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
@@ -24,13 +27,20 @@ final class Inference {
 
   private final TableFile file;
   private final TableRequest request;
+  private final TableOptions options;
   private final ColumnNames names;
   private final Notes notes;
   private final MissingValues missing;
   private final List<ColumnSurvey> surveys;
   private final Map<Integer, Kind> declared = new HashMap<>();
 
-  Inference(TableFile file, TableRequest request) {
+  /** Hashes of each column's different words, up to the limit, where identifiers are dropped. */
+  private final SetMultimap<Integer, Integer> words = HashMultimap.create();
+
+  private long rows;
+
+  Inference(TableFile file, TableRequest request, TableOptions options) {
+    this.options = options;
     this.file = file;
     this.request = request;
     names = file.names();
@@ -65,10 +75,28 @@ final class Inference {
         }
       }
     }
+    if (options.calendar()) {
+      all.addAll(dateParts(all));
+    }
     all.add(field(label, labelKind(label), true));
     Fields fields = new Fields(all, ignored.build());
     ValueParser.confer(fields.parsers(), Notation.USUAL);
     return fields;
+  }
+
+  private List<Field> dateParts(List<Field> inputs) {
+    List<Field> parts = new ArrayList<>();
+    for (Field input : inputs) {
+      for (DatePart part : DatePart.values()) {
+        if (input.kind() == Kind.DATE && names.find(part.column(input.name())).isEmpty()) {
+          parts.add(input.part(part, new Vocabulary(true)));
+        }
+      }
+    }
+    if (parts.isEmpty()) {
+      notes.info("no input column holds dates, so calendar:true is ignored");
+    }
+    return parts;
   }
 
   /** Looks up the columns in the arguments, and returns the label's position. */
@@ -92,7 +120,14 @@ final class Inference {
           "argument label is missing; name the column to predict with label:NAME or label:last (%s)"
               .formatted(names.describe()));
     }
-    return names.resolve("label", request.label(), last);
+    int label = names.resolve("label", request.label(), last);
+    // No test row's group occurs in training, so a model can learn nothing from it
+    options
+        .splitBy()
+        .map(name -> names.resolve("split-by", name, last))
+        .filter(group -> group != label)
+        .ifPresent(group -> declared.putIfAbsent(group, Kind.DROP));
+    return label;
   }
 
   private void survey() {
@@ -101,11 +136,16 @@ final class Inference {
             .filter(k -> declared.get(k) != Kind.DROP || names.isNameless(k))
             .toArray();
     int width = names.size() - Collections.frequency(declared.values(), Kind.DROP);
-    long rows = 0;
+
     for (Row row = file.next(); row != null; row = file.next()) {
       if (row.width() == names.size()) {
         for (int k : kept) {
-          surveys.get(k).add(row.cell(k));
+          boolean word = surveys.get(k).add(row.cell(k));
+          if (word
+              && options.identifiers() == TableOptions.Identifiers.DROP
+              && words.get(k).size() <= TableLimits.CATEGORIES) {
+            words.put(k, row.cell(k).hashCode());
+          }
         }
       }
       rows++;
@@ -140,7 +180,12 @@ final class Inference {
 
   private Kind guess(int k) {
     ColumnSurvey survey = surveys.get(k);
-    if (file.format().literal()) {
+    if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
+      notes.info(
+          "column %s looks like an identifier or free text, and is left out; %s:%s keeps it"
+              .formatted(names.get(k), survey.kind().argument(), names.get(k)));
+      return Kind.DROP;
+    } else if (file.format().literal()) {
       return survey.kind();
     }
     String name = names.get(k);
@@ -167,6 +212,17 @@ final class Inference {
               .formatted(column, name));
     }
     return survey.kind();
+  }
+
+  private boolean isIdentifier(int k) {
+    if (surveys.get(k).kind() == Kind.CATEGORY) {
+      int different = words.get(k).size();
+      return different > TableLimits.CATEGORIES || ColumnAdvice.identifies(different, rows);
+    }
+    return surveys.get(k).holdsIntegers()
+        && ColumnAdvice.identifies(
+            names.get(k),
+            file.sample().stream().mapToDouble(row -> Numbers.read(row.cell(k)).any()).toArray());
   }
 
   /** What a separator at the end of each line makes. */

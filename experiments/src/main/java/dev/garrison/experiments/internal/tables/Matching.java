@@ -29,6 +29,9 @@ final class Matching {
   private final Notes notes;
   private final MissingValues missing;
 
+  /** The columns that the file lacks, and that come from its dates. */
+  private final Map<String, DatePart.Source> computed;
+
   /** For each column of the schema that the file has. */
   private final Map<String, Integer> positions;
 
@@ -39,6 +42,8 @@ final class Matching {
     notes = file.notes();
     table = table(schema, notes);
     missing = new MissingValues(table.notation().missingValues(), file.format().literal());
+    computed = DatePart.sources(table);
+    computed.keySet().removeIf(name -> names.find(name).isPresent());
     positions = table.notation().header() ? byName() : byPosition();
   }
 
@@ -66,6 +71,7 @@ final class Matching {
         Stream.concat(
                 table.columns().stream().map(Column::name),
                 Stream.of(label.name()).filter(name -> labelled))
+            .filter(name -> !computed.containsKey(name))
             .toList();
     List<String> absent = needed.stream().filter(name -> !positions.containsKey(name)).toList();
     if (!absent.isEmpty()) {
@@ -77,6 +83,15 @@ final class Matching {
     List<Field> all = new ArrayList<>();
     boolean markers = !labelled || table.missing() != TableInputs.Missing.REFUSE;
     for (Column column : table.columns()) {
+      DatePart.Source source = computed.get(column.name());
+      if (source != null) {
+        all.add(
+            values(source.date(), true)
+                .part(
+                    source.part(),
+                    new Vocabulary(((Column.Categorical) column).categories(), true)));
+        continue;
+      }
       all.add(
           column instanceof Column.Categorical words
               ? words(
@@ -134,16 +149,16 @@ final class Matching {
 
   /** The file has all columns, all but the label, or only the inputs, in their original order. */
   private Map<String, Integer> byPosition() {
-    List<String> all = known(table, label);
+    List<String> all = written(known(table, label));
     Set<String> given = new HashSet<>(all);
     if (!IntStream.range(0, all.size()).allMatch(k -> given.contains(Integer.toString(k)))) {
       throw notes.refusal(
           "the schema has no header, so its columns, label and ignored columns must be named 0 to %d; correct it"
               .formatted(all.size() - 1));
     }
-    List<String> inputs = Lists.transform(table.columns(), Column::name);
+    List<String> inputs = written(Lists.transform(table.columns(), Column::name));
     List<String> present =
-        Stream.of(all, table.names(), inputs)
+        Stream.of(all, written(table.names()), inputs)
             .filter(some -> some.size() == names.size())
             .findFirst()
             .orElseThrow(
@@ -162,6 +177,10 @@ final class Matching {
         .sorted(Comparator.comparingInt(Integer::parseInt))
         .forEachOrdered(name -> found.put(name, found.size()));
     return found;
+  }
+
+  private List<String> written(List<String> columns) {
+    return columns.stream().filter(name -> !computed.containsKey(name)).toList();
   }
 
   private Field values(String name, boolean date) {

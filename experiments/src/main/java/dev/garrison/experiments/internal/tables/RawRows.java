@@ -1,10 +1,12 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads the rows of a labelled table as raw values, NaN where one is missing, with the label last.
@@ -23,14 +25,20 @@ final class RawRows {
   private final Notes notes;
   private final boolean[] lacking;
   private final List<double[]> rows = new ArrayList<>();
+  private final Optional<SplitKeys> hashes;
+  private final ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
+  private final ImmutableLongArray.Builder keys = ImmutableLongArray.builder();
   private final List<String> named = new ArrayList<>();
   private long mistakes;
   private long dropped;
+  private long unlabelled;
 
-  private RawRows(TableFile file, Fields fields, TableInputs.Missing missing) {
+  private RawRows(
+      TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
     this.file = file;
     this.fields = fields;
     this.missing = missing;
+    this.hashes = hashes;
     notes = file.notes();
     lacking = new boolean[fields.all().size()];
   }
@@ -41,8 +49,9 @@ final class RawRows {
    * @return at least one row
    * @throws UserException about the first mistake; its suppressed ones name each
    */
-  static List<double[]> read(TableFile file, Fields fields, TableInputs.Missing missing) {
-    return new RawRows(file, fields, missing).all();
+  static Rows read(
+      TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
+    return new RawRows(file, fields, missing, hashes).all();
   }
 
   /** Refuses a table before it fills the heap. */
@@ -58,7 +67,7 @@ final class RawRows {
     return notes.refusal("has no row that can be used; add some");
   }
 
-  private List<double[]> all() {
+  private Rows all() {
     for (Row row = file.next(); row != null; row = file.next()) {
       try {
         add(row);
@@ -81,11 +90,18 @@ final class RawRows {
       }
       notes.warn(dropped > rows.size() ? loss + remedy : loss);
     }
+    if (unlabelled > 0) {
+      notes.warn(
+          "%d of %d rows are dropped for a missing label: %s"
+              .formatted(
+                  unlabelled, unlabelled + rows.size(), fields.label().gaps().orElseThrow()));
+    }
     if (rows.isEmpty()) {
       throw none(notes);
     }
-    fields.tell(notes, missing == TableInputs.Missing.MEAN);
-    return rows;
+    new Fields(fields.inputs(), fields.ignored()).tell(notes, missing == TableInputs.Missing.MEAN);
+    fields.label().tellUnknown(notes);
+    return new Rows(rows, lines.build(), keys.build());
   }
 
   private UserException refusal() {
@@ -103,6 +119,10 @@ final class RawRows {
 
   private void add(Row row) throws Mistake {
     file.checkWidth(row);
+    if (missing == TableInputs.Missing.MEAN && fields.label().lacks(row)) {
+      unlabelled++;
+      return;
+    }
     boolean any = false;
     for (int k = 0; k < lacking.length; k++) {
       lacking[k] = fields.all().get(k).lacks(row);
@@ -118,14 +138,18 @@ final class RawRows {
       boolean label = k == values.length - 1;
       values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
     }
+    if (hashes.isPresent()) {
+      keys.add(hashes.get().of(row));
+    }
     if (mistakes == 0) {
       rows.add(values);
+      lines.add(row.line());
       checkRoom(rows.size(), values.length, notes);
     }
   }
 
   private double gap(Row row, Field field, boolean label) throws Mistake {
-    if (missing == TableInputs.Missing.MEAN && !label) {
+    if (missing == TableInputs.Missing.MEAN) {
       return Double.NaN;
     }
     String cell = field.cell(row);

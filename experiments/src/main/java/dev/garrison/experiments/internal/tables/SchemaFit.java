@@ -86,6 +86,11 @@ final class SchemaFit {
     if (categories.size() > TableLimits.CATEGORIES) {
       throw ColumnAdvice.tooMany(field, Integer.toString(categories.size()), notes);
     }
+    if (field.isComputed() && categories.size() < 2) {
+      // Such as the hour of dates without a time
+      all.forEach(row -> row[k] = Double.NaN);
+      return new Column.Categorical(field.name(), ImmutableList.of());
+    }
     ColumnAdvice.onWords(field, all.size(), false, notes);
     renumber(k, categories);
     return new Column.Categorical(field.name(), categories);

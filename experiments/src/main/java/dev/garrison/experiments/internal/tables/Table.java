@@ -17,6 +17,11 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
    *     do
    */
   public static Table load(TableRequest request) {
-    return new TableLoader(request).load();
+    return load(request, TableOptions.DEFAULTS);
+  }
+
+  /** Reads a table with further options. */
+  public static Table load(TableRequest request, TableOptions options) {
+    return new TableLoader(request, options).load();
   }
 }

@@ -2,17 +2,15 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.internal.Draws;
+import dev.garrison.experiments.internal.HeldOut;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -22,12 +20,14 @@ final class TableLoader {
   private static final Logger LOG = LogManager.getLogger();
 
   private final TableRequest request;
+  private final TableOptions options;
   private final Notes notes;
 
   /** The test rows are empty where they have their own file. */
-  private record Parts(List<double[]> train, List<double[]> test) {}
+  private record Parts(Rows train, Rows test) {}
 
-  TableLoader(TableRequest request) {
+  TableLoader(TableRequest request, TableOptions options) {
+    this.options = options;
     this.request = request;
     notes = new Notes(request.file());
   }
@@ -37,28 +37,32 @@ final class TableLoader {
     if (Files.exists(path) && !Files.isRegularFile(path)) {
       throw notes.refusal("is a folder or a pipe; save the table as one file");
     }
+    if (request.testFile().isPresent() && (options.split().isPresent() || options.hashes())) {
+      throw notes.refusal("test-file has the test rows; leave split and split-by out");
+    }
     return request.schema().isPresent() ? imposed() : learnt();
   }
 
   private Table imposed() {
-    Schema schema = ImposedSchema.of(request, notes);
+    Schema schema = ImposedSchema.of(request, options, notes);
     try (TableFile file = Matching.open(request.file(), request.format(), schema, notes)) {
       Fields fields = new Matching(file, schema).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
-      return table(
-          schema, split(RawRows.read(file, fields, Matching.table(schema, notes).missing())));
+      return table(schema, split(read(file, fields, Matching.table(schema, notes).missing())));
     }
   }
 
   private Table learnt() {
     Fields fields;
     try (TableFile file = open()) {
-      fields = new Inference(file, request).fields();
+      fields = new Inference(file, request, options).fields();
     }
     try (TableFile file = open()) {
-      List<double[]> rows = RawRows.read(file, fields, request.missing());
+      Rows rows = read(file, fields, request.missing());
       Parts parts = split(rows);
-      return table(new SchemaFit(file, fields, request, parts.train(), rows).schema(), parts);
+      return table(
+          new SchemaFit(file, fields, request, parts.train().values(), rows.values()).schema(),
+          parts);
     }
   }
 
@@ -70,34 +74,49 @@ final class TableLoader {
     return TableFile.open(request.file(), request.format(), label, notes);
   }
 
-  /** Takes test rows out at random; both parts keep the file's order. */
-  private Parts split(List<double[]> rows) {
+  private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
+    return RawRows.read(
+        file,
+        fields,
+        missing,
+        options.hashes()
+            ? Optional.of(new SplitKeys(file, fields, options.splitBy()))
+            : Optional.empty());
+  }
+
+  /** Takes the test rows out; both parts keep the file's order. */
+  private Parts split(Rows rows) {
     if (request.testFile().isPresent()) {
-      return new Parts(rows, List.of());
+      return new Parts(rows, rows.only(new int[0]));
     }
     int size = rows.size();
     if (size < 2) {
       throw notes.refusal("has one row, at least 2 are needed: one is for tests; add some");
     }
-    int[] order = IntStream.range(0, size).toArray();
-    Draws.shuffle(order, new Seed(request.dataSeed()).derive("test rows").random());
-    int cut = Ints.constrainToRange((int) Math.round(request.testShare() * size), 1, size - 1);
-    return new Parts(pick(rows, order, cut, size), pick(rows, order, 0, cut));
-  }
-
-  private static List<double[]> pick(List<double[]> rows, int[] order, int from, int to) {
-    Arrays.sort(order, from, to);
-    return Arrays.stream(order, from, to).mapToObj(rows::get).toList();
+    Seed seed = new Seed(request.dataSeed()).derive("test rows");
+    HeldOut division =
+        options.hashes()
+            ? HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed)
+            : HeldOut.atRandom(size, request.testShare(), seed);
+    int[] test = division.held();
+    if (test.length == 0 || test.length == size) {
+      throw notes.refusal(
+          "the split by hash leaves no %s row, since there are too few different %s; choose another data-seed or test-share"
+              .formatted(
+                  test.length == 0 ? "test" : "training",
+                  options.splitBy().isPresent() ? "groups" : "rows"));
+    }
+    return new Parts(rows.only(division.kept()), rows.only(test));
   }
 
   private Table table(Schema schema, Parts parts) {
     TableInputs inputs = Matching.table(schema, notes);
     Notes testNotes = new Notes(request.testFile().orElse(request.file()));
-    List<double[]> test = parts.test();
+    Rows test = parts.test();
     if (request.testFile().isPresent()) {
       try (TableFile file =
           Matching.open(request.testFile().get(), request.format(), schema, testNotes)) {
-        test = RawRows.read(file, new Matching(file, schema).fields(true), inputs.missing());
+        test = read(file, new Matching(file, schema).fields(true), inputs.missing());
       }
     }
     LOG.info(

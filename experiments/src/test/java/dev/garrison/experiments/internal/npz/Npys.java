@@ -31,11 +31,14 @@ final class Npys {
 
   /** The arrays are X_train, y_train, x_test and y_test, or the first few of them. */
   static Path zip(Path file, byte[]... arrays) throws IOException {
+    return zip(file, List.of("X_train", "y_train", "x_test", "y_test"), arrays);
+  }
+
+  static Path zip(Path file, List<String> names, byte[]... arrays) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
       zip.setLevel(0);
       for (int k = 0; k < arrays.length; k++) {
-        ZipEntry entry =
-            new ZipEntry(List.of("X_train", "y_train", "x_test", "y_test").get(k) + ".npy");
+        ZipEntry entry = new ZipEntry(names.get(k) + ".npy");
         zip.putNextEntry(entry);
         zip.write(arrays[k]);
       }

@@ -19,11 +19,16 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
+import dev.garrison.experiments.datasets.CsvChoices;
+import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.schema.Label;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,8 +95,30 @@ class NpzDataTest {
   }
 
   @Test
+  void arraysWithoutATestPartAreSplit() throws IOException {
+    byte[] rows = Npys.floats("50,", IntStream.range(0, 50).asDoubleStream().toArray());
+    Path file = Npys.zip(dir.resolve("xy.npz"), List.of("X", "y"), rows, rows);
+    Split split = NpzData.load(file, CsvChoices.Task.AUTO, OptionalInt.empty()).split();
+    Set<String> seen = new HashSet<>();
+    for (Dataset part : List.of(split.train(), split.test())) {
+      Batch one = new Batch(part.shape(), 1);
+      for (int k = 0; k < part.size(); k++) {
+        part.read(k, one, 0);
+        assertEquals(Float.parseFloat(part.source(k).orElseThrow()), one.inputs()[0]);
+        assertEquals(one.inputs()[0], part.target(k));
+        assertTrue(seen.add(part.source(k).orElseThrow()));
+      }
+    }
+    assertEquals(List.of(50, 10), List.of(seen.size(), split.test().size()));
+    assertEquals(25, create(",test-share:0.5", rows, rows).test().size());
+    assertNotEquals(
+        split.test().fingerprint(), create(",data-seed:2", rows, rows).test().fingerprint());
+    assertThrows(UserException.class, () -> create(",test-share:0.5", X, Y, X, Y));
+  }
+
+  @Test
   void refusalsNameTheArray() {
-    assertRefused("has no array x_test, only [X_train, y_train]", X, Y);
+    assertRefused("has no array y_test, only [X_train, y_train, x_test]", X, Y, X);
     assertRefused("y_test: has 1 examples, but its inputs have 2", X, Y, X, Npys.floats("1,", 0));
     assertRefused("x_test: expected examples of shape [2, 1]", X, Y, Y, Y);
     assertRefused("x_test: example 1, value 0", Y, Y, Npys.floats("2,", 0, Double.NaN), Y);

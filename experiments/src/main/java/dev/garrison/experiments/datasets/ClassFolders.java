@@ -1,0 +1,113 @@
+package dev.garrison.experiments.datasets;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.HeldOut;
+import dev.garrison.experiments.internal.images.FolderOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * Finds the training and test parts of a folder of images, and splits one that has no test part.
+ */
+final class ClassFolders {
+  private static final Logger LOG = LogManager.getLogger();
+  private static final ImmutableList<String> TRAIN = ImmutableList.of("train", "training");
+  private static final ImmutableList<String> TEST =
+      ImmutableList.of("val", "valid", "validation", "test", "testing");
+
+  private final Path root;
+  private final Path train;
+  private final List<Path> tests;
+
+  ClassFolders(Path root) {
+    this.root = root;
+    train = named(TRAIN).stream().filter(ClassFolders::hasClasses).findFirst().orElse(root);
+    tests = named(TEST);
+  }
+
+  /** The subfolders with these names, in any letter case; the lower case goes first. */
+  private List<Path> named(List<String> wanted) {
+    List<String> present = FolderImages.folders(root).reverse();
+    return wanted.stream()
+        .flatMap(name -> present.stream().filter(name::equalsIgnoreCase))
+        .map(root::resolve)
+        .toList();
+  }
+
+  private static boolean hasClasses(Path part) {
+    return !FolderImages.folders(part).isEmpty();
+  }
+
+  /** The names of the training classes, sorted. Parts are never taken for classes. */
+  ImmutableList<String> classes() {
+    // Beside "car" and "bus", "train" is a class
+    boolean onlyParts =
+        train.equals(root)
+            && (tests.stream().anyMatch(ClassFolders::hasClasses)
+                || (!named(TRAIN).isEmpty()
+                    && (!tests.isEmpty() || FolderImages.folders(root).size() == 1)));
+    return onlyParts ? ImmutableList.of() : FolderImages.folders(train);
+  }
+
+  private Optional<Path> test() {
+    return tests.stream().filter(ClassFolders::hasClasses).findFirst();
+  }
+
+  /** The class folders of both parts. */
+  Stream<Path> all() {
+    return Stream.concat(Stream.of(train), test().stream())
+        .flatMap(part -> FolderImages.folders(part).stream().map(part::resolve));
+  }
+
+  /** Lists the images, whose classes are numbered as given. */
+  Split read(ImmutableList<String> classes, int side, FolderOptions options) {
+    Optional<Path> test = test();
+    if (!train.equals(root)) {
+      tests.stream()
+          .filter(part -> !test.equals(Optional.of(part)))
+          .forEach(
+              part ->
+                  LOG.log(
+                      test.isPresent() ? Level.INFO : Level.WARN,
+                      "{} is not used, since {}",
+                      part,
+                      test.map(used -> used + " has the test images")
+                          .orElse("it has no class folders")));
+    }
+    FolderImages images = FolderImages.list(train, classes, options.displayed());
+    if (test.isPresent()) {
+      options.share().refuseFor(root);
+      return EncodedImageDataset.split(
+          images,
+          FolderImages.list(test.get(), classes, options.displayed()),
+          classes.size(),
+          side,
+          root,
+          options.augmented());
+    }
+    HeldOut division = images.holdOut(options.share());
+    int[] held = division.held();
+    if (held.length == 0) {
+      throw new UserException(
+          train + ": has only one image of each class, so none is left for tests; add some");
+    }
+    LOG.info(
+        "{} has no test part, so {} of {} images are held out for tests",
+        root,
+        held.length,
+        images.size());
+    return EncodedImageDataset.split(
+        images.only(division.kept()),
+        images.only(held),
+        classes.size(),
+        side,
+        root,
+        options.augmented());
+  }
+}

@@ -1,0 +1,90 @@
+package dev.garrison.experiments.internal;
+
+import com.google.common.primitives.Ints;
+import dev.garrison.core.Seed;
+import dev.garrison.experiments.Dataset;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** A division of examples into those that are kept for training and those held out. Immutable. */
+public final class HeldOut {
+  private final int size;
+  private final BitSet held = new BitSet();
+
+  private HeldOut(int size, IntStream held) {
+    this.size = size;
+    held.forEach(this.held::set);
+  }
+
+  /**
+   * Divides by the examples' split keys if they have any, and otherwise at random within each
+   * class.
+   */
+  public static HeldOut of(Dataset data, double share, Seed seed) {
+    if (data.splitKey(0).isPresent()) {
+      return byKey(data.size(), index -> data.splitKey(index).orElseThrow(), share, seed);
+    }
+    return data.shape().isClassification() && data.shape().targets() == 1
+        ? perClass(
+            IntStream.range(0, data.size()).map(index -> (int) data.target(index)).toArray(),
+            LongStream.generate(seed.random()::nextLong).limit(data.size()).toArray(),
+            share)
+        : atRandom(data.size(), share, seed);
+  }
+
+  /** Draws a share of at least two examples. Neither part is empty. */
+  public static HeldOut atRandom(int size, double share, Seed seed) {
+    int[] order = IntStream.range(0, size).toArray();
+    Draws.shuffle(order, seed.random());
+    int count = Ints.constrainToRange((int) Math.round(share * size), 1, size - 1);
+    return new HeldOut(size, Arrays.stream(order, 0, count));
+  }
+
+  /** Decides by each example's key alone, so the share is approximate and a part may be empty. */
+  public static HeldOut byKey(int size, IntToLongFunction keys, double share, Seed seed) {
+    return new HeldOut(
+        size,
+        IntStream.range(0, size)
+            .filter(
+                index ->
+                    Draws.uniform(seed.derive("key", keys.applyAsLong(index)).random()) < share));
+  }
+
+  /**
+   * Holds out a share of each class: the examples with the least keys. A class of two or more is in
+   * both parts, and a class of one is kept.
+   */
+  public static HeldOut perClass(int[] classes, long[] keys, double share) {
+    Map<Integer, List<Integer>> members =
+        IntStream.range(0, classes.length)
+            .boxed()
+            .sorted(Comparator.comparingLong(index -> keys[index]))
+            .collect(Collectors.groupingBy(index -> classes[index]));
+    return new HeldOut(
+        classes.length,
+        members.values().stream()
+            .flatMap(
+                all ->
+                    all.stream()
+                        .limit(
+                            Math.min(all.size() - 1, Math.max(1, Math.round(share * all.size())))))
+            .mapToInt(index -> index));
+  }
+
+  /** The indices of the training examples, ascending. */
+  public int[] kept() {
+    return IntStream.range(0, size).filter(index -> !held.get(index)).toArray();
+  }
+
+  /** The other indices, ascending. */
+  public int[] held() {
+    return held.stream().toArray();
+  }
+}

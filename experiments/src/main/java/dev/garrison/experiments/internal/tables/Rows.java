@@ -1,0 +1,28 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.primitives.ImmutableLongArray;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The examples of a table.
+ *
+ * @param values each row's raw values, NaN where one is missing, with the label last
+ * @param lines each row's line in its file
+ * @param keys each row's split key; empty if the split is random
+ */
+record Rows(List<double[]> values, ImmutableLongArray lines, ImmutableLongArray keys) {
+  int size() {
+    return values.size();
+  }
+
+  /** Some of the rows, which share their values with these. */
+  Rows only(int[] indices) {
+    return new Rows(
+        IntStream.of(indices).mapToObj(values::get).toList(),
+        ImmutableLongArray.copyOf(IntStream.of(indices).mapToLong(lines::get)),
+        keys.isEmpty()
+            ? keys
+            : ImmutableLongArray.copyOf(IntStream.of(indices).mapToLong(keys::get)));
+  }
+}

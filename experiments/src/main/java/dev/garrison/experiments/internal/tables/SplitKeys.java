@@ -1,0 +1,44 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.hash.Hashing;
+import java.util.Optional;
+
+/** Hashes rows, or their groups, for a split. Stored runs depend on these hashes. */
+final class SplitKeys {
+  private final ColumnNames names;
+  private final Optional<Integer> group;
+
+  SplitKeys(TableFile file, Fields fields, Optional<String> column) {
+    names = file.names();
+    group = column.map(name -> names.resolve("split-by", name, names.size() - 1));
+    if (group.equals(Optional.of(fields.label().position()))) {
+      throw file.notes().refusal(fields.label() + " is the label; give split-by another column");
+    }
+  }
+
+  /** A row's hash depends neither on the order of named columns nor on a nameless index. */
+  long of(Row row) throws Mistake {
+    if (group.isPresent()) {
+      String cell = row.cell(group.get());
+      if (cell.isEmpty()) {
+        throw new Mistake(
+            row,
+            () ->
+                "column %s: is empty, but split-by needs each row's group; fill it in"
+                    .formatted(names.get(group.get())));
+      }
+      return hash("", cell);
+    }
+    long sum = 0;
+    for (int k = 0; k < names.size(); k++) {
+      if (!names.hasHeader() || !names.isNameless(k)) {
+        sum += hash(names.get(k), row.cell(k));
+      }
+    }
+    return sum;
+  }
+
+  private static long hash(String name, String cell) {
+    return Hashing.murmur3_128().hashUnencodedChars(name + '\0' + Words.same(cell)).asLong();
+  }
+}

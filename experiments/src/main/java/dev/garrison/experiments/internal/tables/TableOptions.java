@@ -1,0 +1,73 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.core.Arg;
+import dev.garrison.core.UserException;
+import java.util.Optional;
+
+/**
+ * How a table's rows are split, and which inputs are made of its columns.
+ *
+ * @param split how test rows are chosen
+ * @param splitBy the column whose groups stay together
+ * @param calendar whether dates also give their weekday, month and hour
+ * @param identifiers what becomes of columns that name their rows
+ * @param revision of the reader, which stored runs keep
+ */
+public record TableOptions(
+    @Arg(
+            name = "split",
+            help =
+                "how test rows are chosen; under hash, a row stays in its part when the table grows; unset: random, or hash with split-by")
+        Optional<Method> split,
+    @Arg(
+            name = "split-by",
+            help =
+                "column, such as a patient's number, whose equal cells keep their rows in one part; unset: none")
+        Optional<String> splitBy,
+    @Arg(
+            name = "calendar",
+            value = "false",
+            help = "whether dates also give their weekday, month and hour as categories")
+        boolean calendar,
+    @Arg(
+            name = "identifiers",
+            value = "keep",
+            help =
+                "drop leaves out columns that look like identifiers or have over 1000 different words")
+        Identifiers identifiers,
+    @Arg(
+            name = "revision",
+            value = "2",
+            earlier = "1",
+            min = 1,
+            max = 2,
+            help =
+                "of the reader; 1 keeps constant columns and takes a header with numbers for an example")
+        int revision) {
+  /** Every argument's default. */
+  public static final TableOptions DEFAULTS =
+      new TableOptions(Optional.empty(), Optional.empty(), false, Identifiers.KEEP, 2);
+
+  /** How test rows are chosen. */
+  public enum Method {
+    RANDOM,
+    HASH
+  }
+
+  /** What becomes of columns that name their rows. */
+  public enum Identifiers {
+    KEEP,
+    DROP
+  }
+
+  /** Refuses a contradiction. */
+  public TableOptions {
+    if (splitBy.isPresent() && split.equals(Optional.of(Method.RANDOM))) {
+      throw new UserException("csv: split-by splits by a hash; leave split:random out");
+    }
+  }
+
+  boolean hashes() {
+    return splitBy.isPresent() || split.equals(Optional.of(Method.HASH));
+  }
+}
