@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.attacks.TargetedAttack;
 import dev.garrison.experiments.Dataset;
@@ -10,15 +11,18 @@ import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.internal.scores.DataNames;
+import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What an evaluation has beside its test accuracy and loss: the other test scores, those on
@@ -30,6 +34,8 @@ final class FurtherScores {
   private final Optional<Dataset> validation;
   private final LocalEvaluator here;
   private final List<Dataset> sites;
+  private final List<Dataset> heldOutBySite;
+  private final Map<String, Double> best = new HashMap<>();
   private final List<String> siteNames;
 
   /** By the name of their score. */
@@ -44,10 +50,13 @@ final class FurtherScores {
     Experiment experiment = parts.experiment();
     replica = parts.replica();
     batchSize = experiment.evalBatchSize();
+    Optional<Federated> federation =
+        Optional.of(experiment).filter(Federated.class::isInstance).map(Federated.class::cast);
+    heldOutBySite = federation.map(Federated::heldOut).orElse(ImmutableList.of());
     validation =
         experiment.partition().holdsOut()
             ? trainer.assignments().unused(experiment.train())
-            : Optional.empty();
+            : federation.flatMap(Federated::validation);
     sites =
         experiment instanceof Federated federated
             ? federated.rehearsed().stream().map(Split::test).toList()
@@ -88,7 +97,10 @@ final class FurtherScores {
           sites.isEmpty()
               ? own
               : own.withSites(siteNames, here.scoring().ofParts(parameters, sites));
-      latest = scores.putAll(card.named()).buildOrThrow();
+      latest =
+          scores.putAll(card.named()).putAll(worstValidatedSites(step, parameters)).buildOrThrow();
+      latest.forEach(this::noteBest);
+      card.test().ifPresent(all -> noteBest(EvaluationLine.LOSS, all.evaluation().loss()));
     }
     return latest;
   }
@@ -103,5 +115,32 @@ final class FurtherScores {
   /** Empty before the first evaluation. */
   synchronized ImmutableMap<String, Double> latest() {
     return latest;
+  }
+
+  /** The best finite value of each score so far. */
+  synchronized ImmutableMap<String, Double> best() {
+    return ImmutableMap.copyOf(best);
+  }
+
+  private void noteBest(String key, double value) {
+    if (Double.isFinite(value)) {
+      best.merge(key, value, Metric.isHigherBetter(key) ? Math::max : Math::min);
+    }
+  }
+
+  private Map<String, Double> worstValidatedSites(long step, Parameters parameters) {
+    Map<String, Double> worst = new LinkedHashMap<>();
+    if (!heldOutBySite.isEmpty()) {
+      Map<String, Double> all =
+          Scorecard.empty(step)
+              .withSites(siteNames, here.scoring().ofParts(parameters, heldOutBySite))
+              .named();
+      Stream.concat(
+              Stream.of(Scorecard.POOLED_ACCURACY),
+              Stream.of(Metric.values()).map(Metric::worstSiteKey))
+          .filter(all::containsKey)
+          .forEach(key -> worst.put(EvaluationLine.VALIDATION + key, all.get(key)));
+    }
+    return worst;
   }
 }

@@ -306,6 +306,11 @@ public final class Training implements AutoCloseable {
     return verdict.warnings();
   }
 
+  /** The best value of each score but the test accuracy, over the evaluations just made. */
+  public ImmutableMap<String, Double> bestScores() {
+    return further.best();
+  }
+
   /** Why the attack of the steps just made may have been weaker than its name suggests. */
   public List<String> attackRemarks() {
     return finished.map(RunSession::attackRemarks).orElse(List.of());

@@ -8,6 +8,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Gives a run validation examples. */
 public final class HeldOut {
@@ -15,6 +16,12 @@ public final class HeldOut {
 
   /** The same options, with a share of each worker's examples kept back. */
   public static OptionValues of(PluginRegistry registry, OptionValues options, String share) {
+    if (Flags.SITE_DATA.isGiven(options)) {
+      String args = Flags.EXPERIMENT.argsName();
+      return options.with(
+          args,
+          Stream.concat(options.all(args).stream(), Stream.of("validation:" + share)).toList());
+    }
     PluginSpec experiment = registry.spelled(Experiment.KIND, RunConfig.experiment(options));
     PluginSpec partition =
         PluginSpec.of("holdout")

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.sites;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.Split;
 import java.util.Optional;
@@ -15,6 +16,16 @@ public interface Federated extends Experiment {
   /** The server's own examples, if it has any. Their test part is {@link #test}. */
   default Optional<Split> serverData() {
     return Optional.empty();
+  }
+
+  /** Each rehearsed site's validation examples, which it does not train on; empty without any. */
+  default ImmutableList<Dataset> heldOut() {
+    return ImmutableList.of();
+  }
+
+  /** The examples of {@link #heldOut} together. */
+  default Optional<Dataset> validation() {
+    return heldOut().isEmpty() ? Optional.empty() : Optional.of(new JoinedExamples(heldOut()));
   }
 
   /** Each site's examples, if this process rehearses the federation. */

@@ -9,6 +9,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.DataFingerprint;
@@ -21,6 +22,7 @@ import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** The server's experiment in a federation: a schema and a model. Immutable, any thread. */
 @Plugin(
@@ -34,6 +36,40 @@ public final class Sites implements Federated {
   private final Optional<Split> serverData;
   private final ImmutableList<Split> rehearsed;
   private final Dataset train;
+  private final ImmutableList<Dataset> heldOut;
+
+  /**
+   * Holds no examples out.
+   *
+   * @deprecated use the constructor with a validation share
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Sites(
+      Path schema,
+      Optional<PluginSpec> model,
+      Optional<PluginSpec> objective,
+      Optional<Path> savedModel,
+      boolean trusted,
+      int batchSize,
+      int evalBatchSize,
+      Optional<PluginSpec> testData,
+      Optional<String> siteData,
+      PluginRegistry registry) {
+    this(
+        schema,
+        model,
+        objective,
+        savedModel,
+        trusted,
+        batchSize,
+        evalBatchSize,
+        testData,
+        siteData,
+        OptionalDouble.empty(),
+        new Seed(0),
+        registry);
+  }
 
   /** Reads the schema, the model, and the examples that are here. */
   public Sites(
@@ -67,7 +103,19 @@ public final class Sites implements Federated {
               help =
                   "each site's examples for a rehearsal, as (a:(SPEC),b:(SPEC)); unset: real sites")
           Optional<String> siteData,
+      @Arg(
+              name = "validation",
+              min = 0,
+              max = 1,
+              help =
+                  "share of each rehearsed site's training examples that is held out; unset: none")
+          OptionalDouble validation,
+      Seed seed,
       PluginRegistry registry) {
+    if (validation.isPresent() && siteData.isEmpty()) {
+      throw new UserException(
+          "sites: only a rehearsal can hold examples out; give --site-data, or leave validation out");
+    }
     Schema read = Schema.read(schema);
     if (savedModel.isPresent()) {
       if (model.isPresent() || objective.isPresent()) {
@@ -97,11 +145,14 @@ public final class Sites implements Federated {
       this.model = recipe.build(registry, false);
     }
     serverData = testData.map(spec -> new SiteData(registry, spec).forTests().read(schema));
-    rehearsed =
+    ImmutableList<Split> whole =
         siteData.stream()
             .flatMap(list -> PluginSpec.parse("site-data," + list).args().values().stream())
             .map(spec -> new SiteData(registry, PluginSpec.parse(spec)).read(schema))
             .collect(toImmutableList());
+    SiteHoldout divided = SiteHoldout.of(whole, validation.orElse(0), seed);
+    rehearsed = divided.kept();
+    heldOut = divided.heldOut();
     train =
         rehearsed.isEmpty()
             ? new AbsentExamples(read)
@@ -121,6 +172,11 @@ public final class Sites implements Federated {
   @Override
   public ImmutableList<Split> rehearsed() {
     return rehearsed;
+  }
+
+  @Override
+  public ImmutableList<Dataset> heldOut() {
+    return heldOut;
   }
 
   @Override

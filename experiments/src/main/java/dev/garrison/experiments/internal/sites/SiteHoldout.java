@@ -1,0 +1,45 @@
+package dev.garrison.experiments.internal.sites;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.Draws;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/**
+ * Rehearsed sites, less a random share of each one's training examples. Unlike a partition's
+ * leftovers, that share is the same whichever sites an attack replaces.
+ *
+ * @param kept each site with the rest of its examples
+ * @param heldOut each site's share, at least one example; no sets for a share of 0
+ */
+record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> heldOut) {
+  static SiteHoldout of(ImmutableList<Split> sites, double share, Seed seed) {
+    if (share == 0) {
+      return new SiteHoldout(sites, ImmutableList.of());
+    }
+    ImmutableList.Builder<Split> kept = ImmutableList.builder();
+    ImmutableList.Builder<Dataset> heldOut = ImmutableList.builder();
+    for (int seat = 0; seat < sites.size(); seat++) {
+      Split site = sites.get(seat);
+      int[] order = IntStream.range(0, site.train().size()).toArray();
+      int count = Math.max(1, (int) (share * order.length));
+      if (count == order.length) {
+        throw new UserException(
+            "sites: validation leaves site %s none of its %s training examples; add examples, or lower the share"
+                .formatted(seat, count));
+      }
+      Draws.shuffle(order, seed.derive("holdout", seat).random());
+      heldOut.add(site.train().subset(Arrays.copyOf(order, count)));
+      kept.add(
+          new Split(
+              site.train().subset(Arrays.copyOfRange(order, count, order.length)),
+              site.test(),
+              site.place()));
+    }
+    return new SiteHoldout(kept.build(), heldOut.build());
+  }
+}
