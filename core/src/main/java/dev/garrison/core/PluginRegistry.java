@@ -3,6 +3,7 @@ package dev.garrison.core;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.internal.KerasFiles;
+import dev.garrison.core.internal.ReservedNames;
 import dev.garrison.core.internal.YieldsName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -349,7 +350,7 @@ public final class PluginRegistry implements AutoCloseable {
     names.add(plugin.name());
     for (String name : names) {
       Class<?> other = byAnyName.get(kind).put(name, type);
-      if (other != null && other.isAnnotationPresent(YieldsName.class)) {
+      if (other != null && yields(kind, name, other, type)) {
         byName.get(kind).remove(name);
       } else if (other != null && other != type) {
         throw new UserException(
@@ -358,6 +359,19 @@ public final class PluginRegistry implements AutoCloseable {
       }
     }
     byName.get(kind).put(plugin.name(), type);
+  }
+
+  /** Whether a bundled plugin leaves one of its names to a plugin of the user's. */
+  private static boolean yields(PluginKind<?> kind, String name, Class<?> holder, Class<?> type) {
+    return holder.isAnnotationPresent(YieldsName.class)
+        || (ReservedNames.wasFree(kind.name(), name)
+            && isBundled(kind, holder)
+            && !isBundled(kind, type));
+  }
+
+  private static boolean isBundled(PluginKind<?> kind, Class<?> type) {
+    return type.getClassLoader() == kind.type().getClassLoader()
+        && type.getName().startsWith("dev.garrison.");
   }
 
   private static URL url(Path place) {
