@@ -27,6 +27,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -65,8 +66,10 @@ public final class Main {
       System.err.println(HelpPage.brief(Terminal.pageWidth()));
     }
     try {
-      Request request = Request.parse(words);
+      List<String> warnings = new ArrayList<>();
+      Request request = Request.read(warnings::add, words);
       duplicate(request);
+      warnings.forEach(warning -> System.err.println("warn: " + warning));
       if (request.action() instanceof Request.Client client) {
         return elsewhere(client.request(), stop);
       }

@@ -1,6 +1,7 @@
 package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -116,6 +117,11 @@ class OptionsByTrainerTest {
     Set<String> lacking = Flags.names(option -> !isAllowed(option, least));
     assertFalse(lacking.isEmpty());
     for (String name : lacking) {
+      if (name.matches("(aggregator|optimizer|codec|state-aggregator|assignment)-args")) {
+        OptionValues kept = RunConfig.of(least.with(name, "a:1")).options();
+        assertEquals(Set.of(name), Abilities.ofTrainer(kept).idleArguments(kept));
+        continue;
+      }
       String said =
           assertThrows(UserException.class, () -> RunConfig.of(least.with(name, 1))).getMessage();
       assertTrue(

@@ -55,10 +55,8 @@ class SharedPartsTest {
   @MethodSource("trainers")
   void attacksAreCheckedAlike(String trainer) {
     String noisy = trainer + " --attack noise --nb-real-byz-workers 1";
-    assertSays(
-        "--local-attack: --attack noise is a local attack too",
-        refusal(noisy + " --local-attack label-flip --nb-local-byz-workers 1"));
-    assertSays("unknown attack", refusal(trainer + " --attack nois --nb-real-byz-workers 0"));
+
+    assertSays("unknown attack", refusal(trainer + " --attack nois --nb-real-byz-workers 1"));
     assertSays(
         "reverse is not local",
         refusal(trainer + " --local-attack reverse --nb-local-byz-workers 1"));

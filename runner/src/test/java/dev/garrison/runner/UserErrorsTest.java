@@ -60,43 +60,6 @@ class UserErrorsTest {
             + " | --nb-decl-byz-workers: expected at most --nb-workers 4, got 5",
         "--aggregator average --nb-workers 4 --nb-real-byz-workers 1"
             + " | --attack: missing; say what the --nb-real-byz-workers do",
-        "--aggregator average --nb-workers 4 --nb-decl-byz-workers 1 --attack reverse"
-            + " | --nb-real-byz-workers: missing; say how many workers run --attack; 0 for a run"
-            + " without",
-        "--aggregator average --nb-workers 4 --attack-args z:3"
-            + " | --attack-args: goes with --attack NAME",
-        "--aggregator average --nb-workers 4 --nb-real-byz-workers 0 --attack no-such-attack"
-            + " | --attack: unknown attack \"no-such-attack\"; available: adaptive,",
-        "--aggregator average --nb-workers 4 --nb-real-byz-workers 0 --attack little,zz:1"
-            + " | --attack: little: unknown argument \"zz\"",
-        "--aggregator average --nb-workers 4 --nb-real-byz-workers 0 --attack little"
-            + " --attack-args z:x | --attack: little: argument z (double",
-        "--aggregator average --nb-workers 4 --nb-local-byz-workers 0 --local-attack nois"
-            + " | --local-attack: unknown attack \"nois\"; did you mean \"noise\"?",
-        "--aggregator average --nb-workers 4 --nb-local-byz-workers 0 --local-attack reverse"
-            + " | --local-attack: reverse is not local, it forges the rows of several workers",
-        "--aggregator average --nb-workers 4 --local-attack-args a:1"
-            + " | --local-attack-args: goes with --local-attack NAME",
-        "--aggregator average --nb-workers 4 --trusted-examples 5 | --trusted-examples:"
-            + " --aggregator average makes no use of them, fltrust does; leave it out",
-        "--aggregator average --nb-workers 4 --ev-job-name ps"
-            + " | --ev-job-name: names a job of a cluster; give --server, or leave it out",
-        "--aggregator average --nb-workers 4 --evaluation-period -1 --evaluation-delta -1"
-            + " --evaluation-file e | --evaluation-file: evaluations are off; leave it out, or give"
-            + " --evaluation-delta STEPS",
-        "--aggregator average --nb-workers 4 --summary-period -1 --summary-dir s"
-            + " | --summary-dir: summaries are off; leave it out, or give --summary-delta STEPS",
-        "--aggregator average --nb-workers 4 --checkpoint-dir - --checkpoint-delta 10 |"
-            + " --checkpoint-delta: no checkpoints are saved with --checkpoint-dir -; leave one of"
-            + " the two out",
-        "--aggregator average --nb-workers 4 --insecure --server {\"ps\":[\"a:1\"]}"
-            + " --wk-job-name ps --ev-job-name ps"
-            + " | --insecure: needs a cluster; give --server with more than one node",
-        "--aggregator average --nb-workers 4 --insecure --resync 5 --server"
-            + " {\"ps\":[\"127.0.0.1:1\"],\"workers\":[\"127.0.0.1:2\"]} | --resync: the parameters"
-            + " are sent in full at every step, unless with --codec sign",
-        "--client a:1 --insecure --credentials here"
-            + " | --insecure, --credentials: give one of the two, not both",
         "--aggregator average --nb-workers 4 --nb-real-byz-workers 1 --attack revers"
             + " | --attack: unknown attack \"revers\"; did you mean \"reverse\"?",
         "--aggregator average --nb-workers 4 --nb-real-byz-workers 2 --byzantine-ids 1,1"

@@ -51,7 +51,12 @@ record ServerTask(TaskRequest task, StopSignal stop) {
 
   /** The status for the engine, which would take a stopped run's 0 for a complete job. */
   static int reported(int status, StopSignal stop) {
-    return status == 0 && stop.isAsked() ? TERMINATED : status;
+    if (status != 0 || !stop.isAsked()) {
+      return status;
+    }
+    LOG.warn(
+        "stopped by a signal: the status is 143, so that the job does not look complete; before 0.2.0 it was 0");
+    return TERMINATED;
   }
 
   private void gather(Rendezvous meeting) throws InterruptedException {

@@ -57,7 +57,7 @@ public record ClientRequest(
             "--client, --" + option + ": the node decides that; leave --" + option + " out");
       }
     }
-    HostFlags.INSECURE.checkCompany(options);
+
     String text = HostFlags.CLIENT.get(options);
     return new ClientRequest(
         address(text),

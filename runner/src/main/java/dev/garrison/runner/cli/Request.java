@@ -16,6 +16,7 @@ import dev.garrison.runner.options.internal.RunOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.commons.cli.Options;
 
 /**
@@ -70,18 +71,26 @@ public record Request(
    * @throws UserException naming the option, its value and what was expected
    */
   public static Request parse(String... words) {
+    return read(warning -> System.err.println("warn: " + warning), words);
+  }
+
+  /**
+   * Like {@link #parse}, and hands over the warnings about ignored options instead of printing
+   * them.
+   */
+  public static Request read(Consumer<String> warnings, String... words) {
     Arguments given = arguments(words);
     OptionValues options = ConfigFile.complete(given);
     try {
-      return of(options);
+      return of(options, warnings);
     } catch (UserException e) {
       throw ConfigLines.locate(e, given);
     }
   }
 
-  private static Request of(OptionValues options) {
+  private static Request of(OptionValues options, Consumer<String> warnings) {
     ImmutableList<Path> plugins = RunConfig.plugins(options);
-    Action action = action(options);
+    Action action = action(options, warnings);
     Optional<Path> stdoutTo = HostFlags.STDOUT_TO.get(options);
     Optional<Path> stderrTo = HostFlags.STDERR_TO.get(options);
     stdoutTo.ifPresent(file -> checkLog(HostFlags.STDOUT_TO.name(), file));
@@ -108,7 +117,7 @@ public record Request(
     RunFileNames.refuse(option, file);
   }
 
-  private static Action action(OptionValues options) {
+  private static Action action(OptionValues options, Consumer<String> warnings) {
     if (options.has("help")) {
       if (!options.text("help").orElse("all").equals("all")) {
         throw UserException.expected("help", "all or nothing", options.text("help").orElseThrow());
@@ -139,11 +148,14 @@ public record Request(
       return new CheckData(RunConfig.experiment(options), RunConfig.seed(options));
     }
     if (HostFlags.CLIENT.isGiven(options)) {
+      if (HostFlags.INSECURE.isGiven(options) && HostFlags.CREDENTIALS.isGiven(options)) {
+        warnings.accept("--credentials: ignored: --insecure uses none; leave one of the two out");
+      }
       return new Client(ClientRequest.read(options, System.getenv()));
     }
     for (RunOption<?> option : List.of(HostFlags.ATTACH, HostFlags.STOP_RUN)) {
       option.refuseIfGiven(options, "say where, with --client HOST:PORT");
     }
-    return new Run(RunConfig.of(options));
+    return new Run(RunConfig.ofCommandLine(options, warnings));
   }
 }

@@ -9,11 +9,14 @@ import dev.garrison.runner.options.internal.Flags;
  *
  * @param delta steps; negative for unused
  * @param period seconds; negative for unused
- * @param perRun times in a whole run; 0 for unused
+ * @param perRun times in a whole run; 0 for unused, negative for only at its start and its end
  */
 public record Cadence(long delta, double period, int perRun) {
   /** The assumed length of a run without an end; also the default length of a run. */
   static final long USUAL_STEPS = Flags.MAX_STEP.get(OptionValues.none());
+
+  /** Never during a run. Its files still get their first and last entries. */
+  static final Cadence ENDS = new Cadence(-1, -1, -1);
 
   /** Counts steps and seconds. */
   public Cadence(long delta, double period) {
@@ -31,7 +34,7 @@ public record Cadence(long delta, double period, int perRun) {
    * @param steps non-positive for a run without an end
    */
   Cadence over(long steps) {
-    if (perRun == 0) {
+    if (perRun <= 0) {
       return this;
     }
     long length = steps > 0 ? steps : USUAL_STEPS;
@@ -40,7 +43,7 @@ public record Cadence(long delta, double period, int perRun) {
 
   /** Whether the action is ever done. */
   public boolean isEnabled() {
-    return delta >= 0 || period >= 0 || perRun > 0;
+    return delta >= 0 || period >= 0 || perRun != 0;
   }
 
   /** Whether the action is due, given the steps and seconds since it was last done. */

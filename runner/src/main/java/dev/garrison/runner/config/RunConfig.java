@@ -12,6 +12,7 @@ import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -102,6 +103,15 @@ public record RunConfig(
    */
   public static RunConfig of(OptionValues options) {
     return RunConfigReader.read(Switches.resolve(options), System.getenv());
+  }
+
+  /**
+   * Like {@link #of}, but leaves out the options without effect that the first release accepted.
+   *
+   * @param warnings gets a line for each of them
+   */
+  public static RunConfig ofCommandLine(OptionValues options, Consumer<String> warnings) {
+    return IgnoredOptions.read(Switches.resolve(options), System.getenv(), warnings);
   }
 
   /** Reads only the experiment. */

@@ -23,7 +23,15 @@ final class RunConfigReader {
   private RunConfigReader() {}
 
   static RunConfig read(OptionValues given, Map<String, String> environment) {
-    Abilities trainer = Abilities.ofTrainer(given);
+    RunConfig config = assemble(given, environment);
+    WithoutEffect.refuse(config.options(), config);
+    return config;
+  }
+
+  /** Does not look for options without effect. */
+  static RunConfig assemble(OptionValues all, Map<String, String> environment) {
+    Abilities trainer = Abilities.ofTrainer(all);
+    OptionValues given = all.without(trainer.idleArguments(all));
     trainer.check(given);
     long steps = maxSteps(given);
     Flags.all().forEach(option -> option.checkCompany(given));
@@ -71,9 +79,9 @@ final class RunConfigReader {
             numerics,
             steps,
             EpochOptions.read(options),
-            cadence(options, Flags.EVALUATION_DELTA, Flags.EVALUATION_PERIOD, 10, EVALUATIONS),
+            cadence(options, Flags.EVALUATION_DELTA, Flags.EVALUATION_PERIOD, EVALUATIONS),
             new Cadence(Flags.CHECKPOINT_DELTA.get(options), Flags.CHECKPOINT_PERIOD.get(options)),
-            cadence(options, Flags.SUMMARY_DELTA, Flags.SUMMARY_PERIOD, 30, SUMMARIES),
+            cadence(options, Flags.SUMMARY_DELTA, Flags.SUMMARY_PERIOD, SUMMARIES),
             Resuming.read(options),
             Outputs.read(
                 options,
@@ -90,9 +98,10 @@ final class RunConfigReader {
             peers,
             arrivals,
             RuntimeOptions.read(options, remote),
-            options);
+            // With the idle arguments, so that the run can warn of them
+            all.with(options));
     SiteOptions.check(config);
-    WithoutEffect.refuse(options, config);
+
     return config;
   }
 
@@ -187,20 +196,17 @@ final class RunConfigReader {
   }
 
   /**
-   * @param period default in seconds, AggregaThor's own, if only a negative number of steps is
-   *     given
    * @param perRun times per run if neither option is given
    */
   private static Cadence cadence(
-      OptionValues options,
-      RunOption<Long> steps,
-      RunOption<Double> seconds,
-      double period,
-      int perRun) {
+      OptionValues options, RunOption<Long> steps, RunOption<Double> seconds, int perRun) {
+
     if (!steps.isGiven(options) && !seconds.isGiven(options)) {
       return Cadence.perRun(perRun);
     }
     long delta = steps.get(options);
-    return new Cadence(delta, seconds.find(options).orElse(delta >= 0 ? -1 : period));
+    return delta < 0 && !seconds.isGiven(options)
+        ? Cadence.ENDS
+        : new Cadence(delta, seconds.get(options));
   }
 }

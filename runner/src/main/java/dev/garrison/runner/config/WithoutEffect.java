@@ -1,6 +1,7 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -45,36 +46,11 @@ public final class WithoutEffect {
         config.attack().isPresent(),
         "goes with --nb-real-byz-workers B",
         Flags.BYZANTINE_PLACEMENT);
-    all.unless(
-        HostFlags.SERVER.isGiven(options),
-        "names a job of a cluster; give --server, or leave it out",
-        HostFlags.PS_JOB_NAME,
-        HostFlags.WK_JOB_NAME,
-        HostFlags.EV_JOB_NAME);
-    all.unless(
-        config.evaluates(),
-        "evaluations are off; leave it out, or give --evaluation-delta STEPS",
-        HostFlags.EVALUATION_FILE,
-        Flags.EVALUATION_WAIT);
-    all.unless(
-        config.summary().isEnabled(),
-        "summaries are off; leave it out, or give --summary-delta STEPS",
-        HostFlags.SUMMARY_DIR);
-    all.unless(
-        config.outputs().summaryDir().isPresent(),
-        "no summaries are written; say where, with --summary-dir DIR",
-        Flags.SUMMARY_DELTA,
-        Flags.SUMMARY_PERIOD);
-    all.unless(
-        config.outputs().runDir().isPresent(),
-        "no checkpoints are saved with --checkpoint-dir -; leave one of the two out",
-        Flags.CHECKPOINT_DELTA,
-        Flags.CHECKPOINT_PERIOD,
-        HostFlags.CHECKPOINT_KEEP);
-    all.unless(
-        config.checkpoint().isEnabled(),
-        "checkpoints are off; leave it out, or give --checkpoint-delta STEPS",
-        HostFlags.CHECKPOINT_KEEP);
+    IgnoredOptions.of(config)
+        .forEach(
+            (option, remedy) -> {
+              throw UserException.option(option, remedy);
+            });
   }
 
   private void unless(boolean effective, String remedy, RunOption<?>... idle) {

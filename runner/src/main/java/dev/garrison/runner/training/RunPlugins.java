@@ -1,11 +1,12 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.Bindings;
+import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.ServerRate;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
@@ -13,6 +14,9 @@ import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Transport;
+import dev.garrison.runner.transport.internal.Rehearsal;
+import dev.garrison.runner.transport.internal.SiteTransport;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -23,20 +27,32 @@ final class RunPlugins {
   private RunPlugins() {}
 
   static Transport transport(PluginRegistry registry, RunConfig config) {
+    PluginSpec spec = transportOf(config);
     try {
       Abilities able =
-          Abilities.of(
-              HostFlags.TRANSPORT, registry.describe(Transport.KIND, config.transport().name()));
+          Abilities.of(HostFlags.TRANSPORT, registry.describe(Transport.KIND, spec.name()));
       able.check(config.options());
       if (config.arrivals().isPresent()) {
         able.require(Feature.BUFFERING, Flags.TRAINER.name(), config.trainer().name());
       }
-      return registry.create(
-          Transport.KIND, config.transport(), Bindings.none().with(RunConfig.class, config));
+      return registry.create(Transport.KIND, spec, Bindings.none().with(RunConfig.class, config));
     } catch (UserException e) {
       // The error may already name an option of the transport's own
       throw e.option().isPresent() ? e : e.inOption(HostFlags.TRANSPORT.name());
     }
+  }
+
+  /** The options for sites imply a bundled transport, even if a user's plugin has its name. */
+  private static PluginSpec transportOf(RunConfig config) {
+    PluginSpec spec = config.transport();
+    return Stream.of(SiteTransport.class, Rehearsal.class)
+        .filter(
+            type ->
+                !HostFlags.TRANSPORT.isGiven(config.options())
+                    && type.getAnnotation(Plugin.class).name().equals(spec.name()))
+        .findAny()
+        .map(type -> new PluginSpec(type.getName(), spec.args()))
+        .orElse(spec);
   }
 
   static Trainer trainer(TrainerParts parts) {
@@ -68,9 +84,15 @@ final class RunPlugins {
       LOG.warn(
           "--learning-rate: ignored; without a server, --local-learning-rate is the only rate");
     }
-    if (ServerRate.isImplied(config.options())) {
-      LOG.info("--local-steps: the server's learning rate is 1, as in FedAvg; --lr sets another");
-    }
+    Abilities.ofTrainer(config.options())
+        .idleArguments(config.options())
+        .forEach(
+            name ->
+                LOG.warn(
+                    "--{}: ignored; it has no meaning with --trainer {}",
+                    name,
+                    config.trainer().name()));
+    OtherReadings.of(config).forEach(LOG::warn);
     if (config.behaviour().gpu() && Devices.gpuCount(config.numerics().workerThreads()) == 0) {
       LOG.warn("--use-gpu: this build of TensorFlow sees no GPU; computing on the CPU");
     }

@@ -1,5 +1,6 @@
 package dev.garrison.runner.cli;
 
+import dev.garrison.core.UserException;
 import dev.garrison.runner.EveryOption;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.internal.Flags;
@@ -157,7 +158,13 @@ class RunnerOptionsTest {
   }
 
   private static String asked(String... words) {
-    Request request = Request.parse(words);
+    Request request =
+        Request.read(
+            warning -> {
+              // To be named as ignored is as good as a refusal
+              throw new UserException(warning);
+            },
+            words);
     // Which options were given is no effect of theirs
     return request.action() instanceof Request.Run run
         ? request.toString().replace(run.config().options().toString(), "")

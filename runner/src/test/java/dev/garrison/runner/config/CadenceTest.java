@@ -35,12 +35,20 @@ class CadenceTest {
     "--evaluation-delta 100, 100, -1",
     "--evaluation-period 10, -1, 10",
     "--evaluation-delta 100 --evaluation-period 10, 100, 10",
-    "--evaluation-delta -1, -1, 10",
+    "--evaluation-delta -1 --evaluation-period 10, -1, 10",
     "--evaluation-period -1, -1, -1",
     "--evaluation-epoch 2, 200, -1"
   })
   void whatIsSaidCounts(String words, long delta, double period) {
     assertEquals(new Cadence(delta, period), parse(words).evaluation());
+  }
+
+  @Test
+  void aNegativeNumberOfStepsStartsNoTimer() {
+    RunConfig config = parse("--evaluation-delta -1 --summary-delta -1");
+    assertFalse(config.evaluation().isDue(1_000_000, 1e6));
+    assertFalse(config.summary().isDue(1_000_000, 1e6));
+    assertTrue(config.evaluates(), "the first and the last model are still recorded");
   }
 
   @Test

@@ -116,7 +116,9 @@ class PeerRequestTest {
   void optionsActUnderTheirMethod(String method, String more, String expected) {
     PeerRequest request = request(method, more);
     assertTrue(request.run().options().toString().contains(expected), request::toString);
-    assertEquals(List.of(), request.notices());
+    assertEquals(
+        method.endsWith("ISVR") ? List.of() : List.of(true),
+        request.notices().stream().map(notice -> notice.contains("before 0.2.0")).toList());
   }
 
   @Test
@@ -127,7 +129,7 @@ class PeerRequestTest {
         List.of(
             "ignored, since nothing depends on it here: --piw (not for sgd), --dampening (needs"
                 + " --momentum), --gamma (needs --scheduler StepLR), --cpu (no GPU is used)"),
-        request.notices());
+        request.notices().subList(0, 1));
   }
 
   @ParameterizedTest
@@ -156,7 +158,7 @@ class PeerRequestTest {
     PeerRequest request = request(method, "--l2_lambda 1");
     assertTrue(request.run().options().text(option).get().endsWith(value));
     assertTrue(request.notices().get(0).contains("resumes as it began"));
-    assertEquals(List.of(), request(method, "--overwrite").notices());
+    assertTrue(request(method, "--overwrite").notices().get(0).contains("as published; before"));
   }
 
   @Test

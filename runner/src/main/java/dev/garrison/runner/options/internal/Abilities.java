@@ -1,6 +1,7 @@
 package dev.garrison.runner.options.internal;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a run's trainer or transport supports. Immutable. */
 public final class Abilities {
@@ -78,7 +80,30 @@ public final class Abilities {
 
   /** Refuses the first option that needs a feature which the class lacks. */
   public void check(OptionValues options) {
-    Flags.all().forEach(option -> check(option, options));
+    OptionValues active = options.without(idleArguments(options));
+    Flags.all().forEach(option -> check(option, active));
+  }
+
+  /**
+   * The given options with arguments for a plugin that this trainer does not build. A release
+   * ignored them, so they are not refused.
+   */
+  public ImmutableSet<String> idleArguments(OptionValues options) {
+    return Stream.of(
+            Flags.AGGREGATOR,
+            Flags.OPTIMIZER,
+            Flags.CODEC,
+            Flags.STATE_AGGREGATOR,
+            Flags.ASSIGNMENT)
+        .filter(option -> isTrainer() && !option.isGiven(options) && options.has(option.argsName()))
+        // The rule has no default that its arguments could go to
+        .filter(
+            option ->
+                option.equals(Flags.AGGREGATOR)
+                    ? !declares(Feature.SERVER_RULE)
+                    : !allows(option.feature().orElseThrow()))
+        .map(RunOption::argsName)
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   void check(RunOption<?> option, OptionValues options) {

@@ -171,7 +171,7 @@ public final class Flags {
           .whole(
               "evaluation-delta",
               "STEPS",
-              "evaluate every so many steps, negative to disable; default: about twenty times a run, at even steps")
+              "evaluate every so many steps, negative for only the first and the last model; default: about twenty times a run, at even steps")
           .orElse(-1)
           .in(Scope.EVALUATION);
   public static final RunOption<Integer> EVALUATION_EPOCH =
@@ -182,7 +182,9 @@ public final class Flags {
   public static final RunOption<Double> EVALUATION_PERIOD =
       COURSE
           .real(
-              "evaluation-period", "SECONDS", "evaluate every so many seconds, negative to disable")
+              "evaluation-period",
+              "SECONDS",
+              "evaluate every so many seconds; negative for no timer, and then nothing is recorded without a number of steps or epochs; default: by steps only")
           .orElse(-1)
           .in(Scope.EVALUATION);
   public static final RunOption<Boolean> EVALUATION_WAIT =
@@ -194,7 +196,7 @@ public final class Flags {
           .whole(
               "checkpoint-delta",
               "STEPS",
-              "save a checkpoint every so many steps, negative to disable")
+              "save a checkpoint every so many steps, negative to leave it to --checkpoint-period")
           .orElse(-1)
           .in(Scope.SAVING);
   public static final RunOption<Double> CHECKPOINT_PERIOD =
@@ -210,7 +212,7 @@ public final class Flags {
           .whole(
               "summary-delta",
               "STEPS",
-              "save summaries of the training every so many steps, negative to disable; default: about 500 times a run")
+              "save summaries of the training every so many steps, negative for only the first and the last step; default: about 500 times a run")
           .orElse(-1)
           .in(Scope.SAVING);
   public static final RunOption<Double> SUMMARY_PERIOD =
@@ -218,7 +220,7 @@ public final class Flags {
           .real(
               "summary-period",
               "SECONDS",
-              "save summaries of the training every so many seconds, negative to disable")
+              "save summaries of the training every so many seconds; negative for no timer, and then none are saved without a number of steps; default: by steps only")
           .orElse(-1)
           .in(Scope.SAVING);
 
@@ -400,7 +402,7 @@ public final class Flags {
               "max-wait",
               "TIME",
               Parsers::duration,
-              "end the run when enough nodes, or the rule and the attack at one step, take longer than this (seconds, or like 15m or 2h); default: any time")
+              "end the run when enough nodes or sites, a peer's neighbours, or the rule and the attack at one step, take longer than this (seconds, or like 15m or 2h); default: any time")
           .in(Scope.PROCESS)
           .needs(Feature.REMOTE_WORKERS);
 

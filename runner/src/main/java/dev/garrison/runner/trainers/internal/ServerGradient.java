@@ -21,6 +21,7 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * The server's own gradient, on a few trusted examples. The seed draws them from the training data;
@@ -91,10 +92,12 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
                   ? BatchOrder.BALANCED
                   : BatchOrder.SHUFFLED));
     }
-    Flags.TRUSTED_EXAMPLES.refuseIfGiven(
-        config.options(),
-        "--aggregator %s makes no use of them, fltrust does; leave it out"
-            .formatted(config.aggregator().name()));
+    if (Flags.TRUSTED_EXAMPLES.isGiven(config.options())) {
+      LogManager.getLogger()
+          .warn(
+              "--trusted-examples: ignored: --aggregator {} makes no use of them, fltrust does; leave it out",
+              config.aggregator().name());
+    }
     return Optional.empty();
   }
 

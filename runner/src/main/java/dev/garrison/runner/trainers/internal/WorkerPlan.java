@@ -49,12 +49,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * What the workers of a run do under any trainer: who attacks how, their momentum, clipping and
  * examples, and the optimizer and schedules that depend on these. One thread.
  */
 public final class WorkerPlan implements StepsPerEpoch {
+
+  private static final Logger LOG = LogManager.getLogger();
 
   private final TrainerParts parts;
   private final RunConfig config;
@@ -101,8 +105,7 @@ public final class WorkerPlan implements StepsPerEpoch {
                 ? attack
                 : config.localAttack().map(spec -> attack(Flags.LOCAL_ATTACK.name(), spec)))
             .map(LocalAttack.class::cast);
-    // Nobody runs these, but their names and arguments are checked
-    config.idleAttacks().forEach(this::attack);
+    config.idleAttacks().forEach(this::checkIdle);
     settings =
         new WorkerSettings(
             roles.workers(),
@@ -150,12 +153,36 @@ public final class WorkerPlan implements StepsPerEpoch {
     return built;
   }
 
+  /** Nobody runs it, so a mistake in it is worth only a warning. */
+  private void checkIdle(String option, PluginSpec spec) {
+    try {
+      attack(option, spec);
+    } catch (UserException e) {
+      LOG.warn(
+          "--{}: ignored, since no worker runs it; otherwise it would be refused: {}",
+          option,
+          e.getMessage());
+    }
+  }
+
+  /** A run has one local attack. Only a single server has always refused a second one. */
+  private boolean ignoresLocalAttack() {
+    return config.attack().isPresent()
+        && forging.isEmpty()
+        && config.localAttack().isPresent()
+        && !config.hasOneServer();
+  }
+
   private void refuseBesideLocalAttack(String name) {
     if (config.placement() == Placement.ANEW) {
       throw Flags.BYZANTINE_PLACEMENT.refusal(
           "anew goes with attacks that forge rows; %s is in fixed workers".formatted(name));
     }
-    if (config.localAttack().isPresent()) {
+    if (ignoresLocalAttack()) {
+      LOG.warn(
+          "--local-attack: ignored, so its workers are honest: --attack {} is a local attack too, and a run has one",
+          name);
+    } else if (config.localAttack().isPresent()) {
       throw Flags.LOCAL_ATTACK.refusal(
           "--attack %s is a local attack too, and a run has one; give --attack one".formatted(name)
               + " that forges rows, or leave it out");
@@ -248,6 +275,9 @@ public final class WorkerPlan implements StepsPerEpoch {
     List<String> remarks = new ArrayList<>(adversary.map(Adversary::remarks).orElse(List.of()));
     if (ledger.isPresent() && adversary.filter(one -> one.defenceRuns() > 0).isPresent()) {
       remarks.add("searched as if no worker were evicted");
+    }
+    if (ignoresLocalAttack()) {
+      remarks.add("--local-attack was ignored");
     }
     String name = local.map(one -> one.getClass().getAnnotation(Plugin.class).name()).orElse("");
     Experiment experiment = parts.experiment();

@@ -5,27 +5,27 @@ import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.stream.Collectors;
+import org.apache.logging.log4j.LogManager;
 
-/** Refuses options that the chosen plugins do not use. The command line alone cannot tell this. */
+/** Finds options that the chosen plugins do not use. The command line alone cannot tell this. */
 final class UnusedOptions {
   private UnusedOptions() {}
 
   /**
    * @param sendsVotes whether the server can send the change of the parameters instead of all
    *     parameters
-   * @throws UserException naming the option
    */
   static void refuse(RunConfig config, boolean sendsVotes) {
     if (HostFlags.RESYNC.isGiven(config.options()) && !sendsVotes) {
-      throw HostFlags.RESYNC.refusal(
-          "the parameters are sent in full at every step, unless with --codec sign, a"
-              + " rule that votes and an optimizer that moves by signs; leave it out");
+      LogManager.getLogger()
+          .warn(
+              "--resync: ignored: the parameters are sent in full at every step, unless with --codec sign, a"
+                  + " rule that votes and an optimizer that moves by signs; leave it out");
     }
   }
 
