@@ -2,6 +2,7 @@ package dev.garrison.tools.evaluate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
@@ -53,12 +54,18 @@ public final class Evaluate {
         });
   }
 
+  private static boolean hasAllColumns(Path file) throws IOException {
+    return Scores.HEADER.equals(MoreFiles.asCharSource(file, UTF_8).readFirstLine());
+  }
+
   private static void append(Path file, Scores scores) {
     try {
       boolean isNew = !Files.exists(file) || Files.size(file) == 0;
       Files.writeString(
           file,
-          (isNew ? Scores.HEADER + "\n" : "") + scores.row() + "\n",
+          (isNew ? Scores.HEADER + "\n" : "")
+              + (isNew || hasAllColumns(file) ? scores.row() : scores.shortRow())
+              + "\n",
           UTF_8,
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);

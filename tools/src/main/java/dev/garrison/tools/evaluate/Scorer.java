@@ -4,13 +4,13 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.StopSignal;
@@ -23,7 +23,7 @@ final class Scorer implements AutoCloseable {
   private final Experiment experiment;
   private final DataShape shape;
   private final Replica replica;
-  private final int batchSize;
+  private final Scoring scoring;
   private final StopSignal stop;
 
   /**
@@ -32,7 +32,7 @@ final class Scorer implements AutoCloseable {
    * @param threads TensorFlow's threads for one operation
    * @param stop ends an evaluation
    * @throws UserException if the request contradicts the run, the data are missing, or the model
-   *     has no classes
+   *     has no outputs
    */
   Scorer(EvaluateRequest request, RunDescription run, int threads, StopSignal stop) {
     this.stop = stop;
@@ -43,15 +43,16 @@ final class Scorer implements AutoCloseable {
       this.experiment =
           Experiment.create(registry, RunConfig.experiment(options), RunConfig.seed(options));
       this.shape = experiment.test().shape();
-      if (!shape.isClassification() || experiment.model() instanceof ModelWithGradient) {
+      if (experiment.model() instanceof ModelWithGradient) {
         throw UserException.option(
             "model-dir",
-            "the run there trains %s, which has no outputs for classes; its own evaluations are in its file eval"
+            "the run there trains %s, which has no outputs to score; its own evaluations are in its file eval"
                 .formatted(RunConfig.experiment(options)));
       }
-      this.batchSize = request.batchSize().orElse(experiment.evalBatchSize());
+      int batchSize = request.batchSize().orElse(experiment.evalBatchSize());
       boolean gpu = HostFlags.USE_GPU.isGiven(options) || HostFlags.REUSE_GPU.isGiven(options);
       this.replica = new Replica(experiment.model(), shape, new ReplicaOptions(threads, gpu, 0, 0));
+      this.scoring = new Scoring(experiment, replica, batchSize);
     } catch (RuntimeException e) {
       registry.close();
       throw e;
@@ -66,19 +67,24 @@ final class Scorer implements AutoCloseable {
   Scores score(Checkpoint checkpoint) {
     TopFive five = new TopFive(shape.classes());
     try (Parameters model = checkpoint.model()) {
-      Evaluation evaluation =
-          replica.evaluate(
+      var all =
+          scoring.of(
               model,
               experiment.test(),
-              batchSize,
               (batch, outputs) -> {
                 if (stop.isAsked()) {
                   throw new CancellationException();
                 }
-                five.add(outputs, batch.targets());
+                if (shape.isClassification()) {
+                  five.add(outputs, batch.targets());
+                }
               });
       return new Scores(
-          checkpoint.step(), evaluation.loss(), evaluation.accuracy().orElseThrow(), five.share());
+          checkpoint.step(),
+          all.evaluation().loss(),
+          all.evaluation().accuracy().orElse(Double.NaN),
+          shape.isClassification() ? five.share() : Double.NaN,
+          all.named());
     }
   }
 

@@ -1,32 +1,51 @@
 package dev.garrison.tools.evaluate;
 
+import dev.garrison.runner.internal.scores.ScoreLines;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * How good a checkpoint is on the test examples.
  *
  * @param step updates made so far
  * @param loss mean loss, without regularization
- * @param first share of examples whose class has the greatest output
- * @param five share of those whose class is among the five greatest
+ * @param first share of examples whose class has the greatest output; NaN for a regression
+ * @param five share of those whose class is among the five greatest; NaN for a regression
+ * @param further the other scores, by their keys in a run's evaluations
  */
-record Scores(long step, double loss, double first, double five) {
-  /** The names of {@link #row}'s values. */
-  static final String HEADER = "step,loss,prec1,prec5";
+record Scores(long step, double loss, double first, double five, Map<String, Double> further) {
+  /** The columns of a table that an earlier release began. */
+  static final String SHORT_HEADER = "step,loss,prec1,prec5";
 
-  /** For people; shares in percent, as DETOX gives them. */
+  /** The names of {@link #row}'s values. */
+  static final String HEADER = SHORT_HEADER + "," + String.join(",", ScoreLines.columns());
+
+  /** For people; Prec@1 and Prec@5 in percent, as DETOX gives them. */
   String line() {
-    return String.format(
-        Locale.ROOT,
-        "step %d: loss %.4f, Prec@1 %.2f %%, Prec@5 %.2f %%",
-        step,
-        loss,
-        100 * first,
-        100 * five);
+    String pairs = ScoreLines.pairs(further);
+    return String.format(Locale.ROOT, "step %d: loss %.4f", step, loss)
+        + (Double.isNaN(first)
+            ? ""
+            : String.format(
+                Locale.ROOT, ", Prec@1 %.2f %%, Prec@5 %.2f %%", 100 * first, 100 * five))
+        + (pairs.isEmpty() ? "" : "," + pairs);
   }
 
-  /** For programs. */
+  /** For programs. An undefined score is an empty cell. */
   String row() {
-    return String.format(Locale.ROOT, "%d,%.6f,%.4f,%.4f", step, loss, 100 * first, 100 * five);
+    return shortRow()
+        + ScoreLines.columns().stream()
+            .map(key -> "," + Objects.toString(further.get(key), ""))
+            .collect(Collectors.joining());
+  }
+
+  /** The values of {@link #SHORT_HEADER}. */
+  String shortRow() {
+    return String.format(Locale.ROOT, "%d,%.6f,", step, loss)
+        + (Double.isNaN(first)
+            ? ","
+            : String.format(Locale.ROOT, "%.4f,%.4f", 100 * first, 100 * five));
   }
 }

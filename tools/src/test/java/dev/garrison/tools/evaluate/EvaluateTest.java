@@ -3,9 +3,12 @@ package dev.garrison.tools.evaluate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
 import com.google.common.io.MoreFiles;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
+import dev.garrison.runner.internal.scores.Metric;
+import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.StopSignal;
@@ -21,6 +24,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -128,7 +132,14 @@ class EvaluateTest {
     Outcome second = evaluate(done, "--csv", csv.toString(), "--last-step", "1");
     assertEquals(List.of(0L), steps(second));
     List<String> rows = Files.readAllLines(csv);
-    assertEquals("step,loss,prec1,prec5", rows.get(0));
+    assertTrue(rows.get(0).startsWith("step,loss,prec1,prec5,"), rows.get(0));
+    Map<String, Double> own = EvaluationFile.read(done.resolve("eval")).get(0).metrics();
+    List<String> columns = Splitter.on(',').splitToList(rows.get(0));
+    for (String key : List.of("baseline-accuracy", "balanced-accuracy", "auc", "useless")) {
+      assertEquals(
+          own.get(key).toString(),
+          Splitter.on(',').splitToList(rows.get(1)).get(columns.indexOf(key)));
+    }
     assertEquals(
         List.of("0", "4", "0"),
         rows.stream().skip(1).map(row -> row.substring(0, row.indexOf(','))).toList());
@@ -212,14 +223,21 @@ class EvaluateTest {
   }
 
   @Test
-  void aRunWithoutClassesIsRefused() {
+  void aTableOfFourColumnsKeepsThem() throws IOException {
+    Path csv = Files.writeString(folder.resolve("short.csv"), "step,loss,prec1,prec5\n");
+    assertEquals(0, evaluate(done, "--csv", csv.toString(), "--last-step", "1").status());
+    assertTrue(Files.readAllLines(csv).get(1).matches("0(,[0-9.]+){3}"));
+  }
+
+  @Test
+  void aRegressionGetsTheScoresOfItsRun() throws IOException {
     Path dir = folder.resolve("linreg");
     Training.run(run("mlp", dir).experiment("linreg").build());
     Outcome outcome = evaluate(dir);
-    assertEquals(2, outcome.status());
-    assertEquals(
-        "error: --model-dir: the run there trains linreg, which has no outputs for classes; its own evaluations are in its file eval\n",
-        outcome.err());
+    assertEquals(0, outcome.status(), outcome.err());
+    double rmse = Scorecard.read(dir).orElseThrow().named().get("rmse");
+    assertTrue(
+        outcome.lastLine().contains(", rmse=" + Metric.RMSE.format(rmse) + " r2="), outcome.out());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.garrison.runner.internal.scores;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,17 @@ public final class ScoreLines {
             .map(key -> " " + key + "=" + keys.get(key).format(scores.get(key)))
             .collect(Collectors.joining())
         + (scores.getOrDefault(Scores.USELESS, 0.0) > 0 ? " " + Scores.USELESS + "=1" : "");
+  }
+
+  /** The keys for a table with fixed columns, beyond accuracy and loss. */
+  public static List<String> columns() {
+    List<String> keys = new ArrayList<>(List.of(Metric.ACCURACY.baselineKey()));
+    for (Metric metric : EnumSet.complementOf(EnumSet.of(Metric.ACCURACY, Metric.LOSS))) {
+      keys.add(metric.key());
+      keys.add(metric.baselineKey());
+    }
+    keys.add(Scores.USELESS);
+    return keys;
   }
 
   /** Lines with each score beside its baseline, the worst site, and the verdict. */
