@@ -41,7 +41,7 @@ class ReportTest {
             0,
             "--dataset linreg --aggregator multi-krum --f 2 --nb-real-byz-workers 2 --byzantine-ids 3,7 --attack reverse");
     String top = page.substring(page.indexOf("<main>"), page.indexOf("<h2>"));
-    assertTrue(top.startsWith("<main>\n<p class=\"lead\">Test loss "), top);
+    assertTrue(top.matches("(?s)<main>\n<p class=\"lead.*Test RMSE .* Test loss .*"), top);
     assertTrue(top.contains("2 of 9 workers look faulty"), top);
     assertTrue(top.contains("Workers 3, 7: excluded at 20 of 20 steps"), top);
     assertTrue(page.contains("<code>garrison train --"), page);

@@ -1,9 +1,6 @@
 package dev.garrison.runner.pages;
 
-import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.ClassScores;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
@@ -11,20 +8,15 @@ import java.util.Locale;
 final class ClassesSection {
   private ClassesSection() {}
 
-  /** Adds nothing for a regression, or for a run that has not ended yet. */
-  static void add(Html page, Path dir) throws IOException {
-    try {
-      ClassScores.read(dir).ifPresent(scores -> add(page, scores));
-    } catch (UserException e) {
-      page.note(e.getMessage());
+  /** Adds nothing for a regression. */
+  static void add(Html page, List<ClassScores.Score> classes) {
+    if (classes.isEmpty()) {
+      return;
     }
-  }
-
-  private static void add(Html page, ClassScores scores) {
     page.table(
         "Scores per class",
         List.of("class", "test examples", "precision", "recall", "F1"),
-        scores.classes().stream()
+        classes.stream()
             .filter(score -> score.examples() + score.predicted() > 0)
             .map(
                 score ->
@@ -36,8 +28,7 @@ final class ClassesSection {
                         share(score.f1())))
             .toList());
     page.note(
-        "At step %d. Precision is the share of a class's predictions that are right; recall is the share of its examples that are recognized."
-            .formatted(scores.step()));
+        "Precision is the share of a class's predictions that are right; recall is the share of its examples that are recognized.");
   }
 
   private static Html.Part share(double value) {

@@ -14,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -92,6 +93,16 @@ public final class Html {
     body.append("<p class=\"lead\">").append(escape(text)).append("</p>\n");
   }
 
+  /** Adds a paragraph that says that the run failed its purpose. */
+  void alarm(String text) {
+    body.append("<p class=\"lead alarm\">").append(escape(text)).append("</p>\n");
+  }
+
+  /** Adds a paragraph that qualifies the result. */
+  void warning(String text) {
+    body.append("<p class=\"warning\">").append(escape(text)).append("</p>\n");
+  }
+
   /** Adds a paragraph in small print. */
   void note(String text) {
     paragraph(new Part("<small>" + escape(text) + "</small>"));
@@ -129,6 +140,13 @@ public final class Html {
                 escape(description),
                 width.find() ? Integer.parseInt(width.group(1)) * 11 / 20 : 0,
                 Base64.getEncoder().encodeToString(svg)));
+  }
+
+  /** Adds figures by their descriptions, side by side where there is room. */
+  void figures(Map<String, byte[]> svgs) {
+    body.append("<div class=\"beside\">");
+    svgs.forEach(this::figure);
+    body.append("</div>\n");
   }
 
   /** A time for people: {@code 42 s}, {@code 7 min}, {@code 1.5 h}. */

@@ -1,21 +1,18 @@
 package dev.garrison.runner.pages;
 
-import com.google.common.collect.Streams;
 import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Ints;
 import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
-import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.provenance.Provenance;
-import dev.garrison.runner.records.EvaluationFile;
-import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.RunChange;
@@ -28,7 +25,6 @@ import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,7 +81,7 @@ public final class RunPage {
         new Html(
             "%s: %s, %s"
                 .formatted(
-                    name("experiment"),
+                    DataNames.of(identity),
                     name(namesRule() ? "aggregator" : "trainer"),
                     identity.has("attack") || identity.has("local-attack")
                         ? "attacked by " + name(identity.has("attack") ? "attack" : "local-attack")
@@ -93,10 +89,17 @@ public final class RunPage {
     RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
     degradation
         .filter(found -> curves.diverged().isEmpty())
-        .ifPresent(found -> page.lead("This run did not do its work: " + found.why() + "."));
-    result(curves).ifPresent(page::lead);
+        .ifPresent(found -> page.alarm("This run did not do its work: " + found.why() + "."));
+    curves
+        .diverged()
+        .ifPresent(step -> page.alarm("The model diverged at step %d.".formatted(step)));
+    Optional<VerdictSection> verdict =
+        curves.diverged().isPresent()
+            ? Optional.empty()
+            : Optional.of(new VerdictSection(dir, identity, steps));
+    verdict.ifPresent(section -> section.addTo(page));
     attackNotes(page);
-    page.paragraph(Html.text(progress()));
+
     if (sites.isPresent()) {
       sites.get().addTo(page);
     }
@@ -106,8 +109,11 @@ public final class RunPage {
             ? Optional.of(new WorkersSection(dir, identity, excluded, steps))
             : Optional.empty();
     workers.ifPresent(section -> section.findings(page));
+    page.paragraph(Html.text(progress()));
+    verdict.ifPresent(section -> section.evidence(page));
+    page.heading("Training");
     figures(page, curves);
-    ClassesSection.add(page, dir);
+    verdict.ifPresent(section -> section.classes(page));
     workers.ifPresent(section -> section.table(page));
     SettingsSection.add(page, identity);
     page.heading("To repeat this run");
@@ -133,20 +139,6 @@ public final class RunPage {
     return identity.getAsJsonObject(plugin).get("name").getAsString();
   }
 
-  private Optional<String> result(RunCurves curves) throws IOException {
-    if (curves.diverged().isPresent()) {
-      return Optional.of("The model diverged at step %d.".formatted(curves.diverged().getAsLong()));
-    }
-    return Streams.findLast(EvaluationFile.read(dir.resolve("eval")).stream())
-        .flatMap(
-            line -> line.evaluation().map(scores -> scores(scores, line.step()) + success(line)));
-  }
-
-  private static String success(EvaluationLine line) {
-    Double success = line.metrics().get(EvaluationLine.ATTACK_SUCCESS);
-    return success == null ? "" : String.format(Locale.ROOT, " Attack success %.4f.", success);
-  }
-
   private void attackNotes(Html page) throws IOException {
     try {
       List<String> lines = AttackNotes.read(dir).lines();
@@ -156,14 +148,6 @@ public final class RunPage {
     } catch (UserException e) {
       page.note(e.getMessage());
     }
-  }
-
-  private String scores(Evaluation scores, long step) {
-    return (step == steps ? "" : "At step " + step + ": ")
-        + (scores.accuracy().isPresent()
-            ? String.format(Locale.ROOT, "Test accuracy %.4f. ", scores.accuracy().getAsDouble())
-            : "")
-        + String.format(Locale.ROOT, "Test loss %.4g.", scores.loss());
   }
 
   private String progress() throws IOException {
@@ -194,6 +178,7 @@ public final class RunPage {
     try {
       new Plots(dir, "", RunChange.all(run))
           .withAttackSuccess(Optional.of(dir.resolve("eval")))
+          .ofSiteMedians(DataNames.areOnlyAtSites(identity))
           .figures(curves)
           .forEach((name, figure) -> page.figure(name, FigureFile.svg(name, figure)));
     } catch (UserException e) {

@@ -31,6 +31,7 @@ public final class Plots {
   private final String title;
   private final ImmutableList<RunChange> changes;
   private final List<Point> success;
+  private final boolean ofMedians;
 
   /**
    * @param folder created if necessary
@@ -38,10 +39,12 @@ public final class Plots {
    * @param changes marked in the figures and described below them
    */
   public Plots(Path folder, String title, List<RunChange> changes) {
-    this(folder, title, changes, List.of());
+    this(folder, title, changes, List.of(), false);
   }
 
-  private Plots(Path folder, String title, List<RunChange> changes, List<Point> success) {
+  private Plots(
+      Path folder, String title, List<RunChange> changes, List<Point> success, boolean ofMedians) {
+    this.ofMedians = ofMedians;
     this.success = success;
     this.folder = folder;
     this.title = title;
@@ -56,8 +59,17 @@ public final class Plots {
             folder,
             title,
             changes,
-            RunCurves.points(
-                EvaluationFile.read(evaluations.get()), EvaluationLine.ATTACK_SUCCESS));
+            RunCurves.points(EvaluationFile.read(evaluations.get()), EvaluationLine.ATTACK_SUCCESS),
+            ofMedians);
+  }
+
+  /** The same plots, with legends that say whether the test scores are medians over sites. */
+  public Plots ofSiteMedians(boolean medians) {
+    return new Plots(folder, title, changes, success, medians);
+  }
+
+  private String tested() {
+    return ofMedians ? "median of the sites" : "test examples";
   }
 
   /**
@@ -132,7 +144,7 @@ public final class Plots {
       notes.add("Losses above %s are not shown".formatted(Axes.text(ceiling)));
     }
     YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
-    add(curves, "test examples", Curves.below(ceiling, run.testLoss()), 1, run.last());
+    add(curves, tested(), Curves.below(ceiling, run.testLoss()), 1, run.last());
     long width = Curves.stretch(run.last());
     String batches =
         width > 1
@@ -149,7 +161,7 @@ public final class Plots {
 
   Figure accuracy(RunCurves run) {
     YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
-    add(curves, "test examples", Curves.percent(run.testAccuracy()), 1, run.last());
+    add(curves, tested(), Curves.percent(run.testAccuracy()), 1, run.last());
     add(curves, "attack success", Curves.percent(success), 1, run.last());
     return figure(
         Axes.percent(

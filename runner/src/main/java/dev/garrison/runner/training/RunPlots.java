@@ -4,6 +4,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.records.PlotException;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.RunChange;
@@ -32,9 +33,11 @@ final class RunPlots {
    */
   static void draw(RunConfig config, Path dir, Path metrics, Optional<Path> evaluations) {
     try {
-      List<RunChange> changes = SavedRun.read(dir).get(RunChange::all);
+      SavedRun saved = SavedRun.read(dir);
+      List<RunChange> changes = saved.get(RunChange::all);
       new Plots(folder(dir), title(config) + since(changes), changes)
           .withAttackSuccess(evaluations)
+          .ofSiteMedians(DataNames.areOnlyAtSites(saved.identity()))
           .draw(RunCurves.read(metrics, evaluations));
     } catch (PlotException e) {
       LOG.warn("no plots: {}", e.getMessage());

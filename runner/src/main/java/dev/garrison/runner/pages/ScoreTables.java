@@ -1,0 +1,84 @@
+package dev.garrison.runner.pages;
+
+import dev.garrison.runner.internal.scores.Metric;
+import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.records.EvaluationLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The tables of a model's scores beside a constant answer's. */
+final class ScoreTables {
+  private ScoreTables() {}
+
+  /** Adds a row for each score that has a baseline, from the keys of an evaluation. */
+  static void overall(Html page, Map<String, Double> values, String constant) {
+    boolean validated = values.containsKey(EvaluationLine.VALIDATION + Scores.USELESS);
+    List<List<Html.Part>> rows = new ArrayList<>();
+    for (Metric metric : Metric.values()) {
+      if (values.containsKey(metric.baselineKey())) {
+        boolean pooled = metric == Metric.ACCURACY && values.containsKey(Scorecard.POOLED_ACCURACY);
+        rows.add(
+            List.of(
+                    Html.text(metric.title()),
+                    cell(values, pooled ? Scorecard.POOLED_ACCURACY : metric.key(), metric),
+                    cell(values, metric.baselineKey(), metric),
+                    cell(values, EvaluationLine.VALIDATION + metric.key(), metric))
+                .subList(0, validated ? 4 : 3));
+      }
+    }
+    if (!rows.isEmpty()) {
+      page.table(
+          "Scores",
+          List.of("score", "model", constant, "model on validation examples")
+              .subList(0, validated ? 4 : 3),
+          rows);
+    }
+  }
+
+  /** Adds a row for each rehearsed site. */
+  static void sites(Html page, List<Scorecard.Site> sites) {
+    List<Metric> metrics =
+        Stream.of(Metric.values())
+            .filter(
+                metric ->
+                    sites.stream().anyMatch(site -> site.scores().baseline(metric).isPresent()))
+            .toList();
+    if (metrics.isEmpty()) {
+      return;
+    }
+    List<List<Html.Part>> rows = new ArrayList<>();
+    for (Scorecard.Site site : sites) {
+      Map<String, Double> values = site.scores().values();
+      List<Html.Part> row =
+          new ArrayList<>(List.of(Html.text(site.name()), Html.text(site.scores().examples())));
+      for (Metric metric : metrics) {
+        row.add(
+            Html.text(
+                values.containsKey(metric.key())
+                    ? text(values, metric.key(), metric)
+                        + " ("
+                        + text(values, metric.baselineKey(), metric)
+                        + ")"
+                    : "–"));
+      }
+      rows.add(row);
+    }
+    page.table(
+        "Scores per site",
+        Stream.concat(Stream.of("site", "test examples"), metrics.stream().map(Metric::label))
+            .toList(),
+        rows);
+    page.note("In parentheses is the score of the best constant answer for that site.");
+  }
+
+  private static Html.Part cell(Map<String, Double> values, String key, Metric metric) {
+    return Html.text(text(values, key, metric));
+  }
+
+  private static String text(Map<String, Double> values, String key, Metric metric) {
+    return values.containsKey(key) ? metric.format(values.get(key)) : "–";
+  }
+}
