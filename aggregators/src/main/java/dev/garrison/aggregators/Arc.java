@@ -30,6 +30,7 @@ import java.util.Arrays;
     paper = "Allouah et al. 2024, Adaptive Gradient Clipping for Robust Federated Learning")
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Arc implements PreAggregator {
   private final Requirement requirement = Requirement.of(Arc.class);
   private final int declaredF;

@@ -22,6 +22,7 @@ import dev.garrison.core.Plugin;
 @Plugin(name = "average", summary = "mean of all proposals; no resilience at all")
 @Requires(perF = 0, plus = 1)
 @RotationEquivariant
+@KeepsOutliers
 public final class Average implements Aggregator {
   private final Weights weights;
 

@@ -27,6 +27,7 @@ import dev.garrison.core.Plugin;
     paper = "Damaskinos et al. 2019, AggregaThor, MLSys")
 @Requires(perF = 0, plus = 1)
 @RotationEquivariant
+@KeepsOutliers
 public final class AverageNan implements Aggregator {
   /**
    * @param cohort any

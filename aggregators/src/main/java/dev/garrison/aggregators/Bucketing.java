@@ -30,6 +30,7 @@ import java.util.OptionalInt;
     summary = "means of random groups of proposals",
     paper = "Karimireddy et al. 2022, Byzantine-Robust Learning via Bucketing, ICLR")
 @RotationEquivariant
+@KeepsOutliers
 public final class Bucketing implements PreAggregator {
   private final int size;
   private final OptionalInt buckets;

@@ -25,6 +25,7 @@ import java.util.Map;
     summary = "means of fixed groups of workers",
     paper = "Yang, Li 2021, BASGD: Buffered Asynchronous SGD for Byzantine Learning, ICML")
 @RotationEquivariant
+@KeepsOutliers
 public final class Buffers implements PreAggregator {
   private final int count;
   private final GroupMeans means = new GroupMeans();

@@ -35,6 +35,7 @@ import dev.garrison.core.Plugin;
     paper = "Allouah et al. 2025, Trustworthy Federated Learning with Untrusted Participants, ICML")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Caf implements Aggregator {
   private final MeasuredRows rows;
   private final RowGeometry geometry = new RowGeometry();

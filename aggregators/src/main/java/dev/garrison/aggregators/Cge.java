@@ -30,6 +30,7 @@ import dev.garrison.core.Plugin;
     paper = "Gupta et al. 2021, Norm-Based Comparative Gradient Elimination, DSN-W")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Cge implements Aggregator {
   private final FiniteRows rows;
   private final RowNorms norms = new RowNorms();

@@ -28,6 +28,7 @@ import dev.garrison.core.Plugin;
     paper = "Xie et al. 2018, Generalized Byzantine-tolerant SGD")
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
+@KeepsOutliers(onlyAtZeroF = true)
 public final class MeanAroundMedian implements Aggregator {
   /** Mean of all values but f, those nearest the median. */
   static final ColumnSorter.Combiner NEAREST =

@@ -32,6 +32,7 @@ import dev.garrison.core.Plugin;
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
+@KeepsOutliers(onlyAtZeroF = true)
 public final class MinimumDiameterAveraging implements Aggregator, LongSearch {
   private final Cohort cohort;
   private final MeasuredRows rows;

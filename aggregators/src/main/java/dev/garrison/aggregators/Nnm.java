@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
     paper = "Allouah et al. 2023, Fixing by Mixing, AISTATS")
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Nnm extends MixingStep {
 
   /** Fewer find their neighbours faster than another thread wakes. */

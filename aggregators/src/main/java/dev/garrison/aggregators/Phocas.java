@@ -29,6 +29,7 @@ import dev.garrison.core.Plugin;
     paper = "Xie et al. 2018, Phocas: Dimensional Byzantine-resilient Stochastic Gradient Descent")
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Phocas implements Aggregator {
   private static final ColumnSorter.Combiner NEAREST =
       (sorted, f, out, at) -> {

@@ -23,6 +23,7 @@ import java.util.Map;
     name = "server-momentum",
     summary = "every proposal becomes a running average of its worker's proposals",
     paper = "Gupta et al. 2026, RoSDHB, AISTATS")
+@KeepsOutliers
 public final class ServerMomentum implements PreAggregator, Stateful {
   private final float beta;
   private final WorkerRows momenta = new WorkerRows();

@@ -35,6 +35,7 @@ import dev.garrison.core.Plugin;
     paper = "Allouah et al. 2023, On the Privacy-Robustness-Utility Trilemma, ICML")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Smea implements Aggregator, LongSearch {
   private final Cohort cohort;
   private final MeasuredRows rows;

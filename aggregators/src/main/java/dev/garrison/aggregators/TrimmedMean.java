@@ -34,6 +34,7 @@ import dev.garrison.core.Plugin;
     paper = "Yin et al. 2018, Byzantine-Robust Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
+@KeepsOutliers(onlyAtZeroF = true)
 public final class TrimmedMean extends SortingRule {
 
   /**

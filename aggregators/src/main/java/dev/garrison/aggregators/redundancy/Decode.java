@@ -2,6 +2,7 @@ package dev.garrison.aggregators.redundancy;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
@@ -40,6 +41,7 @@ import java.util.stream.IntStream;
     name = "decode",
     summary = "the mean of all batches from coded proposals; needs --assignment cyclic",
     paper = "Chen et al. 2018, DRACO, ICML")
+@KeepsOutliers
 public final class Decode implements Aggregator {
   private static final int VECTORS = 4;
 

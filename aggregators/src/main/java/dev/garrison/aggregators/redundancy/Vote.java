@@ -2,6 +2,7 @@ package dev.garrison.aggregators.redundancy;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
@@ -39,6 +40,7 @@ import java.util.stream.IntStream;
     name = "vote",
     summary = "per batch, the gradient that most of its workers sent; needs --assignment",
     paper = "Rajput et al. 2019, DETOX, NeurIPS")
+@KeepsOutliers
 public final class Vote implements PreAggregator {
   private final Copies copies;
   private final int batches;

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -14,6 +15,7 @@ import java.util.OptionalDouble;
     aliases = "AdmmISVR",
     summary = "as pdmm-isvr, but dual variables move half the way",
     paper = "Niwa et al. 2021, Asynchronous Decentralized Optimization With Implicit SVR, ICML")
+@KeepsOutliers
 public final class AdmmIsvr implements DualMethod {
   private final OptionalDouble pull;
 

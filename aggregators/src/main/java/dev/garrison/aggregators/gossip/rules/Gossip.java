@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
     aliases = {"dsgd", "d-sgd"},
     summary = "the weighted mean of a node's own model and its neighbours'",
     paper = "Lian et al. 2017, Can Decentralized Algorithms Outperform Centralized Algorithms?")
+@KeepsOutliers
 public final class Gossip implements WeightingRule {
   @Override
   public double[] shares(Neighbourhood seen) {

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.core.Arg;
@@ -17,6 +18,7 @@ import dev.garrison.core.Seed;
     name = "learn",
     summary = "gradients and then models through an aggregation rule, in more and more exchanges",
     paper = "El-Mhamdi et al. 2021, Collaborative Learning in the Jungle, NeurIPS")
+@KeepsOutliers
 public final class Learn implements AgreementMethod {
   private final Robust rule;
   private final boolean agree;

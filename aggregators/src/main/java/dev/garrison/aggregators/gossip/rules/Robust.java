@@ -6,6 +6,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Requirement;
 import dev.garrison.aggregators.RuleContext;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 @Plugin(
     name = "robust",
     summary = "any aggregation rule over a node's own model and its neighbours'")
+@KeepsOutliers
 public final class Robust implements MixingRule, Stateful {
   private final PluginSpec rule;
   private final PluginRegistry registry;

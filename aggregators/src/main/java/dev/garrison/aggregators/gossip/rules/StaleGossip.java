@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.CopyMethod;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.core.Plugin;
@@ -13,6 +14,7 @@ import dev.garrison.core.Plugin;
     name = "stale-gossip",
     summary = "averages with the neighbours' latest copies after every local step",
     paper = "Niwa et al. 2021, ECL-ISVR, ICML")
+@KeepsOutliers
 public final class StaleGossip implements CopyMethod {
   @Override
   public MixingRule rule() {

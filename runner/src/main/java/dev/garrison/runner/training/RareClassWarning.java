@@ -1,0 +1,54 @@
+package dev.garrison.runner.training;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.OutlierRules;
+import dev.garrison.runner.internal.scores.RareClass;
+import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.List;
+
+/** Warns before training if a run's defence and batch size are likely to erase a rare class. */
+final class RareClassWarning {
+  private RareClassWarning() {}
+
+  /** At most one line. */
+  static List<String> of(TrainerParts parts) {
+    RunConfig config = parts.config();
+    List<String> rules =
+        OutlierRules.among(
+            parts.registry(),
+            ImmutableMap.of(
+                Flags.PRE_AGGREGATORS.name(), config.preAggregators(),
+                Flags.AGGREGATOR.name(),
+                    config.isServed() ? List.of(config.aggregator()) : List.of(),
+                Flags.TRAINER.name(), List.of(config.trainer())),
+            config.population().declared());
+    if (rules.isEmpty() || config.rounds().participants() == 1) {
+      return List.of();
+    }
+    Experiment experiment = parts.experiment();
+    return RareClass.of(experiment)
+        .flatMap(
+            rare ->
+                rare.warning(
+                    String.join(" + ", rules),
+                    experiment.batchSize(),
+                    config.rounds().localSteps(),
+                    momentum(parts),
+                    !(experiment instanceof Federated)))
+        .stream()
+        .toList();
+  }
+
+  private static float momentum(TrainerParts parts) {
+    PluginSpec spec = parts.config().optimizer();
+    Optimizer optimizer = parts.registry().create(Optimizer.KIND, spec, Bindings.none());
+    return parts.config().numerics().workerMomentum(spec.name(), optimizer.workerMomentum());
+  }
+}
