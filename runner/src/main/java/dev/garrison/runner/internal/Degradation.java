@@ -48,10 +48,15 @@ public record Degradation(Kind kind, String why) {
                             stored.get("why").getAsString())));
   }
 
-  /** The kind whose {@link #line} is in a run's summary, if any. */
-  public static Optional<Kind> kindIn(String summary) {
+  /** The one whose {@link #line} is in a run's summary, if any. */
+  public static Optional<Degradation> in(String summary) {
     return Arrays.stream(Kind.values())
-        .filter(kind -> summary.lines().anyMatch(line -> line.startsWith(prefix(kind))))
+        .flatMap(
+            kind ->
+                summary
+                    .lines()
+                    .filter(line -> line.startsWith(prefix(kind)))
+                    .map(line -> new Degradation(kind, line.substring(prefix(kind).length()))))
         .findFirst();
   }
 

@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.Outputs;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
@@ -164,8 +165,8 @@ final class RunFolder implements AutoCloseable {
    *
    * @param step updates made so far
    */
-  static void conclude(Path dir, long step) {
-    description(dir).ifPresent(json -> describe(dir, Provenance.ended(json, step)));
+  static void conclude(Path dir, long step, Optional<Degradation> degradation) {
+    description(dir).ifPresent(json -> describe(dir, Provenance.ended(json, step, degradation)));
     try {
       Optional<Html> page = RunPage.of(dir);
       if (page.isPresent()) {

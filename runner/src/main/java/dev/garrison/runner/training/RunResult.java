@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.EvaluationLine;
@@ -61,6 +62,14 @@ public record RunResult(
     return WorkersTable.of(workers);
   }
 
+  /**
+   * Why the run did not do its work, like {@code skipped} or {@code alone}; empty if it did. {@link
+   * #report()} has the details.
+   */
+  public Optional<String> degraded() {
+    return Degradation.in(timing).map(found -> found.kind().label());
+  }
+
   /** What a program prints at the end of the run. */
   public String report() {
     return report(Map.of());
@@ -103,6 +112,7 @@ public record RunResult(
       line.append(" skipped=").append(skipped);
     }
     line.append(ScoreLines.pairs(further));
+    degraded().ifPresent(kind -> line.append(" " + Degradation.KEY + "=" + kind));
     dir.ifPresent(folder -> line.append(" dir=").append(folder));
     return line.toString();
   }

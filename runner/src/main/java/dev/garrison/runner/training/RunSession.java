@@ -4,6 +4,7 @@ import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.state.CheckpointStore;
@@ -43,6 +44,7 @@ final class RunSession {
   private final AttackTracker attack;
   private final FurtherScores further;
   private final StopSignal stop;
+  private final long firstStep;
   private final long last;
   private final boolean restored;
   private final TimingReport timing;
@@ -60,6 +62,7 @@ final class RunSession {
   private Optional<Moment> end = Optional.empty();
 
   private Optional<Evaluation> evaluation = Optional.empty();
+  private Optional<Degradation> degradation = Optional.empty();
   private String ofNodes = "";
   private AttackNotes notes = AttackNotes.NONE;
 
@@ -102,7 +105,7 @@ final class RunSession {
     this.restored = restored;
     this.trainer = trainer;
     this.timing = new TimingReport();
-    long firstStep = trainer.step();
+    this.firstStep = trainer.step();
     this.records = new RunRecorder(config, firstStep, restored, trainer, attack, verdict.trend());
     this.proposals =
         config
@@ -177,10 +180,16 @@ final class RunSession {
     attempts.go(records::close);
     nodeLog.ifPresent(log -> attempts.go(log::draw));
     timeline.ifPresent(recorded -> attempts.go(() -> write(recorded)));
+    attempts.go(this::judge);
     // Last: whoever follows the run from elsewhere takes this for its end.
     attempts.go(this::conclude);
     if (attempts.failure().isEmpty() && last > 0 && trainer.step() >= last) {
-      attempts.go(parts.transport()::complete);
+      attempts.go(
+          () ->
+              degradation
+                  .map(Degradation::why)
+                  .ifPresentOrElse(
+                      parts.transport()::completeDegraded, parts.transport()::complete));
     }
   }
 
@@ -319,8 +328,28 @@ final class RunSession {
     }
   }
 
+  private void judge() {
+    boolean unfinished = last <= 0 || trainer.step() < last;
+    degradation =
+        attempts
+            .failure()
+            .filter(failure -> unfinished || failure instanceof DivergedException)
+            .map(Degradations::of)
+            .or(
+                () ->
+                    Degradations.of(
+                        config,
+                        trainer,
+                        trainer.step() - firstStep,
+                        timing.skipped(),
+                        unfinished && stop.isAsked()));
+  }
+
   private void conclude() {
-    config.outputs().runDir().ifPresent(dir -> RunFolder.conclude(dir, trainer.step()));
+    config
+        .outputs()
+        .runDir()
+        .ifPresent(dir -> RunFolder.conclude(dir, trainer.step(), degradation));
   }
 
   /** The failure that ended the run or occurred during shutdown, if any. */
@@ -346,7 +375,8 @@ final class RunSession {
             + verdict.text()
             + notes.lines().stream()
                 .map(line -> "attack: " + line + "\n")
-                .collect(Collectors.joining()),
+                .collect(Collectors.joining())
+            + degradation.map(Degradation::line).orElse(""),
         records.workers());
   }
 

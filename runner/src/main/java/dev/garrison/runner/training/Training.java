@@ -14,6 +14,7 @@ import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.scores.Scorecard;
@@ -361,7 +362,13 @@ public final class Training implements AutoCloseable {
         config.outputs().runDir(),
         "--until-step %d: the run is at step %d already\n"
                 .formatted(config.resuming().untilStep(), firstStep)
-            + verdict.text(),
+            + verdict.text()
+            + config
+                .outputs()
+                .runDir()
+                .flatMap(dir -> Degradations.stored(dir, firstStep))
+                .map(Degradation::line)
+                .orElse(""),
         ImmutableList.of());
   }
 
@@ -387,13 +394,17 @@ public final class Training implements AutoCloseable {
   /**
    * For a program's exit status: {@link #run} returns a result even if it made no update.
    *
-   * @throws DivergedException if it made steps, and skipped every one
+   * @throws DivergedException if the result is {@linkplain RunResult#degraded degraded}
    */
   public void requireProgress(RunResult result) {
-    if (result.skipped() > 0 && result.skipped() == result.step() - firstStep) {
-      throw new DivergedException(
-          "every step was skipped, so the model is unchanged: the rule had too few usable proposals; take more workers or a smaller --f");
-    }
+    Degradation.in(result.timing())
+        // A server that a signal stops can resume at any time, but a peer's neighbours do not wait
+        .filter(
+            found -> found.kind() != Degradation.Kind.NEVER_STARTED || config.peers().isPresent())
+        .ifPresent(
+            found -> {
+              throw new DivergedException(found.why());
+            });
   }
 
   /** How the run ended, if {@link #run} threw a failure after training had begun. */
