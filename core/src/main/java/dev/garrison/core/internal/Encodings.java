@@ -25,13 +25,24 @@ final class Encodings {
 
   private static final ImmutableMap<String, String> BINARY =
       ImmutableMap.of(
-          "504b0304", "a zip archive, such as .xlsx or .npz",
-          "d0cf11e0", "an Office document, such as .xls",
-          "5041523115", "a Parquet file",
-          "934e554d5059", "a NumPy array",
-          "425a68393141", "a bzip2 archive",
-          "fd377a585a", "an xz archive",
-          "28b52ffd", "a Zstandard archive");
+          "504b0304",
+          "a zip archive, such as .xlsx or .npz",
+          "d0cf11e0",
+          "an Office document, such as .xls",
+          "5041523115",
+          "a Parquet file",
+          "4152524f57310000",
+          "a Feather or Arrow file",
+          "4645413100",
+          "a Feather file",
+          "934e554d5059",
+          "a NumPy array",
+          "425a68393141",
+          "a bzip2 archive",
+          "fd377a585a",
+          "an xz archive",
+          "28b52ffd",
+          "a Zstandard archive");
 
   private Encodings() {}
 

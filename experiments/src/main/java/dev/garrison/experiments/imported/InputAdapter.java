@@ -3,6 +3,7 @@ package dev.garrison.experiments.imported;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Inputs;
@@ -75,7 +76,10 @@ final class InputAdapter {
           .map(
               column ->
                   column instanceof Column.Numeric numbers
-                      ? List.of(numbers.scaling())
+                      ? List.of(
+                          ConstantColumns.includes(column)
+                              ? new Scaling(numbers.scaling().mean(), 1)
+                              : numbers.scaling())
                       : Collections.nCopies(column.width(), Scaling.NONE))
           .flatMap(List::stream)
           .toList();

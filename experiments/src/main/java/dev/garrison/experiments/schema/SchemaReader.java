@@ -9,9 +9,14 @@ import dev.garrison.experiments.internal.TableLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /** Reads a schema's JSON, which a person may have edited or another site may have sent. */
 final class SchemaReader {
+  private static final Logger LOG = LogManager.getLogger();
+
   private SchemaReader() {}
 
   static Schema read(Path file) {
@@ -34,7 +39,31 @@ final class SchemaReader {
       throw format.expected("a version from 1 on");
     }
     Label label = checked(json.get("label"), SchemaReader::label);
-    return checked(json, all -> new Schema(inputs(all), label));
+    Schema schema = checked(json, all -> new Schema(inputs(all), label));
+    warnOfNull(json);
+    return schema;
+  }
+
+  /** Programs write null for a statistic that they could not compute. Stored runs may have one. */
+  private static void warnOfNull(UserJson json) {
+    List<UserJson> nulls =
+        Stream.concat(
+                Stream.of("columns", "channels")
+                    .flatMap(key -> json.find(key).stream())
+                    .flatMap(list -> list.items().stream()),
+                Stream.of(json.get("label")))
+            .flatMap(part -> part.members().values().stream())
+            .filter(UserJson::isNull)
+            .toList();
+    if (!nulls.isEmpty()) {
+      LOG.warn(
+          nulls
+              .get(0)
+              .error(
+                  "is null (%d in all), which counts as 0 for a mean, 1 for a deviation and the mean for a fill; write a number"
+                      .formatted(nulls.size()))
+              .getMessage());
+    }
   }
 
   private static Inputs inputs(UserJson json) {

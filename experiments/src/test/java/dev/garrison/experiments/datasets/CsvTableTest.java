@@ -97,7 +97,7 @@ class CsvTableTest {
     assertEquals(new DataShape(ImmutableList.of(2), 2), split.train().shape());
     assertArrayEquals(new float[] {-1, 0}, inputs(split.train(), 0));
     assertArrayEquals(new float[] {1, 0}, inputs(split.train(), 3));
-    assertArrayEquals(new float[] {2, 1}, inputs(split.test(), 0));
+    assertArrayEquals(new float[] {2, 0}, inputs(split.test(), 0), ROUNDING);
   }
 
   @Test

@@ -92,11 +92,11 @@ class TableSpellingsTest {
       delimiter = '|',
       textBlock =
           """
-      x,y~01/02/2024,a~03/04/2024,b | | line 2: column x: "01/02/2024" may begin with the day or with the month; say date-order:
-      x,y~2024-01-01,a~2024-01-02,b~2023-02-29,a | | line 4: column x: expected a date
+      x,y~01/02/2024,a~03/04/2024,b | date:x | line 2: column x: "01/02/2024" may begin with the day or with the month; say date-order:
+      x,y~2024-01-01,a~2024-01-02,b~2023-02-29,a | date:x | line 4: column x: expected a date
       x;y~1.5;a~2,5;b~1.234;a       | | line 4: column x: "1.234" can be read in two ways
       x;y~1.5;a~2;b                 | decimal:comma | does not go with decimal:comma
-      x,y~$1,a~€2,b                 | | line 3: column x: "€2" has another unit
+      x,y~$1,a~€2,b                 | number:x | line 3: column x: "€2" has another unit
       x;y~1;a~2;b~12,34,5;a         | | expected a number
       x,y~1,a~2,b~inf,a             | | expected a number
       x,y~1,5,a~2,5,b               | label:y | expected 2 cells

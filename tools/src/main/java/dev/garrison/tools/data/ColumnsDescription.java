@@ -2,6 +2,7 @@ package dev.garrison.tools.data;
 
 import com.google.common.base.Strings;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -57,7 +58,9 @@ final class ColumnsDescription {
   }
 
   private static Line line(Column column) {
-    if (column instanceof Column.Categorical words) {
+    if (ConstantColumns.includes(column)) {
+      return new Line(column.name(), "left out", "1", "constant; the model always gets 0");
+    } else if (column instanceof Column.Categorical words) {
       return new Line(
           column.name(),
           "category",

@@ -10,6 +10,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
 
 /** Encodes an attack's classes and trigger by the schema of the clean training data. */
 record SchemaEncoding(Experiment experiment) implements InputEncoding {
@@ -85,6 +87,13 @@ record SchemaEncoding(Experiment experiment) implements InputEncoding {
     int index = 0;
     for (Column column : table.columns()) {
       if (column.name().equals(name)) {
+        if (ConstantColumns.includes(column) && value.isPresent()) {
+          LogManager.getLogger()
+              .warn(
+                  "column \"{}\" is constant in training and left out, so a trigger in it has no effect",
+                  name);
+          return Map.of(index, 0f);
+        }
         return column instanceof Column.Numeric numeric
             ? number(index, numeric, value)
             : category(index, (Column.Categorical) column, value);

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.base.CharMatcher;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.TableLimits;
 import java.util.LinkedHashMap;
@@ -80,7 +81,7 @@ final class ColumnAdvice {
             .sorted()
             .collect(
                 Collectors.groupingBy(
-                    Words::alike,
+                    word -> Words.alike(CharMatcher.is('.').trimTrailingFrom(word)),
                     LinkedHashMap::new,
                     Collectors.mapping(Notes::quoted, Collectors.toList())))
             .values()

@@ -12,12 +12,16 @@ final class ColumnSurvey {
   private final ValueParser asDates;
   private final Predicate<String> missing;
   private final boolean literal;
+  private final char separator;
   private final double[] distinct = new double[MOST_NUMBERED_CLASSES + 1];
   private int distinctCount;
   private long filled;
   private long numbers;
   private long dates;
   private long words;
+  private long plain;
+  private long literalWords;
+  private boolean units;
   private boolean fractions;
   private boolean counting = true;
   private boolean codes = true;
@@ -28,12 +32,18 @@ final class ColumnSurvey {
     asNumbers = new ValueParser(file, name, false);
     asDates = new ValueParser(file, name, true);
     this.missing = missing;
+    separator = file.separator();
     literal = file.format().literal();
   }
 
   /** Returns whether the cell is a word. */
   boolean add(String cell) {
     filled += cell.isEmpty() ? 0 : 1;
+    if (Numbers.isLiteral(cell, separator)) {
+      plain++;
+    } else if (!MissingValues.isLiteral(cell)) {
+      literalWords++;
+    }
     if (missing.test(cell)) {
       return false;
     }
@@ -46,6 +56,7 @@ final class ColumnSurvey {
       counting &= numbers++ == 0 || value == previous + 1;
       zeroPadded |= cell.length() > 2 && cell.charAt(0) == '0' && Character.isDigit(cell.charAt(1));
       previous = value;
+      units |= !number.unit().isEmpty();
       remember(value);
     } else if (!literal && asDates.observe(cell).isValid()) {
       dates++;
@@ -82,6 +93,19 @@ final class ColumnSurvey {
   /** Whether it looks as if each value were a class. */
   boolean holdsClasses() {
     return kind() != Kind.NUMBER || (!fractions && distinctCount <= MOST_NUMBERED_CLASSES);
+  }
+
+  /** Whether the literal reading makes categories of it. */
+  boolean holdsLiteralWords() {
+    return literalWords > plain;
+  }
+
+  boolean holdsManyNumbers() {
+    return distinctCount > MOST_NUMBERED_CLASSES;
+  }
+
+  boolean hasUnits() {
+    return units;
   }
 
   boolean isEmpty() {

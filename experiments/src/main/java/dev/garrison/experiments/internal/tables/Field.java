@@ -20,6 +20,7 @@ final class Field {
   private final boolean learns;
 
   private Optional<DatePart> part = Optional.empty();
+  private Optional<Mistake> mistake = Optional.empty();
   private long gaps;
   private String marker = "";
   private long unknown;
@@ -109,6 +110,21 @@ final class Field {
     return number == Vocabulary.UNKNOWN ? Double.NaN : number;
   }
 
+  /** The class that differs from a cell only by a final point; otherwise NaN. */
+  double withOtherEnding(Row row, Notes notes) {
+    String cell = cell(row);
+    int number =
+        vocabulary.find(cell.endsWith(".") ? cell.substring(0, cell.length() - 1) : cell + ".");
+    if (number == Vocabulary.UNKNOWN) {
+      return Double.NaN;
+    }
+    unknown--;
+    notes.warn(
+        "%s: %s is read as the class %s, which differs only by a final point"
+            .formatted(this, Notes.quoted(cell), Notes.quoted(vocabulary.words().get(number))));
+    return number;
+  }
+
   private String otherRemedy(Row row) {
     if (row.line() == 1) {
       return ", or say header:true if this line holds names";
@@ -136,11 +152,28 @@ final class Field {
     if (!firstRespelt.isEmpty()) {
       notes.info(this + ": other spellings are read as the schema's, like " + firstRespelt);
     }
-    if (unknown > 0 && !(isComputed() && vocabulary.words().isEmpty())) {
+    boolean unused =
+        (isComputed() && vocabulary.words().isEmpty())
+            || ConstantColumns.isMarked(vocabulary.words());
+    if (unknown > 0 && !unused) {
       notes.warn(
           "%s: %s with a category that the model does not know, such as %s; such cells count as none"
               .formatted(this, Notes.count(unknown, "row"), firstUnknown));
     }
+  }
+
+  /** The first word that stood for a missing value; empty if none did. */
+  String marker() {
+    return marker;
+  }
+
+  void blame(Mistake found) {
+    mistake = mistake.or(() -> Optional.of(found));
+  }
+
+  /** The first mistake among its cells. */
+  Optional<Mistake> mistake() {
+    return mistake;
   }
 
   String cell(Row row) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -37,9 +38,13 @@ final class Inference {
   /** Hashes of each column's different words, up to the limit, where identifiers are dropped. */
   private final SetMultimap<Integer, Integer> words = HashMultimap.create();
 
+  /** Columns whose cells are all taken as they are written. */
+  private final Set<String> asWords;
+
   private long rows;
 
-  Inference(TableFile file, TableRequest request, TableOptions options) {
+  Inference(TableFile file, TableRequest request, TableOptions options, Set<String> asWords) {
+    this.asWords = asWords;
     this.options = options;
     this.file = file;
     this.request = request;
@@ -82,6 +87,11 @@ final class Inference {
     Fields fields = new Fields(all, ignored.build());
     ValueParser.confer(fields.parsers(), Notation.USUAL);
     return fields;
+  }
+
+  /** What was seen of a column; empty if an argument gives its kind. */
+  Optional<ColumnSurvey> guessed(int position) {
+    return declared.containsKey(position) ? Optional.empty() : Optional.of(surveys.get(position));
   }
 
   private List<Field> dateParts(List<Field> inputs) {
@@ -180,7 +190,9 @@ final class Inference {
 
   private Kind guess(int k) {
     ColumnSurvey survey = surveys.get(k);
-    if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
+    if (asWords.contains(names.get(k))) {
+      return Kind.CATEGORY;
+    } else if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
       notes.info(
           "column %s looks like an identifier or free text, and is left out; %s:%s keeps it"
               .formatted(names.get(k), survey.kind().argument(), names.get(k)));
@@ -250,7 +262,11 @@ final class Inference {
     Optional<Kind> task = request.classes().map(classes -> classes ? Kind.CATEGORY : Kind.NUMBER);
     Kind kind =
         declared.getOrDefault(
-            label, task.orElse(surveys.get(label).holdsClasses() ? Kind.CATEGORY : Kind.NUMBER));
+            label,
+            task.orElse(
+                surveys.get(label).holdsClasses() || asWords.contains(names.get(label))
+                    ? Kind.CATEGORY
+                    : Kind.NUMBER));
     if (kind == Kind.DROP || kind == Kind.DATE || kind != task.orElse(kind)) {
       throw notes.refusal(
           "column %s is the label; take it out of %s".formatted(names.get(label), kind.argument()));
@@ -267,7 +283,7 @@ final class Inference {
       return Field.ofValues(k, names.get(k), kind, missing.inNumbers(), survey.parser(kind), true);
     }
     Predicate<String> usual;
-    if (!markers) {
+    if (!markers || asWords.contains(names.get(k))) {
       usual = String::isEmpty;
     } else if (survey.kind() == Kind.NUMBER && !declared.containsKey(k)) {
       usual = MissingValues::amongNumbers;

@@ -50,8 +50,9 @@ final class Layout {
   /**
    * @param header what the user or the schema says
    * @param names that a header is expected to hold
+   * @param numericNames whether a row with numbers may be taken for names
    */
-  Start find(Optional<Boolean> header, List<String> names) {
+  Start find(Optional<Boolean> header, List<String> names, boolean numericNames) {
     int comments =
         (int) top().takeWhile(k -> k < rows.size() - 1 && isComment(rows.get(k))).count();
     if (header.equals(Optional.of(false))) {
@@ -74,7 +75,7 @@ final class Layout {
     if (header.isPresent()) {
       return new Start(first, true);
     }
-    return standsOut(first) ? new Start(first, true) : new Start(comments, false);
+    return standsOut(first, numericNames) ? new Start(first, true) : new Start(comments, false);
   }
 
   /** In the literal reading, names are words above a number, or one of them is expected. */
@@ -142,21 +143,36 @@ final class Layout {
             && rows.get(2).cell(0).equals("1"));
   }
 
-  /** Whether a row of words, or of pandas' default names 0, 1, 2, is unlike the rows below. */
-  private boolean standsOut(int index) {
+  /**
+   * Whether a row of words, of years and their like, or of pandas' default names 0, 1, 2, is unlike
+   * the rows below.
+   */
+  private boolean standsOut(int index, boolean numericNames) {
     Row row = rows.get(index);
     int shift = row.cell(0).isEmpty() ? 1 : 0;
     boolean counts =
         row.width() > 1 + shift
             && IntStream.range(shift, row.width())
                 .allMatch(k -> row.cell(k).equals(Integer.toString(k - shift)));
-    if (!counts
-        && (hasValues(row) || used.stream().anyMatch(k -> below(index, k).contains(row.cell(k))))) {
+    NumericHeader.Verdict numeric =
+        hasValues(row)
+            ? NumericHeader.judge(row, rows.subList(index + 1, rows.size()), used)
+            : NumericHeader.Verdict.EXAMPLE;
+    boolean usual =
+        counts
+            || (!hasValues(row)
+                && used.stream().noneMatch(k -> below(index, k).contains(row.cell(k))));
+    if (!usual && numeric == NumericHeader.Verdict.EXAMPLE) {
+      notes.info(
+          "no header was found, so columns go by their positions; if line %d holds their names, say header:true"
+              .formatted(row.line()));
       return false;
     }
     boolean names =
-        rows.size() - index > ENOUGH
-            && used.stream().anyMatch(k -> isForeign(row.cell(k), below(index, k)));
+        (numericNames && numeric == NumericHeader.Verdict.NAMES)
+            || (usual
+                && rows.size() - index > ENOUGH
+                && used.stream().anyMatch(k -> isForeign(row.cell(k), below(index, k))));
     notes.warn(
         (names
                 ? "line %d is taken for the columns' names; if it is an example, say header:false"
@@ -214,7 +230,7 @@ final class Layout {
     return row.cells().stream().anyMatch(Layout::isValue);
   }
 
-  private static boolean isValue(String cell) {
+  static boolean isValue(String cell) {
     return Numbers.read(cell).isValid() || Dates.read(cell).isValid();
   }
 }

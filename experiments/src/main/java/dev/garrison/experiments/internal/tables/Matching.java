@@ -52,7 +52,11 @@ final class Matching {
     TableInputs table = table(schema, notes);
     boolean header = table.notation().header();
     return TableFile.open(
-        path, format.orHeader(header), header ? known(table, schema.label()) : List.of(), notes);
+        path,
+        format.orHeader(header),
+        header ? known(table, schema.label()) : List.of(),
+        false,
+        notes);
   }
 
   static TableInputs table(Schema schema, Notes notes) {
@@ -105,6 +109,13 @@ final class Matching {
           label instanceof Label.Classes classes
               ? words(label.name(), classes.names(), MissingValues::amongNumbers)
               : values(label.name(), false));
+    }
+    List<String> constants =
+        table.columns().stream().filter(ConstantColumns::includes).map(Column::name).toList();
+    if (!constants.isEmpty()) {
+      notes.info(
+          "columns that were constant when the schema was made are left out: "
+              + Notes.some(constants));
     }
     Fields fields = new Fields(all, table.ignored());
     ValueParser.confer(fields.parsers(), table.notation());

@@ -79,6 +79,10 @@ final class MissingValues {
             && AMONG_NUMBERS.contains(cell.toLowerCase(Locale.ROOT)));
   }
 
+  static boolean isLiteral(String cell) {
+    return LITERAL.contains(cell);
+  }
+
   static boolean amongWords(String cell) {
     return AMONG_WORDS.contains(cell);
   }

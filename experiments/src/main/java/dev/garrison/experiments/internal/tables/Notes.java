@@ -3,10 +3,13 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
@@ -19,10 +22,17 @@ final class Notes {
   private static final int LISTED = 10;
 
   private final Path file;
+  private final Executor log;
   private final Set<String> said = new LinkedHashSet<>();
 
   Notes(Path file) {
+    this(file, Runnable::run);
+  }
+
+  /** Hands each logging call to an executor, which may hold it back. */
+  Notes(Path file, Executor log) {
     this.file = file;
+    this.log = log;
   }
 
   void info(String text) {
@@ -36,7 +46,7 @@ final class Notes {
   private void say(Level level, String text) {
     String line = about(said.size() < MOST ? text : "further notes are not shown");
     if (said.add(line)) {
-      LOG.log(level, line);
+      log.execute(() -> LOG.log(level, line));
     }
   }
 
@@ -54,6 +64,16 @@ final class Notes {
 
   static String quoted(String cell) {
     return '"' + Escape.excerpt(cell) + '"';
+  }
+
+  static String number(double value) {
+    BigDecimal exact = BigDecimal.valueOf(value).stripTrailingZeros();
+    return Math.abs(exact.scale()) < 20 ? exact.toPlainString() : exact.toString();
+  }
+
+  /** With six significant digits. */
+  static String rounded(double value) {
+    return number(new BigDecimal(value, new MathContext(6)).doubleValue());
   }
 
   static String count(long number, String noun) {

@@ -65,6 +65,16 @@ final class Numbers {
 
   /** A finite number like -1.5e3; otherwise NaN. Nearly every cell comes here, hence no pattern. */
   static double plain(String text) {
+    double value = isPlain(text) ? Double.parseDouble(text) : Double.NaN;
+    return Double.isInfinite(value) ? Double.NaN : value;
+  }
+
+  /** Whether a cell has the form that {@link #literal} reads. */
+  static boolean isLiteral(String cell, char separator) {
+    return isPlain(separator == ';' ? cell.replace(',', '.') : cell);
+  }
+
+  private static boolean isPlain(String text) {
     int start = sign(text, 0);
     int point = digits(text, start);
     int end = text.startsWith(".", point) ? digits(text, point + 1) : point;
@@ -74,8 +84,7 @@ final class Numbers {
       end = digits(text, exponent);
       valid &= end > exponent;
     }
-    double value = valid && end == text.length() ? Double.parseDouble(text) : Double.NaN;
-    return Double.isInfinite(value) ? Double.NaN : value;
+    return valid && end == text.length();
   }
 
   private static int sign(String text, int at) {

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Scaling;
 import java.util.BitSet;
 import java.util.List;
 
@@ -13,6 +14,7 @@ final class PredictionAdvice {
   private final Fields fields;
   private final List<Column> columns;
   private final BitSet warnedOfRange = new BitSet();
+  private final boolean standardized;
   private boolean warnedOfGap;
   private long previousLine;
 
@@ -20,6 +22,12 @@ final class PredictionAdvice {
     this.file = file;
     this.fields = fields;
     this.columns = columns;
+    standardized =
+        columns.stream()
+            .anyMatch(
+                column ->
+                    column instanceof Column.Numeric numeric
+                        && !numeric.scaling().equals(Scaling.NONE));
     previousLine = file.headerLine();
   }
 
@@ -34,8 +42,23 @@ final class PredictionAdvice {
             .warn(
                 "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation"
                     .formatted(row.line(), field, Notes.quoted(field.cell(row)), FAR));
+      } else if (leavesConstant(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
+        warnedOfRange.set(k);
+        Field field = fields.all().get(k);
+        file.notes()
+            .warn(
+                "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again"
+                    .formatted(row.line(), field, Notes.quoted(field.cell(row))));
       }
     }
+  }
+
+  /** Revision 1 of the reader gives a constant column a deviation of 1. */
+  private boolean leavesConstant(Column column, double value) {
+    return standardized
+        && column instanceof Column.Numeric numeric
+        && numeric.scaling().deviation() == 1
+        && Math.abs(numeric.scaling().apply(value)) > 1e-3;
   }
 
   /** A deviation of 1 marks an unscaled or constant column, whose range is unknown. */

@@ -101,6 +101,7 @@ final class RawRows {
     }
     new Fields(fields.inputs(), fields.ignored()).tell(notes, missing == TableInputs.Missing.MEAN);
     fields.label().tellUnknown(notes);
+    Placeholders.check(fields, rows, notes);
     return new Rows(rows, lines.build(), keys.build());
   }
 
@@ -133,10 +134,19 @@ final class RawRows {
       return;
     }
     double[] values = new double[lacking.length];
+    Mistake first = null;
     for (int k = 0; k < values.length; k++) {
       Field field = fields.all().get(k);
       boolean label = k == values.length - 1;
-      values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
+      try {
+        values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
+      } catch (Mistake e) {
+        field.blame(e);
+        first = first == null ? e : first;
+      }
+    }
+    if (first != null) {
+      throw first;
     }
     if (hashes.isPresent()) {
       keys.add(hashes.get().of(row));
@@ -156,14 +166,14 @@ final class RawRows {
     throw new Mistake(
         row,
         () ->
-            "%s: %s%s; fill it in, or say %smissing:drop%s"
+            "%s: %s%s; fill it in, or say missing:mean or missing:drop%s%s"
                 .formatted(
                     field,
                     label ? "the label " : "",
                     cell.isEmpty()
                         ? "is empty"
                         : Notes.quoted(cell) + " stands for a missing value",
-                    label ? "" : "missing:mean or ",
+                    label ? " to drop such rows" : "",
                     cell.isEmpty() || !field.learns()
                         ? ""
                         : ", or %s if it is a real value"
@@ -173,6 +183,9 @@ final class RawRows {
 
   private double value(Row row, Field field, boolean label) throws Mistake {
     double value = field.read(row);
+    if (label && Double.isNaN(value)) {
+      value = field.withOtherEnding(row, notes);
+    }
     if (label && Double.isNaN(value)) {
       throw new Mistake(
           row,

@@ -23,6 +23,8 @@ final class Records implements AutoCloseable {
   private static final Pattern SEP_LINE =
       Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[,; \\t]*+\\R");
   private static final Pattern LINE = Pattern.compile("[^\\r\\n]*+(?:\\r\\n?|\\n)");
+  private static final Pattern JSON =
+      Pattern.compile("\\s*+\\[?\\s*+\\{\\s*+\"[^\"\\r\\n]*+\"\\s*+:[^\\t\\r\\n]*+(?:\\R|$)");
   private static final int CHUNK = 1 << 16;
 
   private final UserText text;
@@ -39,6 +41,10 @@ final class Records implements AutoCloseable {
     this.notes = notes;
     literal = format.literal();
     String head = blanked(head(format.skipLines()), format.skipLines());
+    if (!literal && format.separator().isEmpty() && JSON.matcher(head).lookingAt()) {
+      throw notes.refusal(
+          "is JSON or JSON Lines, not a table of separated cells; convert it to CSV, for example with pandas' read_json and to_csv");
+    }
     Matcher declared = SEP_LINE.matcher(head);
     if (declared.lookingAt()) {
       separator = format.separator().orElse(declared.group(1).charAt(0));

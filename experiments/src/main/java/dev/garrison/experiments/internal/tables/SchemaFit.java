@@ -11,6 +11,7 @@ import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,8 @@ final class SchemaFit {
   private final List<double[]> train;
   private final List<double[]> all;
   private final Notes notes;
+  private final boolean dropsConstants;
+  private final List<String> constants = new ArrayList<>();
 
   /**
    * @param all the file's rows, the training rows among them
@@ -38,7 +41,9 @@ final class SchemaFit {
       Fields fields,
       TableRequest request,
       List<double[]> train,
-      List<double[]> all) {
+      List<double[]> all,
+      boolean dropsConstants) {
+    this.dropsConstants = dropsConstants && request.scale();
     this.file = file;
     this.fields = fields;
     this.request = request;
@@ -51,6 +56,14 @@ final class SchemaFit {
     int inputs = fields.all().size() - 1;
     ImmutableList<Column> columns =
         IntStream.range(0, inputs).mapToObj(this::column).collect(toImmutableList());
+    if (!constants.isEmpty()) {
+      notes.warn(
+          "columns that are constant in the training rows "
+              + (dropsConstants
+                  ? "are left out, whatever they hold later: "
+                  : "spoil predictions for other values, so leave them out with drop: ")
+              + Notes.some(constants));
+    }
     int width = columns.stream().mapToInt(Column::width).sum();
     if (width == 0) {
       throw notes.refusal("no column is left as an input; it needs one beside the label");
@@ -74,6 +87,12 @@ final class SchemaFit {
     double[] values = values(k);
     if (field.kind() != Kind.CATEGORY) {
       ColumnAdvice.onNumbers(field, values, notes);
+      if (ConstantColumns.areEqual(values)) {
+        constants.add(field.name());
+        if (dropsConstants) {
+          return ConstantColumns.of(field, values.length == 0 ? 0 : values[0]);
+        }
+      }
       return new Column.Numeric(
           field.name(), field.kind() == Kind.DATE, scaling(field, values), mean(values));
     }
@@ -90,6 +109,13 @@ final class SchemaFit {
       // Such as the hour of dates without a time
       all.forEach(row -> row[k] = Double.NaN);
       return new Column.Categorical(field.name(), ImmutableList.of());
+    }
+    if (categories.size() == 1 && values.length == train.size()) {
+      constants.add(field.name());
+      if (dropsConstants) {
+        all.forEach(row -> row[k] = Double.NaN);
+        return ConstantColumns.of(field, categories.get(0));
+      }
     }
     ColumnAdvice.onWords(field, all.size(), false, notes);
     renumber(k, categories);

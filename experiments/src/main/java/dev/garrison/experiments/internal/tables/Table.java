@@ -22,6 +22,6 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
 
   /** Reads a table with further options. */
   public static Table load(TableRequest request, TableOptions options) {
-    return new TableLoader(request, options).load();
+    return Fallbacks.load(request, options);
   }
 }

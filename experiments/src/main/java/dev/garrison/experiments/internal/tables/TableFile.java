@@ -25,10 +25,16 @@ final class TableFile implements AutoCloseable {
   private final Iterator<Row> ahead;
   private boolean narrow = true;
   private Row last;
+  private boolean differsFromLiteral;
   private long skipped;
   private long firstSkipped = Long.MAX_VALUE;
 
-  private TableFile(Records records, TableFormat format, List<String> expected, Notes notes) {
+  private TableFile(
+      Records records,
+      TableFormat format,
+      List<String> expected,
+      boolean numericNames,
+      Notes notes) {
     this.records = records;
     this.format = format;
     this.notes = notes;
@@ -40,8 +46,11 @@ final class TableFile implements AutoCloseable {
     Layout.Start start =
         format.literal()
             ? layout.literal(format.header(), expected, separator())
-            : layout.find(format.header(), expected);
+            : layout.find(format.header(), expected, numericNames);
     Row top = first.get(start.titles());
+    differsFromLiteral =
+        start.titles() == 0
+            && !start.equals(layout.literal(format.header(), expected, separator()));
     if (start.titles() > 0) {
       notes.info("the table begins in line %d; the text above it is skipped".formatted(top.line()));
     }
@@ -74,11 +83,13 @@ final class TableFile implements AutoCloseable {
    * Opens a file and finds its layout.
    *
    * @param expected names that help to find the header
+   * @param numericNames whether a row with numbers may be taken for the header
    */
-  static TableFile open(Path file, TableFormat format, List<String> expected, Notes notes) {
+  static TableFile open(
+      Path file, TableFormat format, List<String> expected, boolean numericNames, Notes notes) {
     Records records = Records.open(file, format, expected, notes);
     try {
-      return new TableFile(records, format, expected, notes);
+      return new TableFile(records, format, expected, numericNames, notes);
     } catch (RuntimeException e) {
       records.close();
       throw e;
@@ -122,6 +133,7 @@ final class TableFile implements AutoCloseable {
         last = row;
         return row;
       }
+      differsFromLiteral = true;
       skip(row);
     }
   }
@@ -193,6 +205,11 @@ final class TableFile implements AutoCloseable {
   /** The first examples, which {@link #next} gives too. */
   List<Row> sample() {
     return sample;
+  }
+
+  /** Whether the literal reading takes a header for an example, or the reverse. */
+  boolean differsFromLiteral() {
+    return differsFromLiteral;
   }
 
   /** 0 without a header. */

@@ -5,12 +5,17 @@ import com.google.common.collect.Iterables;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.internal.HeldOut;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -22,14 +27,46 @@ final class TableLoader {
   private final TableRequest request;
   private final TableOptions options;
   private final Notes notes;
+  private final Set<String> asWords;
+  private final List<Runnable> heldBack = new ArrayList<>();
+  private final List<Field> used = new ArrayList<>();
+  private Optional<OtherReadings> guesses = Optional.empty();
 
   /** The test rows are empty where they have their own file. */
   private record Parts(Rows train, Rows test) {}
 
-  TableLoader(TableRequest request, TableOptions options) {
+  TableLoader(TableRequest request, TableOptions options, Set<String> asWords) {
+    this.asWords = asWords;
     this.options = options;
     this.request = request;
-    notes = new Notes(request.file());
+    notes = new Notes(request.file(), heldBack::add);
+  }
+
+  void warn(String text) {
+    notes.warn(text);
+  }
+
+  /** Logs the notes, which are held back until it is known that this reading counts. */
+  void log() {
+    heldBack.forEach(Runnable::run);
+  }
+
+  /** The first mistake of each column that has any, by its name. */
+  Map<String, String> mistakes() {
+    Map<String, String> mistakes = new LinkedHashMap<>();
+    used.stream()
+        .filter(field -> !field.isComputed())
+        .forEach(
+            field ->
+                field
+                    .mistake()
+                    .ifPresent(first -> mistakes.putIfAbsent(field.name(), first.getMessage())));
+    return mistakes;
+  }
+
+  /** Empty until the columns' kinds have been guessed. */
+  Optional<OtherReadings> guesses() {
+    return guesses;
   }
 
   Table load() {
@@ -55,13 +92,22 @@ final class TableLoader {
   private Table learnt() {
     Fields fields;
     try (TableFile file = open()) {
-      fields = new Inference(file, request, options).fields();
+      Inference inference = new Inference(file, request, options, asWords);
+      fields = inference.fields();
+      guesses = Optional.of(new OtherReadings(request, file, inference, fields));
     }
     try (TableFile file = open()) {
       Rows rows = read(file, fields, request.missing());
+      guesses.orElseThrow().warnOfTask(rows);
+      if (Fallbacks.isOfFirstVersion(request, options)) {
+        guesses.orElseThrow().warnOfLiteral();
+      }
       Parts parts = split(rows);
+      boolean dropsConstants = options.revision() > 1 && !request.format().literal();
       return table(
-          new SchemaFit(file, fields, request, parts.train().values(), rows.values()).schema(),
+          new SchemaFit(
+                  file, fields, request, parts.train().values(), rows.values(), dropsConstants)
+              .schema(),
           parts);
     }
   }
@@ -71,10 +117,11 @@ final class TableLoader {
         Stream.of(request.label())
             .filter(name -> request.format().literal() || !name.equals("last"))
             .toList();
-    return TableFile.open(request.file(), request.format(), label, notes);
+    return TableFile.open(request.file(), request.format(), label, options.revision() > 1, notes);
   }
 
   private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
+    used.addAll(fields.all());
     return RawRows.read(
         file,
         fields,
@@ -111,7 +158,7 @@ final class TableLoader {
 
   private Table table(Schema schema, Parts parts) {
     TableInputs inputs = Matching.table(schema, notes);
-    Notes testNotes = new Notes(request.testFile().orElse(request.file()));
+    Notes testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
     Rows test = parts.test();
     if (request.testFile().isPresent()) {
       try (TableFile file =
@@ -119,7 +166,7 @@ final class TableLoader {
         test = read(file, new Matching(file, schema).fields(true), inputs.missing());
       }
     }
-    LOG.info(
+    String summary =
         notes.about(
             "%d training and %d test rows; %d inputs from %d columns; label: column %s, %s"
                 .formatted(
@@ -128,7 +175,8 @@ final class TableLoader {
                     inputs.width(),
                     inputs.columns().size(),
                     schema.label().name(),
-                    describe(schema.label()))));
+                    describe(schema.label())));
+    heldBack.add(() -> LOG.info(summary));
     return new Table(
         schema,
         new EncodedRows(parts.train(), schema, notes),
@@ -138,8 +186,14 @@ final class TableLoader {
 
   private static String describe(Label label) {
     if (label instanceof Label.Value value) {
-      return "a real value, less %s over %s"
-          .formatted(value.scaling().mean(), value.scaling().deviation());
+      return "a real value%s; task:classification makes classes of it"
+          .formatted(
+              value.scaling().equals(Scaling.NONE)
+                  ? ""
+                  : " with mean %s and deviation %s"
+                      .formatted(
+                          Notes.rounded(value.scaling().mean()),
+                          Notes.rounded(value.scaling().deviation())));
     }
     return "classes " + Notes.some(((Label.Classes) label).names());
   }

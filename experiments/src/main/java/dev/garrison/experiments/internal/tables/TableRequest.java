@@ -32,4 +32,30 @@ public record TableRequest(
     Optional<Schema> schema) {
   /** Stands for the label that the schema names. */
   public static final String SCHEMAS_LABEL = "from-schema";
+
+  /** The same in the literal reading. */
+  TableRequest literal() {
+    TableFormat plain =
+        new TableFormat(
+            format.separator(),
+            format.header(),
+            format.decimal(),
+            format.dates(),
+            format.encoding(),
+            format.skipLines(),
+            true);
+    return new TableRequest(
+        file,
+        plain,
+        testFile,
+        testShare,
+        dataSeed,
+        label,
+        classes,
+        kinds,
+        missing,
+        missingValues,
+        scale,
+        schema);
+  }
 }

@@ -1,0 +1,119 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.schema.Notation;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * Reads a table that is refused in the ways in which version 0.1 accepted it: with the unreadable
+ * columns as words, or else literally. Only the notes of the reading that counts are logged.
+ */
+final class Fallbacks {
+  private Fallbacks() {}
+
+  static Table load(TableRequest request, TableOptions options) {
+    TableLoader first = new TableLoader(request, options, Set.of());
+    try {
+      Table table = first.load();
+      first.log();
+      return table;
+    } catch (UserException refusal) {
+      Optional<Table> table =
+          !guessesCells(request)
+              ? Optional.empty()
+              : first.mistakes().isEmpty()
+                  ? literally(request, options, first, refusal)
+                  : withWords(request, options, first, Map.of());
+      if (table.isEmpty()) {
+        first.log();
+        throw refusal;
+      }
+      return table.get();
+    }
+  }
+
+  /** A user who has said how cells are written wants to hear of those that do not comply. */
+  private static boolean guessesCells(TableRequest request) {
+    TableFormat format = request.format();
+    return request.schema().isEmpty()
+        && request.missingValues().isEmpty()
+        && !format.literal()
+        && format.decimal() == Notation.Decimal.AUTO
+        && format.dates() == Notation.DateOrder.AUTO;
+  }
+
+  /** Whether a command has only arguments that version 0.1 knew. */
+  static boolean isOfFirstVersion(TableRequest request, TableOptions options) {
+    return guessesCells(request)
+        && request.kinds().isEmpty()
+        && request.scale()
+        && request.format().encoding().isEmpty()
+        && request.format().skipLines() == 0
+        && options.equals(TableOptions.DEFAULTS);
+  }
+
+  /** A second attempt may be needed for the columns that fail in the test file. */
+  private static Optional<Table> withWords(
+      TableRequest request, TableOptions options, TableLoader failed, Map<String, String> earlier) {
+    Map<String, String> mistakes = new LinkedHashMap<>(earlier);
+    mistakes.putAll(failed.mistakes());
+    if (mistakes.size() == earlier.size()
+        || !mistakes.keySet().stream().allMatch(failed.guesses().orElseThrow()::mayBeWords)) {
+      return Optional.empty();
+    }
+    TableLoader next = new TableLoader(request, options, mistakes.keySet());
+    mistakes.forEach(
+        (name, mistake) ->
+            next.warn(
+                "each different cell of column %s is read as a category or class, as under reading:literal, because of %s"
+                    .formatted(Escape.excerpt(name), mistake)));
+    Optional<Table> table = attempt(next);
+    table.ifPresent(read -> next.log());
+    return table.or(() -> withWords(request, options, next, mistakes));
+  }
+
+  private static Optional<Table> literally(
+      TableRequest request, TableOptions options, TableLoader failed, UserException refusal) {
+    if (!isOfFirstVersion(request, options)) {
+      return Optional.empty();
+    }
+    TableLoader next = new TableLoader(request.literal(), options, Set.of());
+    next.warn(
+        "is read as under reading:literal, since the usual reading fails: "
+            + refusal.getMessage().replace("csv: " + request.file() + ": ", ""));
+    Optional<Table> table =
+        attempt(next).filter(read -> isSound(next.guesses().orElseThrow(), failed));
+    table.ifPresent(read -> next.log());
+    return table;
+  }
+
+  /**
+   * JSON cut at its commas, a header among the examples, or a copy of the label among the inputs,
+   * is a wrong result.
+   */
+  private static boolean isSound(OtherReadings literal, TableLoader failed) {
+    Map<Integer, Integer> repeats = literal.file().names().repeats();
+    int label = literal.fields().label().position();
+    boolean json = literal.file().sample().get(0).cell(0).startsWith("{\"");
+    return !json
+        && !repeats.containsKey(label)
+        && !repeats.containsValue(label)
+        && failed.guesses().stream()
+            .allMatch(usual -> usual.file().headerLine() == literal.file().headerLine());
+  }
+
+  /** The user hears the first refusal, which is about the reading that they asked for. */
+  private static Optional<Table> attempt(TableLoader loader) {
+    try {
+      return Optional.of(loader.load());
+    } catch (UserException e) {
+      LogManager.getLogger().debug("another reading fails too", e);
+      return Optional.empty();
+    }
+  }
+}

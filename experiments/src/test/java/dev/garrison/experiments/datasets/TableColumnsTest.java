@@ -1,0 +1,174 @@
+package dev.garrison.experiments.datasets;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.base.Splitter;
+import dev.garrison.experiments.inference.internal.ExampleEncoder;
+import dev.garrison.experiments.internal.tables.TableReader;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Columns and labels that would mislead if they were read plainly. */
+class TableColumnsTest {
+  @TempDir Path folder;
+
+  /** The cells repeat in the column c, which stands between a number and a class. */
+  private Path table(String cells) {
+    List<String> all = Splitter.on(' ').splitToList(cells);
+    return Tables.write(
+        folder, "x,c,y", 60, k -> k * k + "," + all.get(k % all.size()) + "," + k % 7);
+  }
+
+  private float[] encoded(CsvTable table, String text) {
+    float[] inputs = new float[table.schema().shape().features()];
+    try (TableReader reader =
+        TableReader.open(Tables.write(folder, text), Schema.parse(table.schema().toJson(), "s"))) {
+      assertEquals(1, reader.read(inputs, 1));
+    }
+    return inputs;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 50", "0.3 0.30000000000000004, 0.31", "2024-01-31, 2025-01-31", "Bonn, Rome"})
+  void aConstantColumnGivesZeroWhateverItHoldsLater(String cells, String later) {
+    CsvTable table = Tables.read(table(cells), "");
+    assertEquals(0, Tables.inputs(table.split().train())[1], 1e-20, "far below a float's rounding");
+    assertEquals(0, encoded(table, "x,c~1," + later)[1], 1e-20);
+    Tables.assertSays("are left out, whatever they hold later: c", table.notes());
+  }
+
+  @Test
+  void theFirstRevisionKeepsAConstantColumnAndItsPredictionsWarn() {
+    float[] inputs = new float[2];
+    try (TableReader reader =
+        TableReader.open(
+            Tables.write(folder, "x,c~1,5"), Tables.read(table("0"), "revision:1").schema())) {
+      reader.read(inputs, 1);
+      assertEquals(5, inputs[1]);
+      Tables.assertSays("if it was constant in training", reader.notes());
+    }
+  }
+
+  @Test
+  void aWordThatIsSometimesMissingIsNoConstant() {
+    assertEquals(1, encoded(Tables.read(table("yes "), "missing:mean"), "x,c~1,yes")[1]);
+  }
+
+  @Test
+  void rowsWithoutALabelAreDroppedAndTheOthersFilledIn() {
+    CsvTable table = Tables.read(Tables.write(folder, "x,y~1,a~,b~3,~4,a~6,b"), "missing:mean");
+    assertEquals(4, table.split().train().size() + table.split().test().size());
+    Tables.assertSays("1 of 5 rows are dropped for a missing label", table.notes());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "$5 $10 $20 free, y",
+    "5% 10% none, y",
+    "2024-01-31 2024-02-29 never, y",
+    "01/05/2024 01/12/2024, y",
+    "$5 €5, y",
+    "yes no N/A, c",
+    "5% 10% 20% all, c"
+  })
+  void columnsThatTheLiteralReadingAcceptsBecomeWords(String cells, String label) {
+    Path file = table(cells);
+    CsvTable table = Tables.read(file, "label:" + label);
+    assertEquals(
+        Tables.fingerprint(Tables.read(file, "reading:literal,label:" + label)),
+        Tables.fingerprint(table));
+    Tables.assertSays(
+        "column c is read as a category or class, as under reading:literal", table.notes());
+  }
+
+  @Test
+  void aWordInTheTestFileChangesOnlyItsOwnColumn() {
+    Path test = Tables.write(folder, "d,c,y~2024-01-01,free,0");
+    CsvTable table =
+        Tables.read(
+            Tables.write(folder, "d,c,y~2024-01-01,$5,0~2024-01-02,$6,1"), "test-file:" + test);
+    assertArrayEquals(new float[] {-1, 1, 0, 1, 0, 1}, Tables.inputs(table.split().train()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    5% 10%                | label:c      | say task:classification
+    5% 10%                |              | the cells of column c for words; reading:literal
+    2024-01-31 2024-02-29 |              | the cells of column c for words; reading:literal
+    red blue NA           | missing:drop | "NA" in column c for a word; reading:literal
+    yes yes. no           | label:c      | "yes" and "yes." are different classes
+    1 2 5 9 -200          |              | -200 fills 12 of 60 rows
+    1.5 2 5 9 9999        | label:c      | say missing-values:9999
+    1 2 5 9 -1            |              |
+    50 51 52 53 0         |              |
+    """)
+  void anotherReadingIsNamed(String cells, String arguments, String warning) {
+    Tables.assertSays(warning, Tables.read(table(cells), arguments).notes());
+  }
+
+  @Test
+  void manyNumberedClassesAreNamedUnlessTheTaskIsGiven() {
+    Path file = Tables.write(folder, "x,y", 78, k -> k * k + "," + k % 26);
+    Tables.assertSays(
+        "if they are classes, say task:classification", Tables.read(file, "").notes());
+    Tables.assertSays(null, Tables.read(file, "task:regression").notes());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"<=50K >50K, >50K.", "<=50K. >50K., >50K"})
+  void aTestLabelMayDifferByAFinalPoint(String cells, String label) {
+    CsvTable table =
+        Tables.read(
+            table(cells), "label:c,test-file:" + Tables.write(folder, "x,y,c~1,1," + label));
+    assertEquals(1, table.split().test().target(0));
+    assertEquals(1, table.notes().size());
+    Tables.assertSays("differs only by a final point", table.notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"day,y", ""})
+  void theCalendarGivesWeekdayMonthAndHour(String header) {
+    Path file =
+        Tables.write(folder, header + "~2024-01-01 07:00,a~2024-02-03 23:00,b~2024-01-03 07:30,a");
+    CsvTable table = Tables.read(file, "calendar:true,scale:false,test-file:" + file);
+    // A Saturday in January at 23 o'clock
+    float[] expected = {(float) (19_728 + 23 / 24.0), 0, 1, 0, 1, 0, 0, 1};
+    assertArrayEquals(expected, encoded(table, header + "~2024-01-06 23:00,a"));
+    assertArrayEquals(Tables.inputs(table.split().train()), Tables.inputs(table.split().test()));
+    try (ExampleEncoder encoder = new ExampleEncoder(table.schema())) {
+      assertArrayEquals(
+          expected, encoder.encode(Map.of(header.isEmpty() ? "0" : "day", 19_728 + 23 / 24.0)));
+    }
+    assertEquals(1, Tables.read(file, "").schema().shape().features());
+  }
+
+  @Test
+  void identifiersAreDroppedOnRequest() {
+    Path file =
+        Tables.write(
+            folder, "who,user_id,x,y", 30, k -> "p" + k + "," + 7 * k + "," + k * k + "," + k % 2);
+    assertEquals(
+        List.of("who", "user_id"),
+        ((TableInputs) Tables.read(file, "identifiers:drop").schema().inputs()).ignored());
+  }
+
+  @Test
+  void otherFormatsAreNamed() {
+    Tables.assertRefuses(
+        "is JSON or JSON Lines",
+        () -> Tables.read(Tables.write(folder, "{\"a\":1,\"y\":0}~{\"a\":2,\"y\":1}"), ""));
+    Tables.assertRefuses("Feather", () -> Tables.read(Tables.write(folder, "ARROW1\0\0"), ""));
+  }
+}
