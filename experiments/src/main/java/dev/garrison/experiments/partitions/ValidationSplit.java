@@ -9,15 +9,15 @@ import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
+import dev.garrison.experiments.internal.HeldOut;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
  * Holds a share of the examples out for validation, and gives the rest to another partition. Unlike
- * with {@link Holdout}, the validation examples do not depend on the workers. They are stratified
- * by the target, and training keeps an example of every class. Immutable, any thread.
+ * with {@link Holdout}, the validation examples do not depend on the workers. Examples with one
+ * {@link Dataset#splitKey} stay together; without keys, every class gives its share and keeps an
+ * example. Immutable, any thread.
  */
 @Plugin(
     name = "validation-split",
@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
         "a stratified share for validation, and another partition of the rest; see --validation-share")
 @YieldsName
 public final class ValidationSplit implements Partition {
+  private static final int DRAWS = 100;
+
   private final double share;
   private final Partition inner;
 
@@ -45,39 +47,23 @@ public final class ValidationSplit implements Partition {
 
   @Override
   public int[][] assign(Dataset data, int workers, Seed seed) {
-    int[] kept = stratified(data, seed.derive("validation"));
-    if (kept.length == data.size()) {
-      throw new IllegalArgumentException(
-          "validation-split: none of the %d training examples can be spared; add examples, or give --validation-share 0"
-              .formatted(data.size()));
-    }
+    int[] kept = kept(data, seed);
     return Arrays.stream(inner.assign(data.subset(kept), workers, seed))
         .map(shard -> IntStream.of(shard).map(index -> kept[index]).toArray())
         .toArray(int[][]::new);
   }
 
-  /** The training examples, ascending. The others lie at even distances in the order of targets. */
-  private int[] stratified(Dataset data, Seed seed) {
-    int[] order =
-        IntStream.of(Shards.shuffled(data, seed.random()))
-            .boxed()
-            .sorted(Comparator.comparingDouble(data::target))
-            .mapToInt(index -> index)
-            .toArray();
-    boolean classes = data.shape().isClassification();
-    int[] spare =
-        IntStream.range(1, order.length)
-            .filter(k -> !classes || data.target(order[k]) == data.target(order[k - 1]))
-            .map(k -> order[k])
-            .toArray();
-    long count = Math.min(spare.length, Math.max(1, Math.round(share * data.size())));
-    double offset = seed.derive("offset").random().nextDouble();
-    BitSet kept = new BitSet();
-    kept.set(0, data.size());
-    for (int k = 0; k < count; k++) {
-      kept.clear(spare[(int) ((k + offset) * spare.length / count)]);
+  private int[] kept(Dataset data, Seed seed) {
+    // A draw among few groups may leave one side empty
+    for (int draw = 0; draw < DRAWS && data.size() > 1; draw++) {
+      int[] kept = HeldOut.of(data, share, seed.derive("validation", draw)).kept();
+      if (kept.length > 0 && kept.length < data.size()) {
+        return kept;
+      }
     }
-    return kept.stream().toArray();
+    throw new IllegalArgumentException(
+        "validation-split: none of the %d training examples can be spared; add examples or groups, or give --validation-share 0"
+            .formatted(data.size()));
   }
 
   @Override

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.Batch;
+import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -13,6 +16,7 @@ import dev.garrison.experiments.NumberedDataset;
 import dev.garrison.experiments.Partition;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -42,11 +46,46 @@ class ValidationSplitTest {
 
   @Test
   void theSeedDecidesAndTheWorkersDoNot() {
-    Dataset data = NumberedDataset.cyclic(100, 3);
+    Dataset data = NumberedDataset.cyclic(100, 2);
     int[] trained = trained("of:iid", data, 3, 1);
     assertEquals(90, trained.length);
     assertArrayEquals(trained, trained("of:all-examples", data, 200, 1));
     assertFalse(Arrays.equals(trained, trained("of:iid", data, 3, 2)));
+  }
+
+  @Test
+  void groupsStayTogetherEvenIfThereAreFew() {
+    Dataset data =
+        new Dataset() {
+          @Override
+          public DataShape shape() {
+            return new DataShape(ImmutableList.of(1), 0);
+          }
+
+          @Override
+          public int size() {
+            return 20;
+          }
+
+          @Override
+          public void read(int index, Batch batch, int slot) {
+            batch.inputs()[slot] = index;
+          }
+
+          @Override
+          public float target(int index) {
+            return 0;
+          }
+
+          @Override
+          public OptionalLong splitKey(int index) {
+            return OptionalLong.of(index % 2);
+          }
+        };
+    for (int seed = 0; seed < 20; seed++) {
+      int[] trained = trained("share:0.1", data, 2, seed);
+      assertArrayEquals(IntStream.range(0, 10).map(k -> 2 * k + trained[0]).toArray(), trained);
+    }
   }
 
   @Test
