@@ -16,8 +16,8 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.internal.npz.NpzData;
+import dev.garrison.experiments.internal.npz.Standardization;
 import dev.garrison.experiments.models.CharGru;
-import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
@@ -25,11 +25,14 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/** NumPy arrays, which reach the model unscaled and in their own shape. Immutable, any thread. */
+/**
+ * NumPy arrays, which reach the model as they are unless {@code scale} is set. Immutable, any
+ * thread.
+ */
 @Plugin(
     name = "npz",
     summary =
-        "your own NumPy arrays, unscaled; default model logistic, for values linregnet, for"
+        "your own NumPy arrays; default model logistic, for values linregnet, for"
             + " sequences char-gru")
 @YieldsName
 public final class Npz extends DatasetExperiment {
@@ -40,6 +43,7 @@ public final class Npz extends DatasetExperiment {
    * @param file with the arrays
    * @param task what the targets are
    * @param classes their number, if they are numbered from 0
+   * @param scale whether inputs and a real target are standardized
    * @param share what is held out of a file without test arrays
    * @param registry finds model and partition
    */
@@ -63,9 +67,21 @@ public final class Npz extends DatasetExperiment {
               max = NpzData.MAX_CLASSES,
               help = "number of classes, which y counts from 0; unset: as found in y")
           OptionalInt classes,
+      @Arg(
+              name = "scale",
+              value = "false",
+              help = "whether vectors, pixels from 0 to 255 and a real target are standardized")
+          boolean scale,
       @ArgGroup TestShare share,
       PluginRegistry registry) {
-    this(options, registry, Suppliers.memoize(() -> NpzData.load(file, task, classes, share)));
+    this(
+        options,
+        registry,
+        Suppliers.memoize(
+            () -> {
+              NpzData raw = NpzData.load(file, task, classes, share);
+              return scale ? Standardization.of(raw) : raw;
+            }));
   }
 
   /**
@@ -81,7 +97,7 @@ public final class Npz extends DatasetExperiment {
       CsvChoices.Task task,
       OptionalInt classes,
       PluginRegistry registry) {
-    this(options, file, task, classes, TestShare.DEFAULTS, registry);
+    this(options, file, task, classes, false, TestShare.DEFAULTS, registry);
   }
 
   private Npz(Options options, PluginRegistry registry, Supplier<NpzData> data) {
@@ -93,8 +109,8 @@ public final class Npz extends DatasetExperiment {
   public Schema schema() {
     DataShape shape = train().shape();
     return shape.isClassification()
-        ? new Schema(new ArrayInputs(shape.input()), new Label.Classes("label", classNames))
-        : Schema.of(shape);
+        ? new Schema(train().schema().inputs(), new Label.Classes("label", classNames))
+        : train().schema();
   }
 
   /** The bundled models of sequences embed one token per class, and would clip any other input. */
