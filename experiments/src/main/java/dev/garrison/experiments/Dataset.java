@@ -5,6 +5,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -19,6 +20,11 @@ public interface Dataset {
    */
   default Schema schema() {
     return Schema.of(shape());
+  }
+
+  /** What is stored with the schema of these examples; by default nothing. */
+  default SchemaAnnotations annotations() {
+    return SchemaAnnotations.NONE;
   }
 
   /** Number of examples, at least 1. */

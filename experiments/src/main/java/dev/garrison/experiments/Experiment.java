@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -80,6 +81,11 @@ public interface Experiment {
    */
   default Schema schema() {
     return test().schema();
+  }
+
+  /** What is stored with the schema; by default what the training examples say. */
+  default SchemaAnnotations annotations() {
+    return train().annotations();
   }
 
   /** The model; it fits the data. */

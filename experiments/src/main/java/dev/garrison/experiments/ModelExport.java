@@ -77,11 +77,7 @@ public final class ModelExport {
   /** The same with the signature {@code raw} and the file {@code schema.json} of an experiment. */
   public static void savedModel(Path dir, Experiment experiment, Parameters parameters) {
     savedModel(
-        dir,
-        experiment.model(),
-        experiment.train().shape(),
-        Optional.of(experiment.schema()),
-        parameters);
+        dir, experiment.model(), experiment.train().shape(), Optional.of(experiment), parameters);
   }
 
   /**
@@ -97,7 +93,11 @@ public final class ModelExport {
   }
 
   private static void savedModel(
-      Path dir, Model model, DataShape data, Optional<Schema> schema, Parameters parameters) {
+      Path dir,
+      Model model,
+      DataShape data,
+      Optional<Experiment> experiment,
+      Parameters parameters) {
     float[] values =
         Floats.concat(
             values("parameters", model.weights(data), Optional.of(parameters)),
@@ -111,7 +111,7 @@ public final class ModelExport {
       try {
         // A temporary folder is its owner's alone; the one that stays has the usual permissions.
         Path written = temporary.resolve("model");
-        write(Files.createDirectory(written), model, data, schema, values);
+        write(Files.createDirectory(written), model, data, experiment, values);
         Files.move(written, target, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
@@ -135,7 +135,7 @@ public final class ModelExport {
   }
 
   private static void write(
-      Path dir, Model model, DataShape data, Optional<Schema> schema, float[] values)
+      Path dir, Model model, DataShape data, Optional<Experiment> experiment, float[] values)
       throws IOException {
     if (model instanceof Graphless tensors) {
       tensors.write(dir, values);
@@ -143,10 +143,12 @@ public final class ModelExport {
     }
     try (Graph graph = Graphs.empty()) {
       ExportGraph export = new ExportGraph(graph, model, data);
-      if (schema.isPresent()) {
-        export.addRaw(schema.get());
-        Files.writeString(dir.resolve(Schema.FILE_NAME), schema.get().toJson());
-        if (schema.get().inputs() instanceof TableInputs table) {
+      if (experiment.isPresent()) {
+        Schema schema = experiment.get().schema();
+        export.addRaw(schema);
+        Files.writeString(
+            dir.resolve(Schema.FILE_NAME), experiment.get().annotations().toJson(schema));
+        if (schema.inputs() instanceof TableInputs table) {
           Files.writeString(dir.resolve(InputKeys.FILE), InputKeys.toJson(table));
         }
       }

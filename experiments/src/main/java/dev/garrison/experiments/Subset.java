@@ -4,6 +4,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -23,6 +24,11 @@ record Subset(Dataset all, int[] indices) implements Dataset {
   @Override
   public Schema schema() {
     return all.schema();
+  }
+
+  @Override
+  public SchemaAnnotations annotations() {
+    return all.annotations();
   }
 
   @Override

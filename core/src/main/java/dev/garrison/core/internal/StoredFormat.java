@@ -25,8 +25,8 @@ public enum StoredFormat {
   /** Machines that were ordered on EC2 and are not listed yet. */
   ORDER(1),
 
-  /** A schema's JSON. */
-  SCHEMA(1),
+  /** A schema's JSON. One without annotations is written as version 1. */
+  SCHEMA(2),
   /** A federation's list of sites, an invitation, a site's home, and a run's {@code sites.json}. */
   SITES(1);
 

@@ -10,6 +10,7 @@ import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -68,7 +69,12 @@ public final class CsvTable {
                 .map(ImmutableList::copyOf),
             options.scale(),
             options.schema().map(Schema::read));
-    return new CsvTable(Table.load(request, further), choices.file());
+    return new CsvTable(
+        Table.load(
+            request,
+            further,
+            options.schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE)),
+        choices.file());
   }
 
   private static TableFormat format(CsvChoices choices, CsvOptions options) {

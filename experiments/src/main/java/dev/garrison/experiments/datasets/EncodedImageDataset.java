@@ -11,6 +11,7 @@ import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -73,6 +74,11 @@ final class EncodedImageDataset implements Dataset {
     return new Schema(
         new ImageInputs(side, side, ImageOps.SCALING, ImageInputs.Resize.CENTER_CROP, false),
         names.size() == shape.classes() ? new Label.Classes("label", names) : Label.of(shape));
+  }
+
+  @Override
+  public SchemaAnnotations annotations() {
+    return SchemaAnnotations.NONE.withDisplayedImages(images.displayed());
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.HashCode;
+import dev.garrison.experiments.internal.images.ImageTags;
 import java.util.stream.IntStream;
 
 /** Where encoded images are and what they show. Immutable, any thread. */
@@ -33,6 +34,16 @@ interface EncodedImages {
    * @param index 0 … size − 1
    */
   int label(int index);
+
+  /** Whether the images' tags are applied. */
+  default boolean displayed() {
+    return false;
+  }
+
+  /** The tags to apply to an image. */
+  default ImageTags tags(int index) {
+    return ImageTags.PLAIN;
+  }
 
   /** The largest class number that an image has. */
   default int largestLabel() {

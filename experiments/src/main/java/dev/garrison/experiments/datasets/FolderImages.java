@@ -13,6 +13,7 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.HeldOut;
 import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.internal.images.ImageListing;
+import dev.garrison.experiments.internal.images.ImageTags;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,25 +28,33 @@ import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/** Images as files, in a folder for each class. Names are kept, nothing is read. Immutable. */
+/** Images as files, in a folder for each class. Only names and tags are kept. Any thread. */
 final class FolderImages implements EncodedImages {
   private static final Logger LOG = LogManager.getLogger();
 
   private static final Duration LOOK = Duration.ofSeconds(2);
   private static final int ALWAYS_LOOKED_AT = 1000;
+  private static final int SAMPLED_FOR_TAGS = 100;
 
   private final ImmutableList<String> classes;
   private final ImmutableList<Path> folders;
   private final int[] folder;
   private final String[] names;
   private final int[] labels;
+  private final boolean displayed;
+
+  /** Filled as images are used. Threads that race store equal immutable values. */
+  private final ImageTags[] tags;
 
   private FolderImages(
       ImmutableList<String> classes,
       ImmutableList<Path> folders,
       int[] folder,
       String[] names,
-      int[] labels) {
+      int[] labels,
+      boolean displayed) {
+    this.displayed = displayed;
+    tags = new ImageTags[displayed ? names.length : 0];
     this.classes = classes;
     this.folders = folders;
     this.folder = folder;
@@ -92,7 +101,23 @@ final class FolderImages implements EncodedImages {
         names[from++] = name;
       }
     }
-    return new FolderImages(classes, folders, folder, names, labels);
+    FolderImages images = new FolderImages(classes, folders, folder, names, labels, displayed);
+    if (!displayed) {
+      images.warnOfTags();
+    }
+    return images;
+  }
+
+  private void warnOfTags() {
+    IntStream.iterate(0, i -> i < size(), i -> i + 1 + size() / SAMPLED_FOR_TAGS)
+        .mapToObj(this::file)
+        .filter(file -> !ImageTags.read(Path.of(file)).equals(ImageTags.PLAIN))
+        .findFirst()
+        .ifPresent(
+            file ->
+                LOG.warn(
+                    "{}: its EXIF rotation or transparency is ignored; a new run or schema of imagenet applies them",
+                    file));
   }
 
   /**
@@ -106,7 +131,8 @@ final class FolderImages implements EncodedImages {
         folders,
         IntStream.of(indices).map(i -> folder[i]).toArray(),
         IntStream.of(indices).mapToObj(i -> names[i]).toArray(String[]::new),
-        IntStream.of(indices).map(i -> labels[i]).toArray());
+        IntStream.of(indices).map(i -> labels[i]).toArray(),
+        displayed);
   }
 
   /**
@@ -177,6 +203,21 @@ final class FolderImages implements EncodedImages {
   @Override
   public String file(int index) {
     return folders.get(folder[index]).resolve(names[index]).toString();
+  }
+
+  @Override
+  public boolean displayed() {
+    return displayed;
+  }
+
+  @Override
+  public ImageTags tags(int index) {
+    ImageTags known = displayed ? tags[index] : ImageTags.PLAIN;
+    if (known == null) {
+      known = ImageTags.read(Path.of(file(index)));
+      tags[index] = known;
+    }
+    return known;
   }
 
   @Override

@@ -1,7 +1,11 @@
 package dev.garrison.experiments.datasets;
 
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Booleans;
 import dev.garrison.core.Batch;
 import dev.garrison.experiments.Graphs;
+import dev.garrison.experiments.internal.images.DisplayOps;
+import dev.garrison.experiments.internal.images.ImageTags;
 import java.util.ArrayList;
 import java.util.List;
 import org.tensorflow.ConcreteFunction;
@@ -26,6 +30,7 @@ import org.tensorflow.op.data.TensorSliceDataset;
 import org.tensorflow.proto.ConfigProto;
 import org.tensorflow.types.TBool;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
 import org.tensorflow.types.TInt64;
 import org.tensorflow.types.TString;
 import org.tensorflow.types.TUint8;
@@ -46,7 +51,20 @@ final class ImagePipeline implements AutoCloseable {
     RECORDS
   }
 
+  /** How much of the images' tags is applied. Each costs more time than the one before. */
+  enum Display {
+    STORED,
+    UPRIGHT,
+    UPRIGHT_ON_WHITE;
+
+    /** The least that an image needs. */
+    static Display of(ImageTags tags) {
+      return tags.transparent() ? UPRIGHT_ON_WHITE : tags.orientation() > 1 ? UPRIGHT : STORED;
+    }
+  }
+
   private final Kind kind;
+  private final Display display;
   private final boolean augmented;
   private final int side;
   private final Graph graph = Graphs.empty();
@@ -66,7 +84,8 @@ final class ImagePipeline implements AutoCloseable {
    * @param augmented whether to crop and mirror as drawn
    * @param side height and width of examples
    */
-  ImagePipeline(Kind kind, boolean augmented, int side) {
+  ImagePipeline(Kind kind, Display display, boolean augmented, int side) {
+    this.display = display;
     this.kind = kind;
     this.augmented = augmented;
     this.side = side;
@@ -112,6 +131,18 @@ final class ImagePipeline implements AutoCloseable {
     Operand<TUint8> image = decoded(tf, file, offset);
     ImageOps ops = new ImageOps(tf);
     Signature.Builder signature = Signature.builder().input("file", file).input("offset", offset);
+    if (display != Display.STORED) {
+      Placeholder<TInt32> orientation = tf.placeholder(TInt32.class, Placeholder.shape(Shape.of()));
+      Placeholder<TBool> transparent = tf.placeholder(TBool.class, Placeholder.shape(Shape.of()));
+      signature.input("orientation", orientation).input("transparent", transparent);
+      DisplayOps shown = new DisplayOps(tf);
+      image =
+          shown.upright(
+              display == Display.UPRIGHT
+                  ? image
+                  : shown.onWhite(image, ops.encodedFile(file), transparent),
+              orientation);
+    }
     if (!augmented) {
       return signature.output("example", ops.forEvaluation(image, side)).build();
     }
@@ -131,6 +162,10 @@ final class ImagePipeline implements AutoCloseable {
     List<Shape> shapes = new ArrayList<>();
     source(tf, TString.class, shapes);
     source(tf, TInt64.class, shapes);
+    if (display != Display.STORED) {
+      source(tf, TInt32.class, shapes);
+      source(tf, TBool.class, shapes);
+    }
     if (augmented) {
       source(tf, TFloat32.class, shapes, CropDraws.TRIES, CropDraws.NUMBERS);
       source(tf, TBool.class, shapes);
@@ -162,14 +197,19 @@ final class ImagePipeline implements AutoCloseable {
    *
    * @param files one per image
    * @param offsets of records, one per image
+   * @param tags one per image
    * @param draws one of all batches after the other; looked at if augmented
    * @param size of a batch
    */
-  void start(String[] files, long[] offsets, CropDraws draws, int size) {
+  void start(String[] files, long[] offsets, List<ImageTags> tags, CropDraws draws, int size) {
     List<TType> values = new ArrayList<>();
     try (TInt64 each = TInt64.scalarOf(size)) {
       values.add(TString.vectorOf(files));
       values.add(TInt64.vectorOf(offsets));
+      if (display != Display.STORED) {
+        values.add(TInt32.vectorOf(tags.stream().mapToInt(ImageTags::orientation).toArray()));
+        values.add(TBool.vectorOf(Booleans.toArray(Lists.transform(tags, ImageTags::transparent))));
+      }
       if (augmented) {
         Shape shape = Shape.of(files.length, CropDraws.TRIES, CropDraws.NUMBERS);
         values.add(TFloat32.tensorOf(shape, DataBuffers.of(draws.tries(), true, false)));

@@ -1,12 +1,16 @@
 package dev.garrison.experiments.datasets;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
+import dev.garrison.experiments.internal.images.ImageTags;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +35,7 @@ final class ImageStream implements BatchStream {
   private final BatchPlan plan;
   private final boolean augmented;
   private ImagePipeline pipeline;
+  private ImagePipeline.Display display = ImagePipeline.Display.STORED;
   private int[] indices = new int[0];
   private long next;
   private long end;
@@ -46,14 +51,12 @@ final class ImageStream implements BatchStream {
 
   @Override
   public void read(long number, Batch batch) {
-    if (pipeline == null) {
-      pipeline = new ImagePipeline(kind(images), augmented, batch.shape().input().get(0));
-    }
+
     boolean follows = number == next && next != end && indices.length == batch.size();
     // After any failure below, nobody knows where the pipeline stands
     next = UNKNOWN;
     if (!follows) {
-      start(number, batch.size());
+      start(number, batch.size(), batch.shape().input().get(0));
     }
     plan.examples(number, indices);
     try {
@@ -74,23 +77,32 @@ final class ImageStream implements BatchStream {
         : ImagePipeline.Kind.RECORDS;
   }
 
-  private void start(long number, int size) {
+  private void start(long number, int size, int side) {
     int batches = Ints.saturatedCast(Math.min(AHEAD, plan.count() - number));
     indices = new int[size];
     String[] files = new String[batches * size];
     long[] offsets = new long[files.length];
+    List<ImageTags> tags = new ArrayList<>();
     CropDraws draws = CropDraws.none(augmented ? files.length : 0);
     for (int b = 0; b < batches; b++) {
       plan.examples(number + b, indices);
       for (int slot = 0; slot < size; slot++) {
         files[b * size + slot] = images.file(indices[slot]);
         offsets[b * size + slot] = images.offset(indices[slot]);
+        tags.add(images.tags(indices[slot]));
       }
       if (augmented) {
         draws.draw(plan.seed(number + b), b * size, size);
       }
     }
-    pipeline.start(files, offsets, draws, size);
+    ImagePipeline.Display needed =
+        tags.stream().map(ImagePipeline.Display::of).reduce(display, Comparators::max);
+    if (pipeline == null || needed != display) {
+      close();
+      display = needed;
+      pipeline = new ImagePipeline(kind(images), display, augmented, side);
+    }
+    pipeline.start(files, offsets, tags, draws, size);
     end = number + batches;
   }
 
@@ -129,7 +141,8 @@ final class ImageStream implements BatchStream {
   static ImmutableList<String> check(EncodedImages images, int side) {
     AtomicInteger done = new AtomicInteger();
     AtomicLong said = new AtomicLong(System.nanoTime());
-    try (ImagePipeline pipeline = new ImagePipeline(kind(images), false, side)) {
+    try (ImagePipeline pipeline =
+        new ImagePipeline(kind(images), ImagePipeline.Display.STORED, false, side)) {
       return IntStream.range(0, images.size())
           .parallel()
           .peek(

@@ -51,7 +51,7 @@ public record Schema(Inputs inputs, Label label) {
 
   /** The text of its file, a line per column. Numbers are read back bit for bit. */
   public String toJson() {
-    return SchemaWriter.text(this);
+    return SchemaAnnotations.NONE.toJson(this);
   }
 
   /** The shape of an encoded example with one target. */

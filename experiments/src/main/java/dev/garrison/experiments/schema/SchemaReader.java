@@ -7,7 +7,10 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.TableLimits;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -52,7 +55,11 @@ final class SchemaReader {
                     .flatMap(key -> json.find(key).stream())
                     .flatMap(list -> list.items().stream()),
                 Stream.of(json.get("label")))
-            .flatMap(part -> part.members().values().stream())
+            .flatMap(
+                part ->
+                    Stream.of("mean", "deviation", "fill")
+                        .map(part.members()::get)
+                        .filter(Objects::nonNull))
             .filter(UserJson::isNull)
             .toList();
     if (!nulls.isEmpty()) {
@@ -64,6 +71,21 @@ final class SchemaReader {
                       .formatted(nulls.size()))
               .getMessage());
     }
+  }
+
+  static SchemaAnnotations annotations(UserJson json) {
+    Map<String, String> units = new LinkedHashMap<>();
+    Stream.concat(
+            json.find("columns").stream().flatMap(list -> list.items().stream()),
+            Stream.of(json.get("label")))
+        .forEach(
+            column ->
+                column
+                    .find("unit")
+                    .ifPresent(unit -> units.put(column.get("name").word(), unit.text())));
+    return SchemaAnnotations.NONE
+        .withUnits(units)
+        .withDisplayedImages(json.find("as-displayed").map(UserJson::bool).orElse(false));
   }
 
   private static Inputs inputs(UserJson json) {
@@ -117,7 +139,7 @@ final class SchemaReader {
     String kind = json.get("kind").text();
     return switch (kind) {
       case "number", "date" -> {
-        json.allowOnly("name", "kind", "mean", "deviation", "fill");
+        json.allowOnly("name", "kind", "mean", "deviation", "fill", "unit");
         Scaling scaling = scaling(json);
         yield new Column.Numeric(
             name, kind.equals("date"), scaling, real(json, "fill", scaling.mean()));
@@ -132,7 +154,15 @@ final class SchemaReader {
 
   private static ImageInputs image(UserJson json) {
     json.allowOnly(
-        "format", "inputs", "label", "height", "width", "resize", "channels", "standardize-each");
+        "format",
+        "inputs",
+        "label",
+        "height",
+        "width",
+        "resize",
+        "channels",
+        "standardize-each",
+        "as-displayed");
     json.get("channels").items().forEach(channel -> channel.allowOnly("mean", "deviation"));
     return new ImageInputs(
         json.get("height").integer(),
@@ -150,7 +180,7 @@ final class SchemaReader {
         yield new Label.Classes(name, words(json.get("classes")));
       }
       case "number" -> {
-        json.allowOnly("name", "kind", "mean", "deviation");
+        json.allowOnly("name", "kind", "mean", "deviation", "unit");
         yield new Label.Value(name, scaling(json));
       }
       default -> throw json.get("kind").expected("class or number");

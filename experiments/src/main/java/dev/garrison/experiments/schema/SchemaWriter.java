@@ -5,6 +5,7 @@ import dev.garrison.core.internal.StoredFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 
@@ -15,15 +16,22 @@ final class SchemaWriter {
 
   private final DoubleFunction<String> numbers;
 
-  private SchemaWriter(DoubleFunction<String> numbers) {
+  private final Map<String, String> units;
+
+  private SchemaWriter(DoubleFunction<String> numbers, Map<String, String> units) {
+    this.units = units;
     this.numbers = numbers;
   }
 
-  static String text(Schema schema) {
-    SchemaWriter writer = new SchemaWriter(Double::toString);
+  static String text(Schema schema, SchemaAnnotations annotations) {
+    boolean displayed = annotations.displayedImages() && schema.inputs() instanceof ImageInputs;
+    SchemaWriter writer = new SchemaWriter(Double::toString, annotations.units());
     List<String> members = new ArrayList<>();
-    members.add(member("format", FORMAT));
+    members.add(member("format", displayed || !annotations.units().isEmpty() ? FORMAT : 1));
     members.addAll(writer.inputs(schema.inputs(), true));
+    if (displayed) {
+      members.add(member("as-displayed", true));
+    }
     members.add(member("label", writer.label(schema.label())));
     if (schema.inputs() instanceof TableInputs table) {
       Notation notation = table.notation();
@@ -39,7 +47,7 @@ final class SchemaWriter {
 
   /** What sites must agree on. Numbers are hexadecimal, since JDKs differ in decimal digits. */
   static String meaning(Schema schema) {
-    SchemaWriter writer = new SchemaWriter(Double::toHexString);
+    SchemaWriter writer = new SchemaWriter(Double::toHexString, Map.of());
     boolean fills =
         schema.inputs() instanceof TableInputs table && table.missing() == TableInputs.Missing.MEAN;
     return writer.inputs(schema.inputs(), fills) + writer.label(schema.label());
@@ -77,6 +85,7 @@ final class SchemaWriter {
           column.name(),
           numeric.date() ? "date" : "number",
           scaling(numeric.scaling())
+              + unit(column.name())
               + (ownFill ? ", " + member("fill", numbers.apply(numeric.fill())) : ""));
     }
     List<String> categories = ((Column.Categorical) column).categories();
@@ -86,7 +95,12 @@ final class SchemaWriter {
   private String label(Label label) {
     return label instanceof Label.Classes classes
         ? named(label.name(), "class", member("classes", texts(classes.names())))
-        : named(label.name(), "number", scaling(((Label.Value) label).scaling()));
+        : named(
+            label.name(), "number", scaling(((Label.Value) label).scaling()) + unit(label.name()));
+  }
+
+  private String unit(String column) {
+    return units.containsKey(column) ? ", " + member("unit", quoted(units.get(column))) : "";
   }
 
   private String scaling(Scaling scaling) {

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
+import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
 import java.util.List;
@@ -152,6 +154,33 @@ class TableColumnsTest {
           expected, encoder.encode(Map.of(header.isEmpty() ? "0" : "day", 19_728 + 23 / 24.0)));
     }
     assertEquals(1, Tables.read(file, "").schema().shape().features());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "40 90, 90%, true",
+    "40% 90%, 90, true",
+    "$4 $9, €9, true",
+    "$4 $9, 9, false",
+    "40% 90%, 90%, false"
+  })
+  void unitsAreStoredAndCompared(String cells, String later, boolean warns) {
+    CsvTable trained = Tables.read(table(cells), "");
+    Path schema =
+        Tables.write(folder, trained.split().train().annotations().toJson(trained.schema()));
+    Path file = table(later);
+    try (TableReader reader =
+        TableReader.open(
+            file, Schema.read(schema), SchemaAnnotations.read(schema), TableFormat.AUTO)) {
+      reader.read(new float[200], 100);
+      for (List<String> notes :
+          List.of(
+              reader.notes(),
+              Tables.read(file, "schema:" + schema).notes(),
+              Tables.read(table(cells), "test-file:" + file).notes())) {
+        assertEquals(warns, notes.toString().contains("but the schema has"), notes::toString);
+      }
+    }
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.garrison.experiments.inference.internal.InferenceSession;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
@@ -75,7 +76,8 @@ final class ModelFiles {
       if (hasOutputs(experiment)) {
         DurableFiles.write(dir.resolve(StoredModel.GRAPH), graph(experiment));
       }
-      DurableFiles.write(dir.resolve(Schema.FILE_NAME), experiment.schema().toJson());
+      DurableFiles.write(
+          dir.resolve(Schema.FILE_NAME), experiment.annotations().toJson(experiment.schema()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -112,7 +114,7 @@ final class ModelFiles {
       throw new UserException(
           "the model has %d weights, but %d are saved".formatted(graph.size(), values.length));
     }
-    return new TrainedModel(experiment.schema(), graph, values);
+    return new TrainedModel(experiment.schema(), experiment.annotations(), graph, values);
   }
 
   static TrainedModel load(Path dir, boolean trusted) {
@@ -135,7 +137,11 @@ final class ModelFiles {
       if (!trusted) {
         graph.checkSafe();
       }
-      return new TrainedModel(schema.get(), graph, stored.values());
+      return new TrainedModel(
+          schema.get(),
+          SchemaAnnotations.read(dir.resolve(Schema.FILE_NAME)),
+          graph,
+          stored.values());
     } catch (UserException e) {
       throw new UserException(dir + ": " + e.getMessage(), e);
     }

@@ -7,6 +7,7 @@ import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.inference.internal.InferenceSession;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -29,11 +30,11 @@ public final class TrainedModel implements AutoCloseable {
   private final InferenceSession session;
   private final ExampleEncoder encoder;
 
-  TrainedModel(Schema schema, InferenceGraph graph, float[] values) {
+  TrainedModel(Schema schema, SchemaAnnotations annotations, InferenceGraph graph, float[] values) {
     this.schema = schema;
     this.width = Math.max(1, schema.shape().classes());
     this.session = new InferenceSession(graph, values, schema.shape());
-    this.encoder = new ExampleEncoder(schema);
+    this.encoder = new ExampleEncoder(schema, annotations);
   }
 
   /**

@@ -10,7 +10,6 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.training.Kinds;
@@ -19,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -70,13 +70,21 @@ public final class Data {
       DataCheck.quick(experiment);
     }
     System.out.print(DataDescription.of(experiment, Terminal.pageWidth()));
-    request.schema().ifPresent(file -> write(experiment.schema(), file));
+    request.schema().ifPresent(file -> write(experiment, file));
   }
 
   /** Replaces no other content, which may be an edited schema or the table itself. */
-  private static void write(Schema schema, Path file) {
-    byte[] json = schema.toJson().getBytes(StandardCharsets.UTF_8);
+  private static void write(Experiment experiment, Path file) {
+    byte[] json =
+        experiment.annotations().toJson(experiment.schema()).getBytes(StandardCharsets.UTF_8);
+    byte[] bare = experiment.schema().toJson().getBytes(StandardCharsets.UTF_8);
     try {
+      if (!Arrays.equals(json, bare)
+          && Files.exists(file)
+          && MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(bare))) {
+        System.out.print("\n" + file + " has this schema in format 1, and stays as it is\n");
+        return;
+      }
       if (Files.exists(file)
           && Files.size(file) > 0
           && !MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(json))) {

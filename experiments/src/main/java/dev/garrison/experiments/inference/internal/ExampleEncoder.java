@@ -9,6 +9,7 @@ import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,16 +24,23 @@ import java.util.Optional;
  */
 public final class ExampleEncoder implements AutoCloseable {
   private final Schema schema;
+  private final SchemaAnnotations annotations;
   private final Map<String, DatePart.Source> dateParts;
   private final Optional<ImageEncoder> images;
 
   /** The caller closes it. */
   public ExampleEncoder(Schema schema) {
+    this(schema, SchemaAnnotations.NONE);
+  }
+
+  /** Also follows the annotations of the schema. The caller closes it. */
+  public ExampleEncoder(Schema schema, SchemaAnnotations annotations) {
+    this.annotations = annotations;
     this.schema = schema;
     dateParts = schema.inputs() instanceof TableInputs table ? DatePart.sources(table) : Map.of();
     images =
         schema.inputs() instanceof ImageInputs image
-            ? Optional.of(new ImageEncoder(image))
+            ? Optional.of(new ImageEncoder(image, annotations.displayedImages()))
             : Optional.empty();
   }
 
@@ -52,6 +60,7 @@ public final class ExampleEncoder implements AutoCloseable {
           TableReader.open(
               input,
               schema,
+              annotations,
               tableFormat.isEmpty() ? TableFormat.AUTO : TableFormat.parse(tableFormat)));
     }
     if (!arrays && !(pictures && images.isPresent())) {

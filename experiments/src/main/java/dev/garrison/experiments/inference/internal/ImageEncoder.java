@@ -5,6 +5,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.internal.PixelOps;
+import dev.garrison.experiments.internal.images.DisplayOps;
+import dev.garrison.experiments.internal.images.ImageTags;
 import dev.garrison.experiments.schema.ImageInputs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.op.image.DecodeJpeg;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
 import org.tensorflow.types.TString;
 import org.tensorflow.types.TUint8;
 
@@ -38,12 +41,17 @@ final class ImageEncoder implements AutoCloseable {
   private final Session session;
   private final Operand<TString> contents;
   private final Operand<TUint8> decoded;
+  private final boolean displayed;
+  private final Operand<TUint8> opaque;
+  private final Operand<TInt32> orientation;
+  private final AtomicBoolean warnedOfTags = new AtomicBoolean();
   private final Operand<TFloat32> pixels;
   private final Operand<TFloat32> plain;
   private final Operand<TFloat32> resized;
   private final AtomicBoolean warned = new AtomicBoolean();
 
-  ImageEncoder(ImageInputs image) {
+  ImageEncoder(ImageInputs image, boolean displayed) {
+    this.displayed = displayed;
     this.image = image;
     Ops tf = Ops.create(graph);
     PixelOps ops = new PixelOps(tf, image);
@@ -54,24 +62,54 @@ final class ImageEncoder implements AutoCloseable {
             contents,
             DecodeJpeg.channels((long) image.channels().size()),
             DecodeJpeg.dctMethod("INTEGER_ACCURATE"));
-    pixels = tf.expandDims(tf.dtypes.cast(decoded, TFloat32.class), tf.constant(0));
+    DisplayOps shown = new DisplayOps(tf);
+    opaque = shown.onWhite(decoded, contents, tf.constant(true));
+    orientation = tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar()));
+    pixels =
+        tf.expandDims(
+            tf.dtypes.cast(shown.upright(opaque, orientation), TFloat32.class), tf.constant(0));
     plain = ops.normalized(pixels);
     resized = ops.normalized(ops.resized(pixels));
     session = new Session(graph, ReplicaOptions.defaults().sessionConfig());
   }
 
   float[] encode(Path file) {
-    try (TString bytes = TString.tensorOfBytes(NdArrays.scalarOfObject(read(file)));
+    ImageTags tags = applied(file);
+    try (TInt32 turn = TInt32.scalarOf(tags.orientation());
+        TString bytes = TString.tensorOfBytes(NdArrays.scalarOfObject(read(file)));
         Result result = session.runner().feed(contents, bytes).fetch(decoded).run()) {
       Shape shape = result.get(0).shape();
       if (shape.get(0) * shape.get(1) > MAX_PIXELS) {
         throw new UserException(file + ": has more than 64 megapixels; scale it down");
       }
-      return encode(session.runner().feed(decoded, result.get(0)), shape.get(0), shape.get(1));
+      Session.Runner runner =
+          session
+              .runner()
+              .feed(orientation, turn)
+              .feed(contents, bytes)
+              .feed(tags.transparent() ? decoded : opaque, result.get(0));
+      int rows = tags.orientation() > 4 ? 1 : 0;
+      return encode(runner, shape.get(rows), shape.get(1 - rows));
     } catch (TensorFlowException | TFInvalidArgumentException e) {
       throw new UserException(
           file + ": damaged, or not a JPEG or PNG image; convert it or move it away", e);
     }
+  }
+
+  /** Tags are applied as in training. Data sets of one size have upright images. */
+  private ImageTags applied(Path file) {
+    ImageTags found = ImageTags.read(file);
+    ImageTags applied =
+        displayed
+            ? found
+            : new ImageTags(
+                image.resize() == ImageInputs.Resize.NONE ? found.orientation() : 1, false);
+    if (!applied.equals(found) && !warnedOfTags.getAndSet(true)) {
+      LOG.warn(
+          "{}: its EXIF rotation or transparency is ignored, as in this model's training; to apply them, add \"as-displayed\": true to its schema.json",
+          file);
+    }
+    return applied;
   }
 
   /** Encodes pixels from 0 to 255, row by row, with channels last. */

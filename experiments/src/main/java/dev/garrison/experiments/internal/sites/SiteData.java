@@ -11,11 +11,14 @@ import dev.garrison.core.UserPath;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.TestShare;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import dev.garrison.experiments.internal.npz.NpzData;
 import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -95,7 +98,7 @@ public final class SiteData {
             new Schema(new ArrayInputs(data.train().shape().input()), schema.label()),
             schema);
       }
-      case "imagenet" -> images(schema);
+      case "imagenet" -> images(schema, SchemaAnnotations.read(schemaFile).displayedImages());
       default -> experiment(spec, schema);
     };
   }
@@ -105,12 +108,26 @@ public final class SiteData {
     return checked(new Split(read.train(), read.test(), read.place()), read.schema(), schema);
   }
 
-  private Split images(Schema schema) {
+  private Split images(Schema schema, boolean displayed) {
+    // Stored runs have revision:1 added, and a schema that agrees with it
+    if (spec.args().containsKey("revision")
+        && !spec.args().get("revision").equals(displayed ? "2" : "1")) {
+      throw new UserException("imagenet: revision contradicts the schema; leave it out");
+    }
+    String augment = spec.args().getOrDefault("augment", "standard");
+    if (!augment.matches("standard|none")) {
+      throw new UserException("imagenet: augment: expected standard or none, got " + augment);
+    }
     if (!(schema.inputs() instanceof ImageInputs images
         && schema.label() instanceof Label.Classes classes)) {
       throw misfit("it describes no classes of images");
     }
-    Split data = ImagenetFiles.ofClasses(place(), classes.names(), images.height());
+    Split data =
+        ImagenetFiles.ofClasses(
+            place(),
+            classes.names(),
+            images.height(),
+            new FolderOptions(TestShare.DEFAULTS, augment.equals("standard"), displayed));
     return checked(data, new Schema(data.test().schema().inputs(), classes), schema);
   }
 

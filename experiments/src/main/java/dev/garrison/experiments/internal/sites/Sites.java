@@ -20,6 +20,7 @@ import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -33,6 +34,7 @@ import java.util.OptionalDouble;
 public final class Sites implements Federated {
   private final SiteRecipe recipe;
   private final Model model;
+  private final SchemaAnnotations annotations;
   private final Optional<Split> serverData;
   private final ImmutableList<Split> rehearsed;
   private final Dataset train;
@@ -117,6 +119,7 @@ public final class Sites implements Federated {
           "sites: only a rehearsal can hold examples out; give --site-data, or leave validation out");
     }
     Schema read = Schema.read(schema);
+    annotations = SchemaAnnotations.read(schema);
     if (savedModel.isPresent()) {
       if (model.isPresent() || objective.isPresent()) {
         throw new UserException(
@@ -200,6 +203,11 @@ public final class Sites implements Federated {
   @Override
   public Schema schema() {
     return recipe.schema();
+  }
+
+  @Override
+  public SchemaAnnotations annotations() {
+    return annotations;
   }
 
   @Override

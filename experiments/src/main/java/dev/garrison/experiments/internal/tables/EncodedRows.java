@@ -8,6 +8,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -20,10 +21,12 @@ final class EncodedRows implements Dataset {
   private final List<double[]> rows;
   private final DataShape shape;
   private final Label label;
+  private final SchemaAnnotations annotations;
   private final RowEncoder encoder;
 
   /** Takes the rows of {@link RawRows} over, with words numbered as in the schema. */
-  EncodedRows(Rows examples, Schema schema, Notes notes) {
+  EncodedRows(Rows examples, Schema schema, SchemaAnnotations annotations, Notes notes) {
+    this.annotations = annotations;
     this.examples = examples;
     rows = examples.values();
     shape = schema.shape();
@@ -43,6 +46,11 @@ final class EncodedRows implements Dataset {
   @Override
   public DataShape shape() {
     return shape;
+  }
+
+  @Override
+  public SchemaAnnotations annotations() {
+    return annotations;
   }
 
   @Override

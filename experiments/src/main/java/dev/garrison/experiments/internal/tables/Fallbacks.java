@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.schema.Notation;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +17,10 @@ import org.apache.logging.log4j.LogManager;
 final class Fallbacks {
   private Fallbacks() {}
 
-  static Table load(TableRequest request, TableOptions options) {
+  static Table load(TableRequest request, TableOptions options, SchemaAnnotations annotations) {
     TableLoader first = new TableLoader(request, options, Set.of());
     try {
-      Table table = first.load();
+      Table table = first.load(annotations);
       first.log();
       return table;
     } catch (UserException refusal) {
@@ -110,7 +111,7 @@ final class Fallbacks {
   /** The user hears the first refusal, which is about the reading that they asked for. */
   private static Optional<Table> attempt(TableLoader loader) {
     try {
-      return Optional.of(loader.load());
+      return Optional.of(loader.load(SchemaAnnotations.NONE));
     } catch (UserException e) {
       LogManager.getLogger().debug("another reading fails too", e);
       return Optional.empty();

@@ -2,7 +2,10 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The columns of an open file that are used.
@@ -22,6 +25,29 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
 
   List<ValueParser> parsers() {
     return all.stream().flatMap(field -> field.parser().stream()).toList();
+  }
+
+  /** The units of the cells so far, by column. */
+  Map<String, String> units() {
+    Map<String, String> units = new LinkedHashMap<>();
+    all.forEach(
+        field ->
+            field
+                .parser()
+                .map(ValueParser::unit)
+                .filter(unit -> !unit.isEmpty())
+                .ifPresent(unit -> units.put(field.name(), unit)));
+    return units;
+  }
+
+  /** Warns of the columns whose cells so far have another unit than in training. */
+  void compareUnits(SchemaAnnotations trained) {
+    all.forEach(
+        field ->
+            field
+                .parser()
+                .ifPresent(
+                    parser -> parser.compareUnit(trained.units().getOrDefault(field.name(), ""))));
   }
 
   /** How many cells were missing in which columns; empty if none was. */

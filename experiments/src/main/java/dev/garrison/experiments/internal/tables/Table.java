@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 
 /**
  * A table in memory, ready for training. Immutable.
@@ -17,11 +18,12 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
    *     do
    */
   public static Table load(TableRequest request) {
-    return load(request, TableOptions.DEFAULTS);
+    return load(request, TableOptions.DEFAULTS, SchemaAnnotations.NONE);
   }
 
-  /** Reads a table with further options. */
-  public static Table load(TableRequest request, TableOptions options) {
-    return Fallbacks.load(request, options);
+  /** Reads a table with further options, and the annotations of an imposed schema. */
+  public static Table load(
+      TableRequest request, TableOptions options, SchemaAnnotations annotations) {
+    return Fallbacks.load(request, options, annotations);
   }
 }

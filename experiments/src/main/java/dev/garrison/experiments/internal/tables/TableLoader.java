@@ -7,6 +7,7 @@ import dev.garrison.experiments.internal.HeldOut;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,8 @@ final class TableLoader {
     return guesses;
   }
 
-  Table load() {
+  /** Reads the table. The annotations are those of an imposed schema. */
+  Table load(SchemaAnnotations annotations) {
     Path path = request.file();
     if (Files.exists(path) && !Files.isRegularFile(path)) {
       throw notes.refusal("is a folder or a pipe; save the table as one file");
@@ -77,15 +79,17 @@ final class TableLoader {
     if (request.testFile().isPresent() && (options.split().isPresent() || options.hashes())) {
       throw notes.refusal("test-file has the test rows; leave split and split-by out");
     }
-    return request.schema().isPresent() ? imposed() : learnt();
+    return request.schema().isPresent() ? imposed(annotations) : learnt();
   }
 
-  private Table imposed() {
+  private Table imposed(SchemaAnnotations annotations) {
     Schema schema = ImposedSchema.of(request, options, notes);
     try (TableFile file = Matching.open(request.file(), request.format(), schema, notes)) {
       Fields fields = new Matching(file, schema).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
-      return table(schema, split(read(file, fields, Matching.table(schema, notes).missing())));
+      Rows rows = read(file, fields, Matching.table(schema, notes).missing());
+      fields.compareUnits(annotations);
+      return table(schema, annotations, split(rows));
     }
   }
 
@@ -108,6 +112,7 @@ final class TableLoader {
           new SchemaFit(
                   file, fields, request, parts.train().values(), rows.values(), dropsConstants)
               .schema(),
+          SchemaAnnotations.NONE.withUnits(fields.units()),
           parts);
     }
   }
@@ -156,14 +161,16 @@ final class TableLoader {
     return new Parts(rows.only(division.kept()), rows.only(test));
   }
 
-  private Table table(Schema schema, Parts parts) {
+  private Table table(Schema schema, SchemaAnnotations annotations, Parts parts) {
     TableInputs inputs = Matching.table(schema, notes);
     Notes testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
     Rows test = parts.test();
     if (request.testFile().isPresent()) {
       try (TableFile file =
           Matching.open(request.testFile().get(), request.format(), schema, testNotes)) {
-        test = read(file, new Matching(file, schema).fields(true), inputs.missing());
+        Fields fields = new Matching(file, schema).fields(true);
+        test = read(file, fields, inputs.missing());
+        fields.compareUnits(annotations);
       }
     }
     String summary =
@@ -179,8 +186,8 @@ final class TableLoader {
     heldBack.add(() -> LOG.info(summary));
     return new Table(
         schema,
-        new EncodedRows(parts.train(), schema, notes),
-        new EncodedRows(test, schema, testNotes),
+        new EncodedRows(parts.train(), schema, annotations, notes),
+        new EncodedRows(test, schema, annotations, testNotes),
         ImmutableList.copyOf(Iterables.concat(notes.all(), testNotes.all())));
   }
 

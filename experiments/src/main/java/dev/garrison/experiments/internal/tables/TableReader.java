@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -16,8 +17,10 @@ public final class TableReader implements AutoCloseable {
   private final RowEncoder encoder;
   private final PredictionAdvice advice;
   private final double[] raw;
+  private final SchemaAnnotations annotations;
 
-  private TableReader(TableFile file, Schema schema) {
+  private TableReader(TableFile file, Schema schema, SchemaAnnotations annotations) {
+    this.annotations = annotations;
     this.file = file;
     fields = new Matching(file, schema).fields(false);
     encoder = new RowEncoder(Matching.table(schema, file.notes()));
@@ -36,9 +39,15 @@ public final class TableReader implements AutoCloseable {
    * @throws dev.garrison.core.UserException if it cannot be read, or lacks an input column
    */
   public static TableReader open(Path path, Schema schema, TableFormat format) {
+    return open(path, schema, SchemaAnnotations.NONE, format);
+  }
+
+  /** Opens a file, or a pipe, whose units are compared with those of training. */
+  public static TableReader open(
+      Path path, Schema schema, SchemaAnnotations annotations, TableFormat format) {
     TableFile file = Matching.open(path, format, schema, new Notes(path));
     try {
-      return new TableReader(file, schema);
+      return new TableReader(file, schema, annotations);
     } catch (RuntimeException e) {
       file.close();
       throw e;
@@ -56,6 +65,7 @@ public final class TableReader implements AutoCloseable {
       Row row = file.next();
       if (row == null) {
         fields.tell(file.notes(), true);
+        fields.compareUnits(annotations);
         return count;
       }
       try {

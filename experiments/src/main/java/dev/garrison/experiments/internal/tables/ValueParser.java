@@ -144,6 +144,32 @@ final class ValueParser {
                     column, Notes.quoted(cell), unit.equals("%") ? "hundredths" : "numbers"));
   }
 
+  /** The currency or percent sign of the cells so far, or empty. */
+  String unit() {
+    return unit;
+  }
+
+  /** Warns if the cells so far have another unit than a schema's. A currency may be left off. */
+  void compareUnit(String expected) {
+    if (unit.equals(expected) || (unit.isEmpty() && !(unitless && expected.equals("%")))) {
+      return;
+    }
+    file.notes()
+        .warn(
+            "column %s: its cells have %s, but the schema has %s%s; write them as in training, or correct the column's \"unit\" in the schema"
+                .formatted(
+                    column,
+                    named(unit),
+                    named(expected),
+                    unit.equals("%") || expected.equals("%")
+                        ? " (90% is read as 0.9, but 90 as 90)"
+                        : ""));
+  }
+
+  private static String named(String unit) {
+    return unit.isEmpty() ? "no unit" : "the unit " + Notes.quoted(unit);
+  }
+
   private void checkPercent(Readings readings) {
     unitless |= readings.unit().isEmpty() && readings.any() != 0;
     if (unitless && unit.equals("%") && !warnedOfPercent) {
