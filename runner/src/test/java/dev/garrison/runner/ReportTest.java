@@ -43,7 +43,8 @@ class ReportTest {
     String top = page.substring(page.indexOf("<main>"), page.indexOf("<h2>"));
     assertTrue(top.matches("(?s)<main>\n<p class=\"lead.*Test RMSE .* Test loss .*"), top);
     assertTrue(top.contains("2 of 9 workers look faulty"), top);
-    assertTrue(top.contains("Workers 3, 7: excluded at 20 of 20 steps"), top);
+    assertTrue(top.contains("Workers 3, 7 are opposed or oversized: proposals up to"), top);
+    assertTrue(top.contains("excluded at 20 of 20 steps"), top);
     assertTrue(page.contains("<code>garrison train --"), page);
     assertTrue(top.contains("simulated in workers 3, 7."), top);
     for (String absent :

@@ -3,6 +3,7 @@ package dev.garrison.runner.pages;
 import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Ints;
 import com.google.gson.JsonObject;
+import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
@@ -22,10 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,8 +36,7 @@ public final class RunPage {
   private final JsonObject run;
   private final JsonObject identity;
   private final boolean earlierFormat;
-  private final Map<Integer, BitSet> excluded = new HashMap<>();
-  private final Optional<SitesSection> sites;
+  private final boolean hasSites;
   private final Optional<Degradation> degradation;
   private int steps;
   private long skipped;
@@ -51,15 +48,12 @@ public final class RunPage {
     this.identity = saved.identity();
     this.degradation = Degradation.of(saved);
     this.earlierFormat = saved.format() < StoredFormat.RUN.current();
-    this.sites = SitesSection.of(dir);
+    this.hasSites = Files.exists(dir.resolve(Tenure.FILE));
     MetricsFile.read(
         dir.resolve("metrics.csv"),
         row -> {
           steps = Ints.saturatedCast(row.step());
-          sites.ifPresent(section -> section.add(row));
           skipped += row.skipped() ? 1 : 0;
-          row.excluded()
-              .forEach(id -> excluded.computeIfAbsent(id, first -> new BitSet()).set(steps - 1));
         });
   }
 
@@ -68,6 +62,13 @@ public final class RunPage {
     return Stream.of(SavedRun.FILE, "metrics.csv").allMatch(name -> Files.exists(dir.resolve(name)))
         ? Optional.of(new RunPage(dir).page())
         : Optional.empty();
+  }
+
+  /** The sentences in which a run's page names its suspects; none if it has none. */
+  public static List<String> suspects(Path dir) throws IOException {
+    return SuspectsSection.of(dir, SavedRun.read(dir).identity())
+        .map(SuspectsSection::lines)
+        .orElse(List.of());
   }
 
   /** A user's trainer has a rule in its identity even if it was given none. */
@@ -85,7 +86,7 @@ public final class RunPage {
                     name(namesRule() ? "aggregator" : "trainer"),
                     identity.has("attack") || identity.has("local-attack")
                         ? "attacked by " + name(identity.has("attack") ? "attack" : "local-attack")
-                        : sites.isPresent() ? identity.get("nb-workers") + " seats" : "no attack"));
+                        : hasSites ? identity.get("nb-workers") + " seats" : "no attack"));
     RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
     degradation
         .filter(found -> curves.diverged().isEmpty())
@@ -100,21 +101,15 @@ public final class RunPage {
     verdict.ifPresent(section -> section.addTo(page));
     attackNotes(page);
 
-    if (sites.isPresent()) {
-      sites.get().addTo(page);
-    }
-    // A killed run of format 1 lacks this file
-    Optional<WorkersSection> workers =
-        sites.isEmpty() && Files.exists(dir.resolve("workers.csv"))
-            ? Optional.of(new WorkersSection(dir, identity, excluded, steps))
-            : Optional.empty();
+    Optional<SuspectsSection> workers = SuspectsSection.of(dir, identity);
     workers.ifPresent(section -> section.findings(page));
     page.paragraph(Html.text(progress()));
     verdict.ifPresent(section -> section.evidence(page));
+    workers.ifPresent(section -> section.figure(page));
     page.heading("Training");
     figures(page, curves);
     verdict.ifPresent(section -> section.classes(page));
-    workers.ifPresent(section -> section.table(page));
+    workers.ifPresent(section -> section.tables(page));
     SettingsSection.add(page, identity);
     page.heading("To repeat this run");
     // The stored options of an earlier release lack the arguments that were added since

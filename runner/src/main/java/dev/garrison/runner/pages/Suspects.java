@@ -1,83 +1,150 @@
 package dev.garrison.runner.pages;
 
-import com.google.common.base.Splitter;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
-import com.google.common.math.Quantiles;
+import com.google.common.base.CaseFormat;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Finds the workers that look faulty. It uses only what the run observed, never the list of
- * simulated attackers, so it says what it would say on a real cluster.
+ * Gathers the findings about all participants, and puts them into words. It uses only what the run
+ * observed, never the list of simulated attackers, so it says what it would say on a real cluster.
  */
 final class Suspects {
-  /** A sound worker on a busy machine misses a smaller share of its steps. */
-  private static final double MISSED_SHARE = 0.1;
+  private static final int MOST_LINES = 6;
+  private static final int MOST_NAMES = 20;
 
-  private static final double DEVIATIONS = 4;
-  private static final int LEAST_EXCLUSIONS = 5;
+  /** If the median worker was heard so often, chance does not explain that another never was. */
+  private static final int OFTEN = 20;
 
-  private final Multiset<Integer> provenWrong = HashMultiset.create();
+  private final Roster roster;
+  private final ProposalEvidence proposals;
+  private final IdentityHashMap<Participant, List<Finding>> findings = new IdentityHashMap<>();
 
-  /** The median worker's share of excluded proposals. Rules like Krum exclude most honest ones. */
-  private final double usual;
+  Suspects(Roster roster, Path dir) throws IOException {
+    this.roster = roster;
+    this.proposals = new ProposalEvidence(roster.stats());
+    List<Participant> all = roster.participants();
+    CountEvidence counts =
+        new CountEvidence(
+            all.stream().map(Participant::counts).toList(), dir.resolve("disagreements.csv"));
+    ScoreEvidence scores = new ScoreEvidence(all);
+    double heard = MedianWorker.median(all, one -> (double) one.counts().count("on_time"));
+    for (Participant one : all) {
+      List<Finding> found = new ArrayList<>(proposals.about(one.stats()));
+      // The server itself puts NaN in the place of a lost datagram
+      if (one.counts().count("datagrams") == 0) {
+        proposals.nonFinite(one.stats()).ifPresent(found::add);
+      }
+      found.addAll(counts.about(one.counts()));
+      scores.about(one).ifPresent(found::add);
+      away(one, heard).ifPresent(text -> found.add(new Finding(Concern.ABSENT, text)));
+      if (found.stream().anyMatch(finding -> finding.concern().isFault())) {
+        // A faulty worker is bound to be far away, and to have little influence
+        found.removeIf(
+            finding -> finding.concern() == Concern.UNUSUAL && !finding.rows().isEmpty());
+      }
+      found.sort(Comparator.comparing(Finding::concern));
+      findings.put(one, found);
+    }
+  }
 
-  Suspects(List<WorkerRow> workers, Path disagreements) throws IOException {
-    double[] shares =
-        workers.stream()
-            .filter(worker -> worker.count("on_time") > 0)
-            .mapToDouble(worker -> (double) worker.count("excluded") / worker.count("on_time"))
-            .toArray();
-    usual = shares.length == 0 ? 0 : Quantiles.median().compute(shares);
-    if (Files.exists(disagreements)) {
-      try (Stream<String> lines = Files.lines(disagreements)) {
-        lines
-            .map(Splitter.on(',')::splitToList)
-            .filter(cells -> cells.size() > 3 && cells.get(3).matches("outvoted|proven"))
-            .forEach(cells -> provenWrong.add(Integer.valueOf(cells.get(1))));
+  private Optional<String> away(Participant one, double heard) {
+    int last = one.missing().previousClearBit(roster.steps() - 1) + 1;
+    if (last > 0 && roster.steps() - last >= OFTEN) {
+      return Optional.of("missing ever since step " + (last + 1));
+    }
+    // An asynchronous server does not count a worker as missing while it waits for it
+    boolean unheard =
+        !roster.stats().isEmpty()
+            && heard >= OFTEN
+            && one.counts().count("on_time") == 0
+            && one.missing().isEmpty()
+            && one.tenure().filter(tenure -> roster.stepsHeld(tenure) < roster.steps()).isEmpty();
+    return unheard ? Optional.of("none of its proposals arrived") : Optional.empty();
+  }
+
+  ProposalEvidence proposals() {
+    return proposals;
+  }
+
+  /** The findings about a participant, the gravest first. */
+  List<Finding> about(Participant one) {
+    return findings.get(one);
+  }
+
+  /** The gravest concern about a participant. */
+  Optional<Concern> concern(Participant one) {
+    return about(one).stream().findFirst().map(Finding::concern);
+  }
+
+  /** Those with findings, the gravest first. */
+  List<Participant> all() {
+    return roster.participants().stream()
+        .filter(one -> concern(one).isPresent())
+        .sorted(Comparator.comparing(one -> concern(one).orElseThrow()))
+        .toList();
+  }
+
+  /** How many look faulty, unusual and absent. */
+  String headline() {
+    List<Concern> concerns = all().stream().flatMap(one -> concern(one).stream()).toList();
+    long faulty = concerns.stream().filter(Concern::isFault).count();
+    StringBuilder text =
+        new StringBuilder(
+            faulty == 0
+                ? "No faulty %s was identified".formatted(roster.noun())
+                : "%s of %s %ss %s faulty"
+                    .formatted(
+                        faulty,
+                        roster.participants().size(),
+                        roster.noun(),
+                        faulty == 1 ? "looks" : "look"));
+    for (Concern concern : List.of(Concern.UNUSUAL, Concern.ABSENT)) {
+      int count = Collections.frequency(concerns, concern);
+      if (count > 0) {
+        text.append("; %s %s %s".formatted(count, count == 1 ? "is" : "are", concern.label));
       }
     }
+    return text + ".";
   }
 
-  /** The evidence against a worker; empty if there is none. */
-  String evidence(WorkerRow worker) {
-    List<String> found = new ArrayList<>();
-    long sent = worker.count("on_time");
-    long missing = worker.count("missing");
-    if (isOftenExcluded(worker.count("excluded"), sent)) {
-      found.add(
-          "excluded at %d of %d steps (median worker: %d%%)"
-              .formatted(worker.count("excluded"), sent, Math.round(100 * usual)));
-    }
-    if (missing > MISSED_SHARE * (sent + missing)) {
-      found.add("missing at %d of %d steps".formatted(missing, sent + missing));
-    }
-    if (worker.count("malformed") > 0) {
-      found.add("sent malformed messages " + times(worker.count("malformed")));
-    }
-    if (provenWrong.contains(worker.id())) {
-      found.add("contradicted on a shared batch " + times(provenWrong.count(worker.id())));
-    }
-    if (worker.count("strikes") > 0) {
-      found.add("fell below the reputation threshold " + times(worker.count("strikes")));
-    }
-    return String.join("; ", found);
+  /** The evidence about one participant. */
+  String evidence(Participant one) {
+    return about(one).stream().map(Finding::evidence).collect(Collectors.joining("; "));
   }
 
-  /** Accepted at most half as often as the median worker, which chance does not explain. */
-  private boolean isOftenExcluded(long excluded, long sent) {
-    double excess = excluded - usual * sent;
-    return excess >= LEAST_EXCLUSIONS
-        && excess >= (1 - usual) * sent / 2
-        && excess >= DEVIATIONS * Math.sqrt(sent * usual * (1 - usual));
+  /** A few sentences that name the suspects, the first ones with their evidence. */
+  List<String> lines() {
+    ListMultimap<String, String> names = LinkedListMultimap.create();
+    for (Participant one : all()) {
+      String label = concern(one).orElseThrow().label;
+      String full = label + ": " + evidence(one);
+      names.put(
+          names.containsKey(full) || names.keySet().size() < MOST_LINES
+              ? full
+              : label + "; the report's table has the evidence",
+          one.name() + (one.isRevoked() ? " (revoked)" : ""));
+    }
+    return names.keySet().stream().map(what -> subject(names.get(what)) + what + ".").toList();
   }
 
-  private static String times(long count) {
-    return count == 1 ? "once" : count + " times";
+  private String subject(List<String> names) {
+    String noun = CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, roster.noun());
+    return names.size() == 1
+        ? "%s %s is ".formatted(noun, names.get(0))
+        : "%ss %s%s are "
+            .formatted(
+                noun,
+                String.join(", ", Iterables.limit(names, MOST_NAMES)),
+                names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
   }
 }

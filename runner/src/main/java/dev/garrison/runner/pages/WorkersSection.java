@@ -1,13 +1,10 @@
 package dev.garrison.runner.pages;
 
 import com.google.common.base.Joiner;
-import com.google.common.collect.LinkedListMultimap;
-import com.google.common.collect.ListMultimap;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,27 +12,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** What a run's page says about its workers. */
+/** The table of the workers' counts, with their roles in a simulation. */
 final class WorkersSection {
   private static final String BARS = "_▁▂▃▄▅▆▇█";
   private static final int STRETCHES = 20;
-  private static final int MOST_FINDINGS = 10;
 
   private final List<WorkerRow> workers;
-  private final Suspects suspects;
   private final Set<Integer> attackers = new TreeSet<>();
   private final boolean attackersChange;
-  private final Map<Integer, BitSet> excluded;
+  private final Map<Integer, BitSet> excluded = new HashMap<>();
   private final int steps;
 
-  /** Reads a run's folder. {@code excluded} has, by worker, the steps from 0 that excluded it. */
-  WorkersSection(Path dir, JsonObject identity, Map<Integer, BitSet> excluded, int steps)
-      throws IOException {
-    this.workers = WorkerRow.read(dir.resolve("workers.csv"));
-    this.suspects = new Suspects(workers, dir.resolve("disagreements.csv"));
+  WorkersSection(Roster roster, JsonObject identity) {
+    this.workers = roster.participants().stream().map(Participant::counts).toList();
     this.attackersChange = !identity.get("byzantine-ids").isJsonArray();
-    this.excluded = excluded;
-    this.steps = steps;
+    this.steps = roster.steps();
+    roster.participants().stream()
+        .filter(one -> !one.excluded().isEmpty())
+        .forEach(one -> excluded.put(one.counts().id(), one.excluded()));
     for (String key : List.of("byzantine-ids", "local-attack-ids")) {
       if (identity.get(key) instanceof JsonArray ids) {
         ids.forEach(id -> attackers.add(id.getAsInt()));
@@ -43,33 +37,8 @@ final class WorkersSection {
     }
   }
 
-  /** Adds the workers that look faulty, and why. */
-  void findings(Html page) {
-    ListMultimap<String, Integer> found = LinkedListMultimap.create();
-    workers.forEach(worker -> found.put(suspects.evidence(worker), worker.id()));
-    found.removeAll("");
-    page.lead(
-        found.isEmpty()
-            ? "No faulty worker was identified."
-            : "%d of %d workers %s faulty."
-                .formatted(found.size(), workers.size(), found.size() == 1 ? "looks" : "look"));
-    for (String evidence : found.keySet().stream().limit(MOST_FINDINGS).toList()) {
-      List<Integer> ids = found.removeAll(evidence);
-      page.paragraph(
-          Html.text(
-              "%s %s: %s.".formatted(ids.size() == 1 ? "Worker" : "Workers", list(ids), evidence)));
-    }
-    if (!found.isEmpty()) {
-      page.paragraph(Html.text("Also: " + list(found.values()) + "."));
-    }
-    page.note(
-        simulated()
-            + (excluded.isEmpty()
-                ? "No proposal was excluded as a whole; rules like median and average do not identify attackers."
-                : "Exclusions are no proof: a rule may exclude honest workers with unusual data, and accept a subtle attack."));
-  }
-
-  private String simulated() {
+  /** A sentence on where the attack is simulated; empty if nowhere. */
+  String simulated() {
     if (attackersChange) {
       return "The simulated attackers change at every step. ";
     }

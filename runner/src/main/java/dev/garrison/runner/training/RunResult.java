@@ -1,18 +1,22 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.WorkerTotals;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 
 /**
  * The result of a run.
@@ -92,7 +96,7 @@ public record RunResult(
   static String pageLine(Optional<Path> dir) {
     return dir.map(folder -> folder.resolve(RunPage.FILE))
         .filter(Files::exists)
-        .map(page -> "report: " + page + "\n")
+        .map(page -> suspects(dir.orElseThrow()) + "report: " + page + "\n")
         .orElse("");
   }
 
@@ -115,5 +119,15 @@ public record RunResult(
     degraded().ifPresent(kind -> line.append(" " + Degradation.KEY + "=" + kind));
     dir.ifPresent(folder -> line.append(" dir=").append(folder));
     return line.toString();
+  }
+
+  private static String suspects(Path dir) {
+    try {
+      return RunPage.suspects(dir).stream()
+          .map(line -> "suspects: " + Escape.oneLine(line) + "\n")
+          .collect(Collectors.joining());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -63,7 +63,8 @@ class SiteTest extends SiteCommands {
         TABLE);
 
     String page = Files.readString(dir.resolve("real/report.html")).replaceAll("(<[^>]*>)+", " ");
-    assertTrue(page.contains("Site b looks faulty: excluded at 20 of 20 steps"));
+    assertTrue(page.contains("Site b is opposed or oversized: proposals up to"));
+    assertTrue(page.contains("excluded at 20 of 20 steps"));
     assertTrue(page.contains(" b present 1 1–20 0 0 20 28 "));
     for (Path file :
         MoreFiles.fileTraverser().breadthFirst(List.of(dir.resolve("real"), dir.resolve("fed")))) {

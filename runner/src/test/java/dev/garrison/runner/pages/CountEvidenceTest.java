@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SuspectsTest {
+class CountEvidenceTest {
   @TempDir private Path folder;
 
   private List<String> evidence(String first, String others) throws IOException {
@@ -25,7 +26,8 @@ class SuspectsTest {
                     "1," + others,
                     "2," + others)));
     return workers.stream()
-        .map(new Suspects(workers, folder.resolve("disagreements.csv"))::evidence)
+        .map(new CountEvidence(workers, folder.resolve("disagreements.csv"))::about)
+        .map(found -> found.stream().map(Finding::evidence).collect(Collectors.joining("; ")))
         .toList();
   }
 

@@ -1,0 +1,28 @@
+package dev.garrison.runner.pages;
+
+import dev.garrison.runner.records.internal.ProposalStats;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * One piece of evidence about a worker.
+ *
+ * @param concern what it suggests
+ * @param evidence a clause with the figures
+ * @param rows the records that show it, if it comes from any
+ */
+record Finding(Concern concern, String evidence, List<ProposalStats> rows) {
+  Finding(Concern concern, String evidence) {
+    this(concern, evidence, List.of());
+  }
+
+  /** A value to three digits; empty for NaN. */
+  static String number(double value) {
+    return Double.isNaN(value) ? "" : value == 0 ? "0" : String.format(Locale.ROOT, "%.3g", value);
+  }
+
+  /** A value to two decimals; empty for NaN. */
+  static String decimals(double value) {
+    return Double.isNaN(value) ? "" : String.format(Locale.ROOT, "%.2f", value);
+  }
+}

@@ -1,0 +1,243 @@
+package dev.garrison.runner.pages;
+
+import static dev.garrison.runner.pages.Finding.decimals;
+import static dev.garrison.runner.pages.Finding.number;
+
+import com.google.common.collect.Iterables;
+import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.runner.records.internal.StepWindow;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/**
+ * Judges what a worker sent, by comparing it with the {@link MedianWorker}.
+ *
+ * <p>Once a model fits the majority, their gradients shrink. An honest worker with other data then
+ * sends the longest proposals, and points against the rest. That is only called unusual. To be
+ * called oversized or opposed, a worker must also stand out against the time when everyone had much
+ * to learn.
+ */
+final class ProposalEvidence {
+  /** Fewer measured proposals show neither a direction nor a habit. */
+  static final int LEAST_PROPOSALS = 8;
+
+  /** Just below an order of magnitude, so that a factor of ten counts despite noise. */
+  private static final double TIMES_LONGER = 8;
+
+  /**
+   * A confidently wrong model has about twice the gradient of an ignorant one; the rest is margin.
+   */
+  private static final double TIMES_THE_PEAK = 5;
+
+  /** While the median norm has this share of its peak, the majority is still learning. */
+  private static final double LEARNING = 0.6;
+
+  /** With a lower median cosine, there is no common direction to oppose. */
+  private static final double AGREEMENT = 0.4;
+
+  /** Three standard deviations of a normal distribution, in median absolute deviations. */
+  private static final double OUTLYING = 4.5;
+
+  /** By so much may the relative length of a mirrored gradient grow. */
+  private static final double GROWTH = 1.5;
+
+  private static final double TIMES_FARTHER = 3;
+  private static final double AGAINST = -0.25;
+  private static final double STANDARD_ERRORS = 4;
+
+  /** Worker momentum makes chance last for tens of steps, so a change must last longer. */
+  private static final int LASTING = 50;
+
+  private final Map<StepWindow, MedianWorker> medians;
+  private final double greatestInfluence;
+
+  /** Takes all rows of a run. */
+  ProposalEvidence(List<ProposalStats> all) {
+    medians = MedianWorker.byWindow(all);
+    greatestInfluence =
+        all.stream()
+            .mapToDouble(ProposalStats::greatestInfluence)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(1);
+  }
+
+  /** The median worker at the time of a row. */
+  MedianWorker usual(ProposalStats row) {
+    return medians.get(row.window());
+  }
+
+  /** The findings in the finite proposals of one worker, whose rows are in order. */
+  List<Finding> about(List<ProposalStats> rows) {
+    List<ProposalStats> compared = comparable(rows);
+    return Stream.of(
+            oversized(rows),
+            opposed(compared),
+            lately(compared, this::sidelined),
+            lately(compared, this::unlike))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Whether a worker was compared with others often enough for every test. */
+  boolean suffices(List<ProposalStats> rows) {
+    return count(comparable(rows)) >= LEAST_PROPOSALS;
+  }
+
+  private List<ProposalStats> comparable(List<ProposalStats> rows) {
+    return rows.stream()
+        .filter(
+            row ->
+                row.compared() > 0 && usual(row).norm() > 0 && !Double.isNaN(usual(row).cosine()))
+        .toList();
+  }
+
+  /** Non-finite proposals, unless most workers sent some: then the model is at fault. */
+  Optional<Finding> nonFinite(List<ProposalStats> rows) {
+    List<ProposalStats> found =
+        rows.stream().filter(row -> row.nonFinite() > 0 && usual(row).finite()).toList();
+    return found.isEmpty()
+        ? Optional.empty()
+        : finding(
+            Concern.DEFECTIVE,
+            found,
+            "NaN or infinity in %s of %s measured proposals"
+                .formatted(
+                    found.stream().mapToLong(ProposalStats::nonFinite).sum(),
+                    found.stream().mapToLong(ProposalStats::measured).sum()));
+  }
+
+  private Optional<Finding> oversized(List<ProposalStats> rows) {
+    List<ProposalStats> found =
+        rows.stream()
+            .filter(
+                row ->
+                    usual(row).peakNorm() > 0
+                        && timesLonger(row) >= TIMES_LONGER
+                        && row.greatestNorm() >= TIMES_THE_PEAK * usual(row).peakNorm())
+            .toList();
+    return found.isEmpty()
+        ? Optional.empty()
+        : finding(
+            Concern.OPPOSED_OR_OVERSIZED,
+            found,
+            "proposals up to %s times as long as the median worker's"
+                .formatted(
+                    number(found.stream().mapToDouble(this::timesLonger).max().orElseThrow())));
+  }
+
+  /** Sampled workers meet different models, so the others of the same step count too. */
+  private double timesLonger(ProposalStats row) {
+    return row.greatestNorm()
+        / Math.max(usual(row).greatestNorm(), Float.isNaN(row.medianNorm()) ? 0 : row.medianNorm());
+  }
+
+  private Optional<Finding> opposed(List<ProposalStats> rows) {
+    List<ProposalStats> telling =
+        rows.stream()
+            .filter(
+                row ->
+                    usual(row).cosine() >= AGREEMENT
+                        && usual(row).greatestNorm() >= LEARNING * usual(row).peakNorm())
+            .toList();
+    List<ProposalStats> found =
+        telling.stream().filter(row -> row.cosine() <= -usual(row).cosine() / 2).toList();
+    double cosine = mean(found, ProposalStats::cosine);
+    double others = mean(found, row -> usual(row).cosine());
+    if (count(found) < LEAST_PROPOSALS
+        || 2 * count(found) < count(telling)
+        || others - cosine < OUTLYING * mean(found, row -> usual(row).cosineSpread())
+        // A mirrored gradient shrinks with the others. That of data which the model neglects does
+        // not.
+        || mean(rows, this::relativeNorm) > GROWTH * relativeNorm(rows.get(0))) {
+      return Optional.empty();
+    }
+    return finding(Concern.OPPOSED_OR_OVERSIZED, found, direction(cosine, others));
+  }
+
+  private double relativeNorm(ProposalStats row) {
+    return row.norm() / usual(row).norm();
+  }
+
+  private static String direction(double cosine, double others) {
+    return "a cosine of %s to the aggregate (median worker: %s)"
+        .formatted(decimals(cosine), decimals(others));
+  }
+
+  /**
+   * At most half of the influence that it would have in the average, and half of the median
+   * worker's.
+   */
+  private Optional<Finding> sidelined(List<ProposalStats> rows) {
+    double own = mean(rows, ProposalStats::influence);
+    double others = mean(rows, row -> usual(row).influence());
+    // A value between 0 and g with the mean m has a variance below g·m
+    double error = Math.sqrt(greatestInfluence * others / count(rows));
+    return own <= Math.min(1, others) / 2 && others - own > STANDARD_ERRORS * error
+        ? finding(
+            Concern.UNUSUAL,
+            rows,
+            "the defence gave it %s%% of an average influence (median worker: %s%%)"
+                .formatted(Math.round(100 * own), Math.round(100 * others)))
+        : Optional.empty();
+  }
+
+  private Optional<Finding> unlike(List<ProposalStats> rows) {
+    double norm = mean(rows, ProposalStats::norm) / mean(rows, row -> usual(row).norm());
+    double distance =
+        mean(rows, ProposalStats::distance) / mean(rows, row -> usual(row).distance());
+    double cosine = mean(rows, ProposalStats::cosine);
+    double others = mean(rows, row -> usual(row).cosine());
+    if (norm <= 1 / TIMES_LONGER) {
+      return finding(
+          Concern.UNUSUAL,
+          rows,
+          "proposals %s times as long as the median worker's".formatted(number(norm)));
+    }
+    if (cosine <= AGAINST && others > 0) {
+      return finding(Concern.UNUSUAL, rows, direction(cosine, others));
+    }
+    return distance >= TIMES_FARTHER && Double.isFinite(distance)
+        ? finding(
+            Concern.UNUSUAL,
+            rows,
+            "%s times as far from the aggregate as the median worker".formatted(number(distance)))
+        : Optional.empty();
+  }
+
+  /** Tries a test on all rows, and then on their last half, quarter and so on. */
+  private static Optional<Finding> lately(
+      List<ProposalStats> rows, Function<List<ProposalStats>, Optional<Finding>> test) {
+    Optional<Finding> found = count(rows) >= LEAST_PROPOSALS ? test.apply(rows) : Optional.empty();
+    for (int size = rows.size() / 2; found.isEmpty() && size > 0; size /= 2) {
+      List<ProposalStats> last = rows.subList(rows.size() - size, rows.size());
+      if (count(last) >= LASTING) {
+        found = test.apply(last);
+      }
+    }
+    return found;
+  }
+
+  private static Optional<Finding> finding(Concern concern, List<ProposalStats> rows, String what) {
+    long first = rows.get(0).first();
+    long last = Iterables.getLast(rows).last();
+    return Optional.of(
+        new Finding(
+            concern,
+            what + (first == last ? " at step " + first : " within steps " + first + " to " + last),
+            rows));
+  }
+
+  private static long count(List<ProposalStats> rows) {
+    return rows.stream().mapToLong(ProposalStats::compared).sum();
+  }
+
+  private static double mean(List<ProposalStats> rows, ToDoubleFunction<ProposalStats> value) {
+    return rows.stream().mapToDouble(row -> row.compared() * value.applyAsDouble(row)).sum()
+        / count(rows);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.garrison.runner.pages;
+
+import dev.garrison.cluster.internal.federation.Tenure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the sites that the model serves much worse than the median site. */
+final class ScoreEvidence {
+  /** About three standard errors of an accuracy on 50 examples. */
+  private static final double ACCURACY_GAP = 0.2;
+
+  private static final double TIMES_THE_LOSS = 10;
+
+  private final List<Participant> current;
+  private final double accuracy;
+  private final double loss;
+
+  /** Scores of an earlier model than the latest are not compared. */
+  ScoreEvidence(List<Participant> sites) {
+    long latest = latestStep(sites);
+    current =
+        sites.stream().filter(site -> site.scores().isPresent() && step(site) == latest).toList();
+    accuracy = MedianWorker.median(current, ScoreEvidence::accuracy);
+    loss = MedianWorker.median(current, ScoreEvidence::loss);
+  }
+
+  /** The step of the latest scores that a real site has reported. */
+  static long latestStep(List<Participant> sites) {
+    return sites.stream().mapToLong(ScoreEvidence::step).max().orElse(0);
+  }
+
+  Optional<Finding> about(Participant site) {
+    if (!current.contains(site)) {
+      return Optional.empty();
+    }
+    if (accuracy(site) <= accuracy - ACCURACY_GAP) {
+      return finding("accuracy", accuracy(site), accuracy);
+    }
+    return loss(site) > TIMES_THE_LOSS * loss
+        ? finding("loss", loss(site), loss)
+        : Optional.empty();
+  }
+
+  /** A sentence on the site with the least accuracy, or else the greatest loss. */
+  Optional<String> worst() {
+    return current.stream()
+        .filter(site -> !Double.isNaN(accuracy(site)))
+        .min(Comparator.comparingDouble(ScoreEvidence::accuracy))
+        .map(
+            site ->
+                site.name() + ", which reports an accuracy of " + Finding.number(accuracy(site)))
+        .or(
+            () ->
+                current.stream()
+                    .filter(site -> !Double.isNaN(loss(site)))
+                    .max(Comparator.comparingDouble(ScoreEvidence::loss))
+                    .map(
+                        site ->
+                            site.name()
+                                + ", which reports a loss of "
+                                + Finding.number(loss(site))))
+        .map(text -> "The worst site is " + text + ".");
+  }
+
+  private static Optional<Finding> finding(String score, double own, double usual) {
+    return Optional.of(
+        new Finding(
+            Concern.UNUSUAL,
+            "the model's %s on its data is %s (median site: %s)"
+                .formatted(score, Finding.number(own), Finding.number(usual))));
+  }
+
+  private static long step(Participant site) {
+    return site.tenure().flatMap(Tenure::scores).map(Tenure.Scores::step).orElse(0L);
+  }
+
+  private static double accuracy(Participant site) {
+    return site.scores().orElseThrow().accuracy().orElse(Double.NaN);
+  }
+
+  private static double loss(Participant site) {
+    return site.scores().orElseThrow().loss();
+  }
+}

@@ -1,0 +1,165 @@
+package dev.garrison.runner.pages;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
+import com.google.gson.JsonObject;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.runner.records.internal.ProposalStatsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What a run's page says about who may lie: a summary for its top, and the details. */
+final class SuspectsSection {
+  private final Roster roster;
+  private final Suspects suspects;
+  private final WorkersSection workers;
+  private final boolean measured;
+  private Optional<String> unreadScores = Optional.empty();
+
+  private SuspectsSection(Path dir, JsonObject identity) throws IOException {
+    roster = new Roster(dir, identity, rehearsedScores(dir));
+    suspects = new Suspects(roster, dir);
+    workers = new WorkersSection(roster, identity);
+    measured = Files.exists(dir.resolve(ProposalStatsFile.NAME));
+  }
+
+  /** Empty for a killed run of format 1, which lacks the workers' counts. */
+  static Optional<SuspectsSection> of(Path dir, JsonObject identity) throws IOException {
+    return Files.exists(dir.resolve("workers.csv"))
+        ? Optional.of(new SuspectsSection(dir, identity))
+        : Optional.empty();
+  }
+
+  private List<Scorecard.Site> rehearsedScores(Path dir) throws IOException {
+    try {
+      return Scorecard.read(dir).map(Scorecard::sites).orElse(List.of());
+    } catch (UserException e) {
+      unreadScores = Optional.of("Scores are not compared: " + e.getMessage());
+      return List.of();
+    }
+  }
+
+  /** Sentences that name the suspects; none if there are none. */
+  List<String> lines() {
+    return suspects.lines();
+  }
+
+  /** Adds who stands out and why, and what the run cannot tell. */
+  void findings(Html page) {
+    page.lead(suspects.headline());
+    lines().forEach(line -> page.paragraph(Html.text(line)));
+    if (roster.hasRealSites()) {
+      new ScoreEvidence(roster.participants())
+          .worst()
+          .ifPresent(line -> page.paragraph(Html.text(line)));
+    }
+    boolean unusual =
+        suspects.all().stream()
+            .anyMatch(one -> suspects.concern(one).orElseThrow() == Concern.UNUSUAL);
+    page.note(
+        "A careful attack stays invisible here, and no finding proves bad intent. "
+            + (unusual
+                ? "An unusual %s may be an honest one whose data the defence suppresses. "
+                    .formatted(roster.noun())
+                : "")
+            + gaps()
+            + workers.simulated());
+  }
+
+  private String gaps() {
+    if (!measured) {
+      return "This run has no record of norms, directions or influence: only the trainers parameter-server and asynchronous keep one, and earlier releases kept none. ";
+    }
+    long few =
+        roster.participants().stream()
+            .filter(
+                one ->
+                    suspects.concern(one).isEmpty() && !suspects.proposals().suffices(one.stats()))
+            .count();
+    return few == 0
+        ? ""
+        : "For %s of the %ss, fewer than %s proposals could be compared with those of two others, which is too few to judge direction and influence. "
+            .formatted(few, roster.noun(), ProposalEvidence.LEAST_PROPOSALS);
+  }
+
+  /** Adds the figure of workers against steps, if it has anything to show. */
+  void figure(Html page) {
+    if (roster.steps() > 0
+        && (measured || roster.participants().stream().anyMatch(one -> !one.missing().isEmpty()))) {
+      page.heading("Each %s over time".formatted(roster.noun()));
+      page.figure(roster.noun() + "s against steps", new WorkersFigure(roster, suspects).draw());
+      page.note(
+          (measured
+                  ? "A bar's height is the distance to the aggregate on a logarithmic scale: half for the median worker's, and full for ten times that. In a gap, nothing was measured. "
+                  : "")
+              + "Black bars show the share of missed steps."
+              + (roster.participants().size() > WorkersFigure.MOST_ROWS
+                  ? " Only %s rows are drawn, those with findings first."
+                      .formatted(WorkersFigure.MOST_ROWS)
+                  : ""));
+    }
+  }
+
+  /** Adds the tables with a row for everyone. */
+  void tables(Html page) {
+    if (measured || !suspects.all().isEmpty()) {
+      proposals(page);
+    }
+    unreadScores.ifPresent(page::note);
+    if (roster.hasRealSites()) {
+      new SitesSection(roster).table(page);
+    } else {
+      workers.table(page);
+    }
+  }
+
+  private void proposals(Html page) {
+    Map<String, Function<ProposalStats, Object>> columns = new LinkedHashMap<>();
+    if (measured) {
+      columns.put("measured", ProposalStats::measured);
+      columns.put("non-finite", ProposalStats::nonFinite);
+      columns.put("norm", all -> Finding.number(all.norm()));
+      columns.put("distance", all -> Finding.number(all.distance()));
+      columns.put("cosine", all -> Finding.decimals(all.cosine()));
+    }
+    boolean weighed = roster.stats().stream().anyMatch(row -> !Float.isNaN(row.influence()));
+    if (weighed) {
+      columns.put("influence", all -> Finding.decimals(all.influence()));
+    }
+    page.table(
+        "Proposals",
+        Streams.concat(Stream.of(roster.noun()), columns.keySet().stream(), Stream.of("finding"))
+            .toList(),
+        roster.participants().stream().map(one -> cells(one, columns.values())).toList());
+    if (measured) {
+      page.note(
+          "Norm, distance and cosine to the aggregate are means over the measured proposals. "
+              + (weighed
+                  ? "Influence is the weight in the aggregate, where 1 is the weight under the rule average."
+                  : "This defence reported no weights, so influence is unknown."));
+    }
+  }
+
+  private List<Html.Part> cells(
+      Participant one, Collection<Function<ProposalStats, Object>> columns) {
+    Optional<ProposalStats> all = one.stats().stream().reduce(ProposalStats::plus);
+    List<Html.Part> cells = Lists.newArrayList(Html.text(one.name()));
+    columns.forEach(column -> cells.add(Html.text(all.map(column).orElse(""))));
+    cells.add(
+        suspects
+            .concern(one)
+            .map(concern -> Html.folded(concern.label, Html.code(suspects.evidence(one))))
+            .orElse(Html.text("")));
+    return cells;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.garrison.runner;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.runner.pages.RunPage;
+import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.runner.records.internal.ProposalStatsFile;
+import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whom the console and the report name after whole runs. */
+class SuspectRunsTest {
+  private static final String ONE =
+      " --nb-local-byz-workers 1 --local-attack-ids 3 --local-attack ";
+  private static final String LIAR = ONE + "blind-inversion,factor:100";
+
+  @TempDir private Path folder;
+
+  private List<String> suspects(int status, String dir, String options) {
+    Outcome outcome =
+        Runs.run(
+            RunFiles.words(
+                "--dataset blobs,classes:2,clusters:2,model:jvm-logistic --nb-workers 9 --f 1 "
+                    + options,
+                "--checkpoint-dir",
+                folder.resolve(dir).toString()));
+    assertEquals(status, outcome.status(), outcome.err());
+    return outcome.out().lines().filter(line -> line.startsWith("suspects: ")).toList();
+  }
+
+  @ParameterizedTest
+  @QuickCases(1)
+  @ValueSource(
+      strings = {
+        "median",
+        "average",
+        "median --participation 4",
+        "median --trainer asynchronous --buffer 3",
+        "majority-vote --codec sign --optimizer signum --lr 0.001",
+        "median --codec rand-k",
+        "median --assignment groups --pre-aggregators vote"
+      })
+  void theLiarAloneIsNamed(String defence) {
+    List<String> lines = suspects(0, "run", "--until-step 24 --aggregator " + defence + LIAR);
+    assertEquals(1, lines.size(), lines::toString);
+    assertTrue(
+        lines.get(0).startsWith("suspects: Worker 3 is opposed or oversized: "), lines::toString);
+  }
+
+  @Test
+  void aDivergedRunNamesWhoBrokeIt() {
+    assertEquals(
+        List.of(
+            "suspects: Worker 5 is defective: NaN or infinity in 1 of 1 measured proposals at step 1."),
+        suspects(
+            3,
+            "run",
+            "--until-step 9 --aggregator average --nb-real-byz-workers 1 --byzantine-ids 5 --attack nan"));
+  }
+
+  @Test
+  void aSilentWorkerIsAbsentAlsoInAFolderWithoutMeasurements() throws IOException {
+    String line = "Worker 3 is absent: missing at 9 of 9 steps.";
+    assertEquals(
+        List.of("suspects: " + line),
+        suspects(0, "run", "--until-step 9 --aggregator median" + ONE + "silent"));
+    Files.delete(folder.resolve("run").resolve(ProposalStatsFile.NAME));
+    String page = RunPage.of(folder.resolve("run")).orElseThrow().toString();
+    for (String text :
+        List.of(
+            line,
+            "No faulty worker was identified; 1 is absent.",
+            "no record of norms",
+            "A careful attack stays invisible",
+            "workers against steps")) {
+      assertTrue(page.contains(text), text);
+    }
+  }
+
+  @Test
+  void resumingAndThreadsChangeNoRecord() throws IOException {
+    String options = "--aggregator median --pre-aggregators nnm" + LIAR + " --until-step ";
+    suspects(0, "halves", options + "11 --aggregation-threads 1");
+    assertEquals(suspects(0, "whole", options + 30), suspects(0, "halves", options + 30));
+    List<ProposalStats> rows = ProposalStatsFile.read(folder.resolve("whole"));
+    assertEquals(4 * 9, rows.size());
+    assertEquals(rows, ProposalStatsFile.read(folder.resolve("halves")));
+  }
+}

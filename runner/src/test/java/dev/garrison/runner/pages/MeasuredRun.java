@@ -1,0 +1,84 @@
+package dev.garrison.runner.pages;
+
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.Seed;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.records.internal.MeasuredSteps;
+import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.runner.records.internal.ProposalStatsFile;
+import dev.garrison.runner.trainers.StepListener;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.MeasuringTrainer;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.transport.InProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Trains without evaluations, checkpoints or figures, so that hundreds of runs are affordable. */
+final class MeasuredRun {
+  private static final PluginRegistry REGISTRY = PluginRegistry.load(Kinds.ALL, List.of());
+
+  private MeasuredRun() {}
+
+  /** The rows that a run would record. Nothing is written to the folder. */
+  static ProposalStatsFile record(Path folder, String command, int steps) throws IOException {
+    RunConfig config =
+        ((Request.Run) Request.parse((command + " --checkpoint-dir -").split(" +", -1)).action())
+            .config();
+    ProposalStatsFile file = new ProposalStatsFile(folder, 0);
+    try (TrainerParts parts =
+            new TrainerParts(REGISTRY, config, new InProcess(config), new StopSignal());
+        Trainer trainer =
+            REGISTRY.create(
+                Trainer.KIND, config.trainer(), Bindings.none().with(TrainerParts.class, parts))) {
+      Seed seed = config.numerics().seed();
+      trainer.initialize(parts.replica().initialParameters(seed));
+      MeasuredSteps measured =
+          new MeasuredSteps(
+              seed, (long) config.population().workers() * parts.replica().dimension());
+      StepListener listener =
+          (report, details) -> {
+            if (measured.next(report.step(), report.skipped() ? 0 : report.gradientNorm())) {
+              ((MeasuringTrainer) trainer).measure(report).forEach(file::add);
+            }
+            return true;
+          };
+      while (trainer.step() < steps) {
+        trainer.advance(listener);
+      }
+    }
+    return file;
+  }
+
+  /** The findings in a run's rows, by worker. */
+  static ListMultimap<Integer, Finding> findings(List<ProposalStats> rows) {
+    ProposalEvidence evidence = new ProposalEvidence(rows);
+    ListMultimap<Integer, Finding> found = LinkedListMultimap.create();
+    rows.stream()
+        .collect(Collectors.groupingBy(ProposalStats::worker))
+        .forEach(
+            (worker, own) -> {
+              found.putAll(worker, evidence.about(own));
+              evidence.nonFinite(own).ifPresent(finding -> found.put(worker, finding));
+            });
+    return found;
+  }
+
+  /** The workers that look faulty. */
+  static Set<Integer> faulty(ListMultimap<Integer, Finding> found) {
+    return found.entries().stream()
+        .filter(one -> one.getValue().concern().isFault())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+}
