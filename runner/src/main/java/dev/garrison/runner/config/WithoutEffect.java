@@ -43,6 +43,15 @@ public final class WithoutEffect {
         HostFlags.RECORD_PROPOSALS,
         Flags.WORKER_CLIP);
     all.unless(
+        config.peers().isEmpty(),
+        "each of the --peers would decide alone; leave it out",
+        Flags.EARLY_STOPPING,
+        Flags.KEEP_BEST);
+    all.unless(
+        Flags.EARLY_STOPPING.get(options) > 0 || Flags.KEEP_BEST.isGiven(options),
+        "goes with --early-stopping STEPS or --keep-best",
+        Flags.VALIDATION_DELTA);
+    all.unless(
         config.attack().isPresent(),
         "goes with --nb-real-byz-workers B",
         Flags.BYZANTINE_PLACEMENT);

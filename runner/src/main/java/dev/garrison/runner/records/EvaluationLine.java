@@ -29,6 +29,9 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
   /** Begins the names of the same metrics on the examples that the partition holdout keeps back. */
   public static final String VALIDATION = "validation-";
 
+  /** With {@code --keep-best}, in a run's last line: the step of the model that the line scores. */
+  public static final String BEST_STEP = "best-step";
+
   private static final Splitter TABS = Splitter.on('\t');
 
   /** Refuses names that would break the format. */

@@ -122,14 +122,19 @@ final class Evaluations implements AutoCloseable {
    */
   Evaluation finish(long step, Parameters parameters) {
     if (!trigger.isEnabled()) {
-      note(step, evaluator.evaluate(step, parameters));
-      return latest;
+      return evaluateNow(step, parameters);
     }
     // This step may have been evaluated already, or its evaluation may have failed.
     if (latestStep != step) {
       submit(step, parameters);
     }
     background.close();
+    return latest;
+  }
+
+  /** Evaluates in the calling thread, after {@link #settle()}, and records nothing. */
+  Evaluation evaluateNow(long step, Parameters parameters) {
+    note(step, evaluator.evaluate(step, parameters));
     return latest;
   }
 

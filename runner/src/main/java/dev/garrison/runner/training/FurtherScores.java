@@ -112,6 +112,16 @@ final class FurtherScores {
     return card;
   }
 
+  /** Scores the model that {@code --keep-best} has chosen, and names its step among the scores. */
+  synchronized void keep(ResultModel kept) {
+    complete(kept.step(), kept.model());
+    latest =
+        ImmutableMap.<String, Double>builder()
+            .putAll(latest)
+            .put(EvaluationLine.BEST_STEP, (double) kept.step())
+            .buildKeepingLast();
+  }
+
   /** Empty before the first evaluation. */
   synchronized ImmutableMap<String, Double> latest() {
     return latest;

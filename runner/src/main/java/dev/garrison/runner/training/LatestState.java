@@ -16,6 +16,7 @@ final class LatestState implements AutoCloseable {
   private static final long SHARE = 50;
 
   private final Trainer trainer;
+  private final ModelSelection selection;
   private final boolean saving;
   private final long least;
 
@@ -27,7 +28,8 @@ final class LatestState implements AutoCloseable {
   /**
    * @param saving whether the run saves checkpoints; if not, only the model's vectors matter
    */
-  LatestState(Trainer trainer, boolean saving) {
+  LatestState(Trainer trainer, ModelSelection selection, boolean saving) {
+    this.selection = selection;
     this.trainer = trainer;
     this.saving = saving;
     this.least = trainer.stateEvery().toNanos();
@@ -39,15 +41,16 @@ final class LatestState implements AutoCloseable {
    * @return closed by the caller
    */
   Moment take() {
-    Moment now = take(trainer.state());
-    if (!now.beside().isEmpty()) {
+    Map<String, float[]> beside = trainer.state();
+    Moment now = take(beside);
+    if (!beside.isEmpty()) {
       keep(now.retain());
     }
     return now;
   }
 
   private Moment take(Map<String, float[]> beside) {
-    return new Moment(trainer.step(), trainer.snapshot(), beside);
+    return new Moment(trainer.step(), trainer.snapshot(), selection.addTo(beside));
   }
 
   /** Keeps the state after a step, if there is any beside the vectors and the time has come. */

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * The result of a run.
  *
  * @param step updates made, including those before it was resumed
- * @param evaluation of the final parameters
+ * @param evaluation of the final parameters, or of the best ones with {@code --keep-best}
  * @param bestAccuracy best accuracy of all evaluations of this run; empty for a regression
  * @param text whether the model tells the next character of a text: its perplexity is then shown
  * @param stepsPerSecond without the first step
@@ -114,6 +114,9 @@ public record RunResult(
     line.append(" steps-per-s=").append(Rates.text(stepsPerSecond));
     if (skipped > 0) {
       line.append(" skipped=").append(skipped);
+    }
+    if (further.containsKey(EvaluationLine.BEST_STEP)) {
+      line.append(" best-step=").append(further.get(EvaluationLine.BEST_STEP).longValue());
     }
     line.append(ScoreLines.pairs(further));
     degraded().ifPresent(kind -> line.append(" " + Degradation.KEY + "=" + kind));

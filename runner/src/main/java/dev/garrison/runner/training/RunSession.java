@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
@@ -41,6 +42,8 @@ final class RunSession {
   private final RunConfig config;
   private final TrainerParts parts;
   private final RunVerdict verdict;
+  private final ModelSelection selection;
+  private final Optional<RunObserver> observer;
   private final AttackTracker attack;
   private final FurtherScores further;
   private final StopSignal stop;
@@ -87,6 +90,7 @@ final class RunSession {
       AttackTracker attack,
       FurtherScores further,
       RunVerdict verdict,
+      ModelSelection selection,
       StopSignal stop,
       Optional<RunObserver> observer,
       ProgressView progress,
@@ -97,6 +101,8 @@ final class RunSession {
     this.config = config;
     this.parts = parts;
     this.verdict = verdict;
+    this.selection = selection;
+    this.observer = observer;
     this.attack = attack;
     this.further = further;
     this.stop = stop;
@@ -132,18 +138,13 @@ final class RunSession {
                 here.catchUp(step, parameters);
               }
               Map<String, Double> more = further.at(step, parameters);
-              records.evaluation(step, result, more);
-              observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
-              observer.ifPresent(
-                  looking ->
-                      looking.scored(
-                          step, EvaluationLine.of(0, step, result).with(more).metrics()));
+              record(step, parameters, result, more);
               if (step > 0 && nodes.filter(NodeLog::showsProgress).isEmpty()) {
                 progress.evaluation(
                     step, RunResult.quality(result) + RunResult.success(more, "  %s %.4f"));
               }
             });
-    this.latest = new LatestState(trainer, store.isPresent());
+    this.latest = new LatestState(trainer, selection, store.isPresent());
     this.checkpoints =
         new Checkpoints(
             store,
@@ -197,7 +198,8 @@ final class RunSession {
     if (!restored) {
       checkpoints.start();
     }
-    if (!restored || records.owesEvaluation()) {
+    if (!restored
+        || (records.owesEvaluation() && !(selection.keepsBest() && trainer.step() == last))) {
       evaluations.start(trainer.parameters());
     }
     latest.step();
@@ -205,19 +207,35 @@ final class RunSession {
     boolean more = !stop.isAsked() && (last <= 0 || trainer.step() < last);
     while (more) {
       long start = System.nanoTime();
+      long before = trainer.step();
       more = trainer.advance(this::note);
+      if (trainer.step() > before) {
+        selection.step(trainer.step(), trainer::parameters, !more);
+        more &= !selection.stopsAt(trainer.step());
+      }
       latest.step();
-      evaluations.step(trainer.step(), trainer::parameters);
+      if (more || !selection.keepsBest()) {
+        evaluations.step(trainer.step(), trainer::parameters);
+      }
       checkpoints.step(trainer.step());
       Timeline.note("step", start);
     }
+  }
+
+  private void record(
+      long step, Parameters parameters, Evaluation result, Map<String, Double> more) {
+    records.evaluation(step, result, more);
+    observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
+    observer.ifPresent(
+        looking -> looking.scored(step, EvaluationLine.of(0, step, result).with(more).metrics()));
   }
 
   /** Records a step; returns whether another one follows. */
   private boolean note(StepReport report, Supplier<Map<String, Float>> details) {
     boolean over = stop.isAsked() || (last > 0 && report.step() >= last);
     timing.add(report);
-    records.step(report, details, over);
+    boolean mayBeLast = over || selection.stopsAt(report.step());
+    records.step(report, details, mayBeLast);
     proposals.ifPresent(recorder -> recorder.step(report.step(), trainer));
     progress.step(report.step(), report.loss());
     if (config.behaviour().trace()) {
@@ -229,7 +247,7 @@ final class RunSession {
         && config.hasOneServer())) {
       DivergedException.refuse(report);
     }
-    nodeLog.ifPresent(log -> log.round(report, over));
+    nodeLog.ifPresent(log -> log.round(report, mayBeLast));
     return !over;
   }
 
@@ -250,25 +268,45 @@ final class RunSession {
     attempts.go(evaluations::settle);
     // A state from before a failed step may be older than the latest evaluation.
     if (end.isPresent() && end.get().step() >= evaluations.lastStep()) {
-      Moment left = end.get();
-      Evaluation result = evaluations.finish(left.step(), left.model());
-      if (Evaluator.isScored(result) && !Double.isFinite(result.loss())) {
-        end = Optional.empty();
-        left.close();
-        throw new DivergedException(
-            "step %d: the loss on the test examples is %s: the model diverged"
-                .formatted(left.step(), result.loss()));
+      try (ResultModel chosen = ResultModel.of(end.get())) {
+        evaluate(end.get(), chosen);
       }
-      evaluation = Optional.of(result);
-      ofNodes = nodes();
-      verdict.conclude(further.complete(left.step(), left.model()), left.step() == last);
-      noteAttack(left);
-      config.outputs().runDir().ifPresent(verdict::write);
     }
   }
 
+  private void evaluate(Moment left, ResultModel chosen) {
+    Evaluation result =
+        selection.keepsBest()
+            ? evaluateKept(left.step(), chosen)
+            : evaluations.finish(left.step(), left.model());
+    if (Evaluator.isScored(result) && !Double.isFinite(result.loss())) {
+      end = Optional.empty();
+      left.close();
+      throw new DivergedException(
+          "step %d: the loss on the test examples is %s: the model diverged"
+              .formatted(left.step(), result.loss()));
+    }
+    evaluation = Optional.of(result);
+    ofNodes = nodes();
+    verdict.conclude(further.complete(chosen.step(), chosen.model()), chosen.step() == last);
+    noteAttack(left);
+    config.outputs().runDir().ifPresent(verdict::write);
+  }
+
+  /**
+   * The run's last evaluation is that of the kept model, so that all readers find the result there.
+   */
+  private Evaluation evaluateKept(long step, ResultModel kept) {
+    Evaluation result = evaluations.evaluateNow(kept.step(), kept.model());
+    further.keep(kept);
+    if (config.evaluation().isEnabled() && Evaluator.isScored(result)) {
+      record(step, kept.model(), result, further.latest());
+    }
+    return result;
+  }
+
   private void noteAttack(Moment left) {
-    attack.evaluated(left.step(), further.at(left.step(), left.model()));
+    attack.evaluated(left.step(), further.latest());
     notes = attack.notes(trainer.attackRemarks());
     try {
       if (config.outputs().runDir().isPresent()) {
@@ -302,17 +340,21 @@ final class RunSession {
 
   /**
    * Exports the model, even if its evaluation failed. If the run has a total number of steps,
-   * exports only when they are all made.
+   * exports only when they are all made, or it stopped early.
    */
   private void export() {
-    if (end.isPresent() && end.get().step() >= config.resuming().untilStep()) {
-      config.outputs().exportDir().ifPresent(dir -> parts.export(dir, end.get().model()));
-      config
-          .outputs()
-          .predictions()
-          .ifPresent(
-              file ->
-                  Predictions.write(file, parts.experiment(), parts.replica(), end.get().model()));
+    if (end.isPresent()
+        && (end.get().step() >= config.resuming().untilStep()
+            || selection.stopsAt(end.get().step()))) {
+      try (ResultModel chosen = ResultModel.of(end.get())) {
+        config.outputs().exportDir().ifPresent(dir -> parts.export(dir, chosen.model()));
+        config
+            .outputs()
+            .predictions()
+            .ifPresent(
+                file ->
+                    Predictions.write(file, parts.experiment(), parts.replica(), chosen.model()));
+      }
     }
   }
 
@@ -372,6 +414,7 @@ final class RunSession {
             + (config.behaviour().trace() ? timing.text() : timing.brief())
             + trainer.note()
             + ofNodes
+            + selection.note(trainer.step())
             + verdict.text()
             + notes.lines().stream()
                 .map(line -> "attack: " + line + "\n")

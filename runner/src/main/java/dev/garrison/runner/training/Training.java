@@ -71,6 +71,7 @@ public final class Training implements AutoCloseable {
   private final AttackTracker attack;
   private final FurtherScores further;
   private final RunVerdict verdict;
+  private final ModelSelection selection;
   private Optional<RunSession> finished = Optional.empty();
   private Optional<Ending> ending = Optional.empty();
 
@@ -91,6 +92,7 @@ public final class Training implements AutoCloseable {
     this.folder = folder;
 
     this.attack = new AttackTracker(parts);
+    this.selection = ModelSelection.of(parts, trainer);
     this.here = new LocalEvaluator(parts.experiment(), parts.replica());
     this.further = new FurtherScores(parts, trainer, attack.measured(), here);
     this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
@@ -103,6 +105,7 @@ public final class Training implements AutoCloseable {
       latest.ifPresent(Checkpoint::close);
       folder.refuseResults(saving);
     }
+    latest.ifPresent(selection::restore);
     this.restored = latest.isPresent();
     this.firstStep = latest.map(Checkpoint::step).orElse(0L);
     if (!isDone()) {
@@ -183,7 +186,13 @@ public final class Training implements AutoCloseable {
 
   private TrainedRun fit() {
     RunResult result = run();
-    return new TrainedRun(result, parts.experiment(), trainer.parameters());
+    try (ResultModel chosen = resultModel()) {
+      return new TrainedRun(result, parts.experiment(), chosen.model());
+    }
+  }
+
+  private ResultModel resultModel() {
+    return ResultModel.of(selection.kept(), trainer.step(), trainer.parameters());
   }
 
   /**
@@ -259,7 +268,9 @@ public final class Training implements AutoCloseable {
    */
   public RunResult run() {
     if (isDone() && !wasKilledAtItsEnd()) {
-      return done();
+      try (ResultModel chosen = resultModel()) {
+        return done(chosen);
+      }
     }
     parts.transport().begin(firstStep);
     trainer.awaitReady(PATIENCE);
@@ -340,18 +351,28 @@ public final class Training implements AutoCloseable {
 
   private boolean isDone() {
     long total = config.resuming().untilStep();
-    return total > 0 && firstStep >= total;
+    return (total > 0 && firstStep >= total) || selection.stopsAt(firstStep);
   }
 
-  /** The result of a run that already has all its steps. Writes only a missing export. */
-  private RunResult done() {
-    Evaluation evaluation = recorded().orElseGet(this::evaluateHere);
-    verdict.conclude(further.complete(firstStep, trainer.parameters()), false);
+  /** The result of a run that already has all its steps. Writes only missing outputs. */
+  private RunResult done(ResultModel chosen) {
+    Evaluation evaluation =
+        recorded().filter(line -> !selection.keepsBest()).orElseGet(() -> evaluateHere(chosen));
+    if (selection.keepsBest()) {
+      further.keep(chosen);
+    }
+    verdict.conclude(further.complete(chosen.step(), chosen.model()), false);
     config
         .outputs()
         .exportDir()
         .filter(dir -> !Files.exists(dir))
-        .ifPresent(dir -> parts.export(dir, trainer.parameters()));
+        .ifPresent(dir -> parts.export(dir, chosen.model()));
+    config
+        .outputs()
+        .predictions()
+        .filter(file -> !Files.exists(file))
+        .ifPresent(
+            file -> Predictions.write(file, parts.experiment(), parts.replica(), chosen.model()));
     return new RunResult(
         firstStep,
         evaluation,
@@ -360,8 +381,10 @@ public final class Training implements AutoCloseable {
         0,
         0,
         config.outputs().runDir(),
-        "--until-step %d: the run is at step %d already\n"
-                .formatted(config.resuming().untilStep(), firstStep)
+        (selection.stopsAt(firstStep)
+                ? "the run has already " + selection.note(firstStep)
+                : "--until-step %d: the run is at step %d already\n"
+                    .formatted(config.resuming().untilStep(), firstStep))
             + verdict.text()
             + config
                 .outputs()
@@ -385,10 +408,10 @@ public final class Training implements AutoCloseable {
     }
   }
 
-  private Evaluation evaluateHere() {
+  private Evaluation evaluateHere(ResultModel chosen) {
     return parts.experiment().test() instanceof AbsentExamples
         ? Evaluator.UNSCORED
-        : here.evaluate(firstStep, trainer.parameters());
+        : here.evaluate(chosen.step(), chosen.model());
   }
 
   /**
@@ -432,6 +455,7 @@ public final class Training implements AutoCloseable {
         attack,
         further,
         verdict,
+        selection,
         stop,
         observer,
         progress(last),

@@ -69,6 +69,9 @@ class RunnerOptionsTest {
             --partition sorted
             --class-weights balanced
             --validation-share 0.2
+            --early-stopping 100
+            --keep-best
+            --validation-delta 5 | --keep-best
             --worker-clip 2
             --epochs 3
             --from {"seed":3}
@@ -169,6 +172,9 @@ class RunnerOptionsTest {
     return request.action() instanceof Request.Run run
         ? request.toString().replace(run.config().options().toString(), "")
             + InitialWeights.of(run.config())
+            + Flags.EARLY_STOPPING.find(run.config().options())
+            + Flags.KEEP_BEST.find(run.config().options())
+            + Flags.VALIDATION_DELTA.find(run.config().options())
             + OneDnnSetting.of(run.config().options())
             + Flags.MEASURE_ATTACK.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())

@@ -58,6 +58,9 @@ class RedTeamOptionsTest {
                 --partition sorted
                 --class-weights balanced
                 --validation-share 0.2
+                --early-stopping 100
+                --keep-best
+                --validation-delta 5 | --keep-best
                 --worker-clip 2
                 --experiment-args model:mlp
                 --aggregator median

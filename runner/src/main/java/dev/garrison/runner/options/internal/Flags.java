@@ -158,6 +158,25 @@ public final class Flags {
               "share of the training examples that is held out for validation")
           .orElse(0)
           .in(Scope.RESOLVED);
+  public static final RunOption<Integer> EARLY_STOPPING =
+      COURSE
+          .integer(
+              "early-stopping",
+              "STEPS",
+              0,
+              "stop once the validation loss has not fallen for so many steps, 0 for never")
+          .orElse(0);
+  public static final RunOption<Boolean> KEEP_BEST =
+      COURSE.flag(
+          "keep-best", "the result is the model with the lowest validation loss, not the last one");
+  public static final RunOption<Integer> VALIDATION_DELTA =
+      COURSE
+          .integer(
+              "validation-delta",
+              "STEPS",
+              1,
+              "with --early-stopping or --keep-best: validate every so many steps")
+          .orElse(50);
   public static final RunOption<Double> L1_REGULARIZE =
       COURSE
           .real("l1-regularize", "S", "adds S times the l1 norm to the loss, non-positive for none")

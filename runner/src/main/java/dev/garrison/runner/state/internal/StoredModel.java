@@ -73,17 +73,19 @@ public final class StoredModel {
     }
     Path graph = dir.resolve(GRAPH);
     try (Checkpoint checkpoint =
-            new CheckpointStore(dir, 1, threads)
-                .latest()
-                .orElseThrow(
-                    () ->
-                        new UserException(
-                            "the run has no checkpoint; name its export, or train with checkpoints on"));
-        Parameters model = checkpoint.model()) {
-      return new StoredModel(
-          Files.exists(graph) ? Optional.of(graph(graph)) : Optional.empty(),
-          flatten(model),
-          OptionalLong.of(checkpoint.step()));
+        new CheckpointStore(dir, 1, threads)
+            .latest()
+            .orElseThrow(
+                () ->
+                    new UserException(
+                        "the run has no checkpoint; name its export, or train with checkpoints on"))) {
+      Optional<BestModel> kept = BestModel.in(checkpoint).filter(BestModel::isKept);
+      try (Parameters model = kept.map(BestModel::model).orElseGet(checkpoint::model)) {
+        return new StoredModel(
+            Files.exists(graph) ? Optional.of(graph(graph)) : Optional.empty(),
+            flatten(model),
+            OptionalLong.of(kept.map(BestModel::step).orElse(checkpoint.step())));
+      }
     }
   }
 
@@ -113,7 +115,9 @@ public final class StoredModel {
     return values;
   }
 
-  /** The step of the checkpoint; empty for an export. */
+  /**
+   * The step that made the weights, which {@code --keep-best} may have chosen; empty for an export.
+   */
   public OptionalLong step() {
     return step;
   }
