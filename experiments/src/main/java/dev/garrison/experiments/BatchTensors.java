@@ -2,8 +2,6 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import org.tensorflow.Operand;
-import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.types.TFloat32;
 
@@ -38,12 +36,6 @@ final class BatchTensors implements AutoCloseable {
 
   TFloat32 targets() {
     return targets;
-  }
-
-  /** Feeds the tensors to a run. */
-  Session.Runner feed(
-      Session.Runner runner, Operand<TFloat32> inputsHere, Operand<TFloat32> targetsHere) {
-    return runner.feed(inputsHere, inputs).feed(targetsHere, targets);
   }
 
   @Override

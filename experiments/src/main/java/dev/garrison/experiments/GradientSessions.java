@@ -1,10 +1,16 @@
 package dev.garrison.experiments;
 
+import com.google.common.net.HostAndPort;
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.internal.tuning.GraphSession;
+import dev.garrison.experiments.internal.tuning.PlainKernels;
 import dev.garrison.experiments.internal.tuning.TunedGraph;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -13,38 +19,109 @@ import org.tensorflow.Graph;
 import org.tensorflow.Session;
 import org.tensorflow.proto.GraphDef;
 
-/** The sessions that compute a model's gradients, one for each batch size. Any thread. */
+/**
+ * The sessions that compute a model's gradients, one for each batch size. One that fails its {@link
+ * GradientCheck} gives way to {@link PlainKernels}. Any thread.
+ */
 final class GradientSessions implements AutoCloseable {
   private final ModelGraph model;
   private final DataShape data;
   private final boolean tuned;
   private final Function<Graph, Session> open;
   private final ReadWriteLock use = new ReentrantReadWriteLock();
-  private final Map<Integer, Graph> graphs = new HashMap<>();
-  private final Map<Graph, Session> sessions = new HashMap<>();
+  private final Optional<KernelChecks> checks;
+  private final Optional<HostAndPort> server;
+  private final Map<Integer, GraphSession> sessions = new HashMap<>();
 
   /**
    * @param tuned whether to compute a {@link TunedGraph}, and not the model's own
+   * @param checks empty if the model needs none
+   * @param server where the sessions compute; empty for this process
    */
-  GradientSessions(ModelGraph model, DataShape data, boolean tuned, Function<Graph, Session> open) {
+  GradientSessions(
+      ModelGraph model,
+      DataShape data,
+      boolean tuned,
+      Optional<KernelChecks> checks,
+      Optional<HostAndPort> server,
+      Function<Graph, Session> open) {
     this.model = model;
     this.data = data;
     this.tuned = tuned;
+    this.checks = checks;
+    this.server = server;
     this.open = open;
   }
 
   /** For one thread at a time; closed before this. */
   synchronized Gradients gradients(int batchSize) {
-    Graph graph = tuned ? graphs.computeIfAbsent(batchSize, this::tune) : model.graph();
-    return new GraphGradients(
-        model,
-        graph,
-        sessions.computeIfAbsent(graph, open),
-        use.readLock(),
-        new BatchTensors(data, batchSize));
+    return gradients(sessions.computeIfAbsent(batchSize, this::choose), batchSize);
   }
 
-  private Graph tune(int batchSize) {
+  private Gradients gradients(GraphSession in, int batchSize) {
+    return new GraphGradients(
+        model, in.graph(), in.session(), use.readLock(), new BatchTensors(data, batchSize));
+  }
+
+  private GraphSession choose(int batchSize) {
+    if (checks.isEmpty()) {
+      return tuned ? fast(batchSize) : GraphSession.of(model.graph(), open);
+    }
+    KernelChecks check = checks.get();
+    boolean plainHere = PlainKernels.areDefault(check.config());
+    boolean plainThere = plainHere && server.isEmpty();
+    String computation =
+        "gradients of "
+            + batchSize
+            + " examples"
+            + server.map(address -> " on " + address).orElse("");
+    if ((plainThere && !tuned) || check.fallbacks().has(computation)) {
+      return plain(plainThere, open);
+    }
+    Probe probe = check.probes().apply(batchSize);
+    AtomicReference<GraphSession> fast = new AtomicReference<>();
+    Optional<String> fault;
+    try (GraphSession here = plain(plainHere, graph -> new Session(graph, check.config()));
+        Gradients reference = gradients(here, batchSize)) {
+      fault =
+          GradientCheck.fault(
+              probe,
+              reference,
+              () -> {
+                fast.set(fast(batchSize));
+                return gradients(fast.get(), batchSize);
+              });
+    }
+    if (fault.isEmpty()) {
+      return Objects.requireNonNullElseGet(fast.get(), () -> fast(batchSize));
+    }
+    Optional.ofNullable(fast.get()).ifPresent(GraphSession::close);
+    if (server.isPresent()) {
+      requireAnswer(probe, batchSize);
+    }
+    check.fallbacks().add(computation, fault.get());
+    return plain(plainThere, open);
+  }
+
+  /** Throws if the server is down, which says nothing about its kernels. */
+  private void requireAnswer(Probe probe, int batchSize) {
+    try (GraphSession there = plain(false, open);
+        Gradients gradients = gradients(there, batchSize)) {
+      probe.results(gradients, false, 0);
+    }
+  }
+
+  private GraphSession plain(boolean isDefault, Function<Graph, Session> where) {
+    return isDefault
+        ? GraphSession.of(model.graph(), where)
+        : GraphSession.of(PlainKernels.everywhere(model.graph().toGraphDef()), where);
+  }
+
+  private GraphSession fast(int batchSize) {
+    return GraphSession.of(tuned ? tune(batchSize) : PlainKernels.whereFaulty(model.graph()), open);
+  }
+
+  private GraphDef tune(int batchSize) {
     List<String> kept =
         Stream.concat(model.feeds().stream(), model.fetches(true, true).stream())
             .map(end -> end.op().name())
@@ -56,10 +133,7 @@ final class GradientSessions implements AutoCloseable {
             model.targets().op().name(),
             (long) batchSize * data.targets());
     try (Graph scratch = Graphs.empty()) {
-      GraphDef definition = TunedGraph.of(model.graph().toGraphDef(), kept, lengths, scratch);
-      Graph graph = Graphs.empty();
-      graph.importGraphDef(definition);
-      return graph;
+      return TunedGraph.of(model.graph().toGraphDef(), kept, lengths, scratch);
     }
   }
 
@@ -67,8 +141,7 @@ final class GradientSessions implements AutoCloseable {
   public synchronized void close() {
     use.writeLock().lock();
     try {
-      sessions.values().forEach(Session::close);
-      graphs.values().forEach(Graph::close);
+      sessions.values().forEach(GraphSession::close);
     } finally {
       use.writeLock().unlock();
     }

@@ -1,7 +1,6 @@
 package dev.garrison.experiments;
 
-import java.text.DecimalFormatSymbols;
-import java.util.Locale;
+import dev.garrison.experiments.internal.EmptyGraph;
 import org.tensorflow.Graph;
 
 /** Where every graph of TensorFlow begins. Any thread. */
@@ -15,12 +14,6 @@ public final class Graphs {
    * to 9. Where the locale has others, its own with these takes its place in the whole JVM.
    */
   public static Graph empty() {
-    Locale locale = Locale.getDefault(Locale.Category.FORMAT);
-    if (DecimalFormatSymbols.getInstance(locale).getZeroDigit() != '0') {
-      Locale.setDefault(
-          Locale.Category.FORMAT,
-          new Locale.Builder().setLocale(locale).setUnicodeLocaleKeyword("nu", "latn").build());
-    }
-    return new Graph();
+    return EmptyGraph.create();
   }
 }

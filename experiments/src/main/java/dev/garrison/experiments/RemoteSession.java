@@ -1,8 +1,10 @@
 package dev.garrison.experiments;
 
+import com.google.common.net.HostAndPort;
 import dev.garrison.core.DataShape;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.util.Optional;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.PointerScope;
 import org.tensorflow.Graph;
@@ -23,16 +25,23 @@ public final class RemoteSession implements AutoCloseable {
   private final GradientSessions sessions;
 
   RemoteSession(
-      ModelGraph graph, DataShape data, boolean tuned, String target, ConfigProto config) {
+      ModelGraph graph,
+      DataShape data,
+      boolean tuned,
+      Optional<KernelChecks> checks,
+      HostAndPort server,
+      ConfigProto config) {
     this.graph = graph;
     this.sessions =
         new GradientSessions(
             graph,
             data,
             tuned,
+            checks,
+            Optional.of(server),
             own -> {
               try {
-                return open(own, target, config.toByteArray());
+                return open(own, "grpc://" + server, config.toByteArray());
               } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(
                     "this version of TensorFlow Java has other internals", e);
@@ -61,7 +70,7 @@ public final class RemoteSession implements AutoCloseable {
     }
   }
 
-  /** As {@link Replica#lane}. Its gradients throw if the server fails. */
+  /** As {@link Replica#lane}. It and its gradients throw if the server fails. */
   public GradientComputer lane(int batchSize) {
     return new GradientComputer(graph, sessions.gradients(batchSize));
   }

@@ -1,15 +1,23 @@
 package dev.garrison.experiments;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.Graphless;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.internal.tuning.Fallbacks;
+import dev.garrison.experiments.internal.tuning.ForwardSession;
 import dev.garrison.experiments.internal.tuning.TunedGraph;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import org.tensorflow.Output;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.Tensor;
@@ -31,10 +39,13 @@ public final class Replica implements AutoCloseable, LaneSource {
   /** Null, like the session, if only sites have the model's code. */
   private final ModelGraph graph;
 
-  private final Session session;
+  private final ForwardSession session;
   private final boolean tuned;
   private final GradientSessions sessions;
   private final ReplicaOptions options;
+  private final Fallbacks fallbacks = new Fallbacks();
+  private final Optional<KernelChecks> checks;
+  private volatile Optional<Dataset> probed = Optional.empty();
 
   /**
    * Builds the graph.
@@ -59,11 +70,57 @@ public final class Replica implements AutoCloseable, LaneSource {
     graph =
         model instanceof Graphless ? null : new ModelGraph(model, data, options.l1(), options.l2());
     ConfigProto config = graph == null ? null : InOrderExecutor.config(graph.graph(), options);
-    session = graph == null ? null : new Session(graph.graph(), config);
+    checks =
+        graph != null && KernelChecks.areNeeded(model, options)
+            ? Optional.of(new KernelChecks(config, this::probe, fallbacks))
+            : Optional.empty();
+    session =
+        graph == null
+            ? null
+            : ForwardSession.of(graph.graph(), config, checks.isPresent(), fallbacks);
     tuned = oneDnn == OneDnn.ALWAYS && !options.gpu() && TunedGraph.isAvailable();
-    sessions = new GradientSessions(graph, data, tuned, own -> new Session(own, config));
+    sessions =
+        new GradientSessions(
+            graph, data, tuned, checks, Optional.empty(), own -> new Session(own, config));
     dimension = model.weights(data).stream().mapToInt(Weight::size).sum();
     stateSize = model.state(data).stream().mapToInt(Weight::size).sum();
+  }
+
+  /**
+   * Prepares the check of oneDNN's kernels, which a model that is not bundled gets at its first
+   * lane of each batch size. Without this call, the check uses random inputs.
+   *
+   * @param examples whose first batch is computed with and without oneDNN
+   * @param failedBefore {@link #kernelFallbacks} of a run that is resumed; they stay in force
+   */
+  public void checkKernelsOn(Dataset examples, Set<String> failedBefore) {
+    probed =
+        Optional.of(examples).filter(some -> !(some instanceof AbsentExamples) && some.size() > 0);
+    if (checks.isPresent()) {
+      failedBefore.forEach(
+          computation -> fallbacks.add(computation, "oneDNN failed its check earlier in this run"));
+    }
+  }
+
+  /**
+   * What failed its check so far and is computed without oneDNN, like {@code gradients of 32
+   * examples}.
+   */
+  public ImmutableSet<String> kernelFallbacks() {
+    return fallbacks.all();
+  }
+
+  /**
+   * A hash of one fixed gradient, which tells machines apart that round differently.
+   *
+   * @param lane of this replica or of one of its remote sessions, for that batch size
+   */
+  public long probeHash(GradientComputer lane, int batchSize) {
+    return probe(batchSize).hash(lane);
+  }
+
+  private Probe probe(int batchSize) {
+    return new Probe(model, data, probed, batchSize);
   }
 
   private ModelGraph graph() {
@@ -165,7 +222,8 @@ public final class Replica implements AutoCloseable, LaneSource {
         graph(),
         data,
         tuned,
-        "grpc://" + server,
+        checks,
+        server,
         options.sessionConfig().toBuilder()
             .clearInterOpParallelismThreads()
             .addDeviceFilters(device)
@@ -235,9 +293,8 @@ public final class Replica implements AutoCloseable, LaneSource {
     checkOutputs();
     try (BatchTensors tensors = new BatchTensors(data, batch.size())) {
       tensors.set(batch);
-      Session.Runner runner = evaluation(parameters);
-      tensors.feed(runner, graph.inputs(), graph.targets()).fetch(graph.predictions());
-      try (Result result = runner.run()) {
+      try (Result result =
+          forward(parameters, tensors, batch.size(), List.of(graph.predictions()))) {
         return rows(result.get(0), batch.size());
       }
     }
@@ -256,17 +313,27 @@ public final class Replica implements AutoCloseable, LaneSource {
     return rows;
   }
 
-  private Session.Runner evaluation(Parameters parameters) {
-    Session.Runner runner = session.runner().feed(graph.parameters(), parameters.tensor());
-    if (graph.stateSize() > 0) {
-      runner.feed(
-          graph.state(),
-          parameters
-              .state()
-              .orElseThrow(() -> new IllegalArgumentException("parameters: no running averages"))
-              .tensor());
-    }
-    return runner;
+  private Result forward(
+      Parameters parameters, BatchTensors tensors, int examples, List<Output<?>> fetches) {
+    return session.run(
+        examples,
+        runner -> {
+          runner
+              .feed(graph.parameters().op().name(), parameters.tensor())
+              .feed(graph.inputs().op().name(), tensors.inputs())
+              .feed(graph.targets().op().name(), tensors.targets());
+          if (graph.stateSize() > 0) {
+            runner.feed(
+                graph.state().op().name(),
+                parameters
+                    .state()
+                    .orElseThrow(
+                        () -> new IllegalArgumentException("parameters: no running averages"))
+                    .tensor());
+          }
+          fetches.forEach(fetch -> runner.fetch(fetch.op().name(), fetch.index()));
+          return runner;
+        });
   }
 
   @Override
@@ -307,15 +374,14 @@ public final class Replica implements AutoCloseable, LaneSource {
 
   private Sums sums(
       Parameters parameters, BatchTensors tensors, Batch batch, Optional<OutputListener> listener) {
-    Session.Runner runner = evaluation(parameters);
-    tensors.feed(runner, graph.inputs(), graph.targets()).fetch(graph.lossSum());
+    List<Output<?>> fetches = new ArrayList<>(List.of(graph.lossSum()));
     if (data.isClassification()) {
-      runner.fetch(graph.correct());
+      fetches.add(graph.correct());
     }
     if (listener.isPresent()) {
-      runner.fetch(graph.outputs());
+      fetches.add(graph.outputs());
     }
-    try (Result result = runner.run()) {
+    try (Result result = forward(parameters, tensors, batch.size(), fetches)) {
       long correct = data.isClassification() ? ((TInt32) result.get(1)).getInt() : 0;
       listener.ifPresent(
           wanting -> wanting.accept(batch, rows(result.get(result.size() - 1), batch.size())));

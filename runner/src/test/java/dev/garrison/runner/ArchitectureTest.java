@@ -4,7 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import dev.garrison.experiments.Graphs;
+import dev.garrison.experiments.internal.EmptyGraph;
 import dev.garrison.testing.Architecture;
 import org.junit.jupiter.api.Test;
 import org.tensorflow.Graph;
@@ -108,7 +108,7 @@ class ArchitectureTest {
   void graphsBeginInOnePlace() {
     noClasses()
         .that()
-        .doNotBelongToAnyOf(Graphs.class)
+        .doNotBelongToAnyOf(EmptyGraph.class)
         .should()
         .callConstructor(Graph.class)
         .because("Graphs.empty() sees to the names of nodes")

@@ -5,6 +5,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.internal.WrappedModel;
 import dev.garrison.experiments.objectives.Objective;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
@@ -15,7 +16,7 @@ import org.tensorflow.types.TFloat32;
  * @param model the model
  * @param objective what it is trained for
  */
-record TrainedFor(Model model, Objective objective) implements Model {
+record TrainedFor(Model model, Objective objective) implements Model, WrappedModel {
   @Override
   public Objective objective(DataShape data) {
     return objective;
@@ -44,5 +45,10 @@ record TrainedFor(Model model, Objective objective) implements Model {
   @Override
   public Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
     return model.outputs(pass, data, inputs);
+  }
+
+  @Override
+  public Class<?> origin() {
+    return model.getClass();
   }
 }

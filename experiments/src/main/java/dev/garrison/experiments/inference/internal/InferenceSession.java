@@ -6,9 +6,12 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.internal.tuning.Fallbacks;
+import dev.garrison.experiments.internal.tuning.ForwardSession;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
@@ -26,7 +29,7 @@ public final class InferenceSession implements AutoCloseable {
   private final InferenceGraph function;
   private final DataShape data;
   private final Graph graph;
-  private final Session session;
+  private final ForwardSession session;
   private final Map<String, TFloat32> weights = new HashMap<>();
 
   /**
@@ -45,7 +48,12 @@ public final class InferenceSession implements AutoCloseable {
       graph.close();
       throw new UserException("the graph is damaged; copy or export it again", e);
     }
-    session = new Session(graph, ReplicaOptions.defaults().sessionConfig());
+    session =
+        ForwardSession.of(
+            graph,
+            ReplicaOptions.defaults().sessionConfig(),
+            ForwardSession.needsCheck(function.graph()),
+            new Fallbacks());
     int from = 0;
     for (InferenceGraph.Variable variable : function.variables()) {
       weights.put(
@@ -74,9 +82,14 @@ public final class InferenceSession implements AutoCloseable {
   public float[] run(float[] inputs, int rows) {
     try (TFloat32 batch =
         Tensors.of(Shape.of(Longs.toArray(data.input())).prepend(rows), inputs, 0)) {
-      Session.Runner runner = session.runner().feed(function.input().getName(), batch);
-      weights.forEach(runner::feed);
-      try (Result result = runner.fetch(function.output().getName()).run()) {
+      UnaryOperator<Session.Runner> request =
+          runner -> {
+            weights.forEach(runner::feed);
+            return runner
+                .feed(function.input().getName(), batch)
+                .fetch(function.output().getName());
+          };
+      try (Result result = session.run(rows, request)) {
         return Tensors.values(result.get(0));
       }
     } catch (TFInvalidArgumentException e) {

@@ -1,5 +1,7 @@
 package dev.garrison.experiments.internal.tuning;
 
+import static dev.garrison.experiments.internal.tuning.Nodes.attribute;
+
 import com.google.common.collect.ImmutableSet;
 import com.google.protobuf.ByteString;
 import java.util.HashMap;
@@ -29,7 +31,10 @@ final class OneDnnNodes {
 
   private OneDnnNodes() {}
 
-  /** In functions, only the operations that need no partner are changed. */
+  /**
+   * In functions, only the operations that need no partner are changed. XLA has none of these
+   * kernels.
+   */
   static void choose(GraphDef.Builder graph) {
     Map<String, NodeDef.Builder> nodes = new HashMap<>();
     graph.getNodeBuilderList().forEach(node -> nodes.put(node.getName(), node));
@@ -37,9 +42,8 @@ final class OneDnnNodes {
       chooseAlone(node);
       choosePair(node, nodes);
     }
-    graph
-        .getLibraryBuilder()
-        .getFunctionBuilderList()
+    Nodes.functions(graph).stream()
+        .filter(function -> !function.getSignature().getName().startsWith(PlainKernels.PREFIX))
         .forEach(function -> function.getNodeDefBuilderList().forEach(OneDnnNodes::chooseAlone));
   }
 
@@ -76,9 +80,8 @@ final class OneDnnNodes {
 
   /** Whether it computes floats, with channels last, and without dilation or explicit padding. */
   static boolean isUsual(NodeDefOrBuilder node) {
-    String format = attribute(node, "data_format").getS().toStringUtf8();
     return attribute(node, "T").getType() == DataType.DT_FLOAT
-        && (format.isEmpty() || format.equals("NHWC"))
+        && isChannelsLast(node)
         && hasOnlyOnes(node, "dilations")
         && attribute(node, "explicit_paddings").getList().getICount() == 0;
   }
@@ -87,8 +90,9 @@ final class OneDnnNodes {
     return attribute(node, list).getList().getIList().stream().allMatch(value -> value == 1);
   }
 
-  private static AttrValue attribute(NodeDefOrBuilder node, String name) {
-    return node.getAttrOrDefault(name, AttrValue.getDefaultInstance());
+  static boolean isChannelsLast(NodeDefOrBuilder node) {
+    String format = attribute(node, "data_format").getS().toStringUtf8();
+    return format.isEmpty() || format.equals("NHWC");
   }
 
   private static void rename(NodeDef.Builder node, String prefix) {

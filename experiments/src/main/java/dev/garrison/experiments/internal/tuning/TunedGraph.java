@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import com.google.common.graph.Traverser;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,8 +20,9 @@ import org.tensorflow.proto.NodeDef;
 
 /**
  * Rewrites a graph for one batch size. Shapes become constants, so TensorFlow folds what depends on
- * them; wide convolutions become {@link Winograd}'s; and oneDNN computes. Nodes keep their names.
- * Nothing is timed, so the result is the same on every machine. Any thread.
+ * them; wide convolutions become {@link Winograd}'s; and oneDNN computes, except for {@link
+ * NarrowConvolutions}. Nodes keep their names. Nothing is timed, so the result is the same on every
+ * machine. Any thread.
  */
 public final class TunedGraph {
   private TunedGraph() {}
@@ -47,11 +49,14 @@ public final class TunedGraph {
     for (NodeDef node : sized.getNodeList()) {
       replacement(tf, node, scratch).ifPresent(value -> replacements.put(node.getName(), value));
     }
-    GraphDef.Builder tuned = scratch.toGraphDef().toBuilder();
+    GraphDef.Builder tuned = PlainKernels.whereFaulty(scratch).toBuilder();
     for (NodeDef.Builder node : tuned.getNodeBuilderList()) {
       Operand<?> value = replacements.get(node.getName());
       if (value != null) {
+        List<String> controls =
+            node.getInputList().stream().filter(input -> input.startsWith("^")).toList();
         node.setOp("Identity").clearInput().addInput(value.op().name()).clearAttr();
+        node.addAllInput(controls);
         node.putAttr("T", AttrValue.newBuilder().setType(value.asOutput().dataType()).build());
       }
     }

@@ -5,31 +5,40 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Floats;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.testing.Tier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
+import org.tensorflow.Output;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.ndarray.buffer.DataBuffers;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
+import org.tensorflow.proto.AttrValue;
+import org.tensorflow.proto.DataType;
+import org.tensorflow.proto.FunctionDef;
 import org.tensorflow.proto.GraphDef;
+import org.tensorflow.proto.NameAttrList;
 import org.tensorflow.proto.NodeDef;
 import org.tensorflow.types.TFloat32;
 
-/** The graph as it was written is the oracle. */
+/** The graph as it was written, without oneDNN, is the oracle. */
 class TunedGraphTest {
   private final SplittableRandom random = new SplittableRandom(20261229);
   private final Graph graph = Graphs.empty();
@@ -113,6 +122,108 @@ class TunedGraphTest {
     assertEquals(3, types.stream().filter(type -> type.startsWith("_MklNativeDepthwise")).count());
   }
 
+  /**
+   * TensorFlow has no plain gradient of a grouped convolution, so the oracle convolves each group
+   * by itself.
+   */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void randomConvolutionsAndTheirGradientsStayTheSame(int seed) {
+    SplittableRandom draws = new SplittableRandom(seed);
+    int groups = pick(draws, 1, 1, 1, 2, 3);
+    int channels = pick(draws, 1, 1, 1, 3, 16, 48);
+    int rows = pick(draws, 1, 2, 3, 5);
+    int columns = pick(draws, 1, 3, rows);
+    List<Long> strides =
+        List.of(1L, (long) pick(draws, 1, 1, 1, 2, 3), (long) pick(draws, 1, 2, 2, 4), 1L);
+    String padding = draws.nextBoolean() ? "SAME" : "VALID";
+    Operand<TFloat32> images =
+        input(
+            pick(draws, 1, 2, 5),
+            (long) rows + pick(draws, 0, 1, 4, 13),
+            (long) columns + pick(draws, 0, 0, 1, 12),
+            (long) groups * channels);
+    Operand<TFloat32> filter =
+        input(rows, columns, channels, (long) groups * pick(draws, 2, 8, 17, 48));
+    Operand<TFloat32> whole = tf.nn.conv2d(images, filter, strides, padding);
+    List<Output<TFloat32>> ofImages = tf.split(tf.constant(3), images, (long) groups).output();
+    List<Output<TFloat32>> ofFilter = tf.split(tf.constant(3), filter, (long) groups).output();
+    List<Operand<TFloat32>> parts = new ArrayList<>();
+    for (int k = 0; k < groups; k++) {
+      parts.add(tf.nn.conv2d(ofImages.get(k), ofFilter.get(k), strides, padding));
+    }
+    Operand<TFloat32> slope = input(whole.shape().asArray());
+    assertAgree(
+        withGradients(
+            groups == 1 ? whole : tf.concat(parts, tf.constant(3)), slope, List.of(images, filter)),
+        withGradients(whole, slope, List.of(images, filter)));
+  }
+
+  static IntStream seeds() {
+    return IntStream.range(0, Tier.choose(30, 400));
+  }
+
+  private static int pick(SplittableRandom draws, int... values) {
+    return values[draws.nextInt(values.length)];
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16, 3, 1, false", "16, 5, 1, true", "16, 3, 2, true", "3, 3, 1, true"})
+  void onlyAStridedColumnOfOneChannelIsKeptFromOneDnn(
+      int height, int width, int channels, boolean fast) {
+    Operand<TFloat32> filter = input(3, 3, channels, 8);
+    List<String> types =
+        assertSameResults(
+            tf.nn.conv2d(
+                input(5, height, width, channels), filter, List.of(1L, 1L, 2L, 1L), "VALID"),
+            List.of(filter));
+    assertEquals(fast, types.contains("_MklNativeConv2D"));
+  }
+
+  @Test
+  void aReplacedNodeKeepsItsControlInputs() {
+    Operand<TFloat32> values = input(3);
+    tf.withControlDependencies(tf.withName("first").identity(values))
+        .withName("shape")
+        .shape(values);
+    try (Graph scratch = Graphs.empty()) {
+      GraphDef tuned = TunedGraph.of(graph.toGraphDef(), List.of("shape"), Map.of(), scratch);
+      NodeDef shape = Iterables.find(tuned.getNodeList(), node -> node.getName().equals("shape"));
+      assertEquals("Identity", shape.getOp());
+      assertEquals("^first", Iterables.getLast(shape.getInputList()));
+    }
+  }
+
+  @Test
+  void whatXlaCompilesIsLeftAloneWithAllThatItCalls() {
+    AttrValue yes = AttrValue.newBuilder().setB(true).build();
+    GraphDef.Builder definition = GraphDef.newBuilder();
+    for (String name : List.of("marked", "callee", "compiledByItsCall", "ordinary")) {
+      FunctionDef.Builder function = definition.getLibraryBuilder().addFunctionBuilder();
+      function.getSignatureBuilder().setName(name);
+      function
+          .addNodeDefBuilder()
+          .setOp("MatMul")
+          .putAttr("T", AttrValue.newBuilder().setType(DataType.DT_FLOAT).build());
+    }
+    definition
+        .getLibraryBuilder()
+        .getFunctionBuilder(0)
+        .putAttr("_XlaMustCompile", yes)
+        .addNodeDefBuilder()
+        .setOp("PartitionedCall")
+        .putAttr(
+            "f",
+            AttrValue.newBuilder().setFunc(NameAttrList.newBuilder().setName("callee")).build());
+    definition.addNodeBuilder().setOp("compiledByItsCall").putAttr("_XlaMustCompile", yes);
+    OneDnnNodes.choose(definition);
+    assertEquals(
+        List.of("MatMul", "MatMul", "MatMul", "_MklMatMul"),
+        definition.getLibrary().getFunctionList().stream()
+            .map(function -> function.getNodeDef(0).getOp())
+            .toList());
+  }
+
   private Operand<TFloat32> input(long... sizes) {
     Shape shape = Shape.of(sizes);
     Operand<TFloat32> input = tf.placeholder(TFloat32.class, Placeholder.shape(shape));
@@ -124,17 +235,30 @@ class TunedGraphTest {
   /** Returns the tuned graph's types of operation. */
   private List<String> assertSameResults(
       Operand<TFloat32> output, List<Operand<TFloat32>> by, Operand<?>... more) {
-    assumeTrue(TunedGraph.isAvailable(), "needs Linux on x86-64");
-    List<Operand<?>> results = new ArrayList<>(List.of(more));
+    List<Operand<?>> results = withGradients(output, input(output.shape().asArray()), by);
+    results.addAll(List.of(more));
+    return assertAgree(results, results);
+  }
+
+  private List<Operand<?>> withGradients(
+      Operand<TFloat32> output, Operand<TFloat32> slope, List<Operand<TFloat32>> by) {
+    List<Operand<?>> results = new ArrayList<>(tf.gradients(tf.math.mul(output, slope), by).dy());
     results.add(output);
-    results.addAll(tf.gradients(tf.math.mul(output, input(output.shape().asArray())), by).dy());
+    return results;
+  }
+
+  private List<String> assertAgree(List<Operand<?>> written, List<Operand<?>> results) {
+    assumeTrue(TunedGraph.isAvailable(), "needs Linux on x86-64");
     try (Graph scratch = Graphs.empty();
+        Graph plain = Graphs.empty();
         Graph tuned = Graphs.empty()) {
+      plain.importGraphDef(PlainKernels.everywhere(graph.toGraphDef()));
       List<String> kept = results.stream().map(result -> result.op().name()).toList();
       GraphDef definition = TunedGraph.of(graph.toGraphDef(), kept, Map.of(), scratch);
       tuned.importGraphDef(definition);
-      for (Operand<?> result : results) {
-        float[] expected = compute(graph, result);
+      for (int k = 0; k < results.size(); k++) {
+        Operand<?> result = results.get(k);
+        float[] expected = compute(plain, written.get(k));
         // Sums of a thousand floats, whose roundings the transforms enlarge about tenfold
         float tolerance = 2e-5f * Math.max(Floats.max(expected), -Floats.min(expected));
         assertArrayEquals(expected, compute(tuned, result), tolerance, result.op().name());
