@@ -31,6 +31,7 @@ import java.util.OptionalInt;
     paper = "Karimireddy et al. 2022, Byzantine-Robust Learning via Bucketing, ICLR")
 @RotationEquivariant
 @KeepsOutliers
+@FillsRows
 public final class Bucketing implements PreAggregator {
   private final int size;
   private final OptionalInt buckets;

@@ -41,6 +41,7 @@ import java.util.Arrays;
         "proposals selected by repeated Krum, then the mean of the values nearest their median",
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
 @Requires(perF = 4, plus = 3)
+@NeedsDenseRows
 public final class Bulyan implements Aggregator {
   /** Whose Bulyan. */
   public enum Variant {

@@ -12,7 +12,8 @@ import java.lang.annotation.Target;
  * <p>Formula: F(x_1, …, x_n)_c = g(x_1c, …, x_nc) for finite rows, with the same g for every c and
  * d.
  *
- * <p>A searching attack then tries the rule on a sample of the columns.
+ * <p>A searching attack then tries the rule on a sample of the columns. It also implies {@link
+ * NeedsDenseRows}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

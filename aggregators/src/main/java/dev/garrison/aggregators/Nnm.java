@@ -39,6 +39,7 @@ import java.util.stream.IntStream;
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
+@FillsRows
 public final class Nnm extends MixingStep {
 
   /** Fewer find their neighbours faster than another thread wakes. */

@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
             + " base:median to bound that.",
     unlessChanged = "base")
 @YieldsName
+@NeedsDenseRows(unless = {"theta:0", "base:mean"})
 public final class RobustLearningRate implements Aggregator {
   /** What the vote gives its sign to. */
   public enum Base {

@@ -24,6 +24,7 @@ import java.util.Map;
     summary = "every proposal becomes a running average of its worker's proposals",
     paper = "Gupta et al. 2026, RoSDHB, AISTATS")
 @KeepsOutliers
+@FillsRows
 public final class ServerMomentum implements PreAggregator, Stateful {
   private final float beta;
   private final WorkerRows momenta = new WorkerRows();

@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.core.Arg;
@@ -42,6 +43,7 @@ import java.util.OptionalInt;
     aliases = "small-perturbation",
     summary = "the honest mean, one coordinate shifted as far as the rule still selects it",
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
+@NeedsWholeRows
 public final class BulyanAttack implements ColludingAttack {
   /** Which coordinates are shifted: one, or all by the same γ. */
   public enum Direction {

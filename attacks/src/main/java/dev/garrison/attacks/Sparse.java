@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
@@ -20,6 +21,7 @@ import java.util.OptionalDouble;
     name = "sparse",
     summary = "as little, but bolder on a few coordinates",
     paper = "Özfatura et al. 2024, Aggressive or Imperceptible, or Both")
+@NeedsWholeRows
 public final class Sparse implements ColludingAttack {
   /** A limit for σ in the mask: none, or q75 + 1.5·(q75 − q25) of all deviations. */
   public enum Fence {

@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
     name = "sparse-opt",
     summary = "as sparse, as far from the mean as the nearest honest proposal",
     paper = "Özfatura et al. 2024, Aggressive or Imperceptible, or Both")
+@NeedsWholeRows
 public final class SparseOpt implements ColludingAttack {
   private final SparseMask how;
   private final Seed seed;

@@ -86,12 +86,26 @@ class CatalogueRunsTest {
       strings = {
         "cclip --codec rand-k",
         "median --codec top-k",
+        "robust-learning-rate,base:median,theta:3 --codec top-k",
+        "rlr,theta:3 --codec top-k",
+        "majority-vote,tie:positive --codec top-k",
+        "bulyan --codec top-k",
+        "in-parts,rule:(rlr,theta:2) --codec top-k",
+        "dev.garrison.runner.OwnCoordinateRule --codec top-k",
+        "in-parts,rule:dev.garrison.runner.OwnCoordinateRule --codec top-k",
         "median --codec rand-k --trainer asynchronous"
       })
   void refusesSparseRowsWhereTheyMakeNoSense(String setting) {
     Outcome outcome = attempt("run", "--max-step 1 --aggregator " + setting);
     assertEquals(2, outcome.status());
     assertTrue(outcome.err().startsWith("error: --codec"), outcome.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"majority-vote", "rlr,theta:0", "rlr,theta:3 --pre-aggregators nnm"})
+  void acceptsSparseRowsWhereZerosDoNoHarm(String rule) throws IOException {
+    assertEquals(
+        1, checksums(run("run", "--max-step 1 --codec top-k --aggregator " + rule)).size());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.NeedsDenseRows;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.ColumnSorter;
@@ -14,6 +15,7 @@ import dev.garrison.core.Plugin;
     name = "lower-median",
     summary = "per coordinate, the median; of two middle values the lower one",
     paper = "Wu, Chen, Ling 2023, IOS, IEEE Transactions on Signal Processing")
+@NeedsDenseRows
 public final class LowerMedian implements MixingRule {
   private final ColumnSorter sorter =
       new ColumnSorter(

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.NeedsDenseRows;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.ColumnSorter;
@@ -18,6 +19,7 @@ import java.util.Arrays;
     summary = "per coordinate, the mean without the b least and greatest of the neighbours' values",
     paper =
         "Fang, Yang, Bajwa 2022, BRIDGE, IEEE Transactions on Signal and Information Processing")
+@NeedsDenseRows
 public final class Trim implements MixingRule {
   private static final int BLOCK = 256;
 

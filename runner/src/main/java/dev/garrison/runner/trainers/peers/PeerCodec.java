@@ -1,12 +1,12 @@
 package dev.garrison.runner.trainers.peers;
 
+import dev.garrison.aggregators.CoordinateWise;
+import dev.garrison.aggregators.NeedsDenseRows;
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.aggregators.gossip.LossMethod;
 import dev.garrison.aggregators.gossip.PeerAlgorithm;
-import dev.garrison.aggregators.gossip.rules.LowerMedian;
 import dev.garrison.aggregators.gossip.rules.Robust;
-import dev.garrison.aggregators.gossip.rules.Trim;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
@@ -59,8 +59,8 @@ final class PeerCodec {
   }
 
   private static boolean isByCoordinate(PluginRegistry registry, PeerAlgorithm algorithm) {
-    return algorithm instanceof Trim
-        || algorithm instanceof LowerMedian
+    return algorithm.getClass().isAnnotationPresent(NeedsDenseRows.class)
+        || algorithm.getClass().isAnnotationPresent(CoordinateWise.class)
         || algorithm instanceof Robust robust
             && SparseRows.isByCoordinate(registry, robust.inner());
   }

@@ -1,11 +1,19 @@
 package dev.garrison.runner.trainers.server;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.CoordinateWise;
+import dev.garrison.aggregators.FillsRows;
 import dev.garrison.aggregators.Ledger;
+import dev.garrison.aggregators.NeedsDenseRows;
+import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.ServerMomentum;
+import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Payload;
@@ -20,11 +28,9 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The server's side of a sparse codec. Where all workers send the same k coordinates, attack and
@@ -32,17 +38,6 @@ import java.util.Set;
  * unpacked to length d. One thread.
  */
 public final class SparseRows {
-  /** Rules that would give zero wherever most workers sent nothing. */
-  private static final Set<String> BY_COORDINATE =
-      Set.of(
-          "median",
-          "trimmed-mean",
-          "mean-around-median",
-          "phocas",
-          "median-of-means",
-          "bulyan",
-          "condense");
-
   private final SparseCodec codec;
   private final Seed seed;
   private final boolean unpacks;
@@ -52,11 +47,11 @@ public final class SparseRows {
 
   /** Refuses a defence that cannot work with such rows. */
   static void check(SparseCodec codec, PluginRegistry registry, RunConfig config, Defence defence) {
-    List<String> before =
+    List<Class<?>> before =
         config.preAggregators().stream()
-            .map(spec -> registry.describe(PreAggregator.KIND, spec.name()).name())
+            .<Class<?>>map(spec -> registry.describe(PreAggregator.KIND, spec.name()).type())
             .toList();
-    if (codec.sharesMask() && remembers(defence) && before.indexOf("server-momentum") != 0) {
+    if (codec.sharesMask() && remembers(defence) && before.indexOf(ServerMomentum.class) != 0) {
       throw UserException.option(
           Flags.CODEC.name(),
           config.codec(),
@@ -64,7 +59,7 @@ public final class SparseRows {
     }
     if (!codec.sharesMask()
         && isByCoordinate(registry, config.aggregator())
-        && Collections.disjoint(before, List.of("nnm", "bucketing", "server-momentum"))) {
+        && before.stream().noneMatch(type -> type.isAnnotationPresent(FillsRows.class))) {
       throw UserException.option(
           Flags.CODEC.name(),
           config.codec(),
@@ -76,16 +71,40 @@ public final class SparseRows {
   /** Whether a rule, or the one inside it, judges each coordinate by itself. */
   public static boolean isByCoordinate(PluginRegistry registry, PluginSpec spec) {
     PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
-    return BY_COORDINATE.contains(rule.name())
+    Map<String, String> values = new HashMap<>(registry.spelled(Aggregator.KIND, spec).args());
+    rule.arguments()
+        .forEach(argument -> values.putIfAbsent(argument.name(), argument.defaultValue()));
+    return needsDenseRows(rule.type(), values)
         || rule.arguments().stream()
+            .filter(argument -> argument.type().equals("plugin"))
+            .map(argument -> PluginSpec.parse(values.get(argument.name())))
             .anyMatch(
                 inner ->
-                    inner.name().equals("rule")
-                        && inner.type().equals("plugin")
-                        && isByCoordinate(
-                            registry,
-                            PluginSpec.parse(
-                                spec.args().getOrDefault("rule", inner.defaultValue()))));
+                    (registry.knows(Aggregator.KIND, inner.name())
+                            || isRuleClass(inner.name(), rule))
+                        && isByCoordinate(registry, inner));
+  }
+
+  private static boolean isRuleClass(String name, PluginDescription outer) {
+    try {
+      return Aggregator.class.isAssignableFrom(
+          Class.forName(name, false, outer.type().getClassLoader()));
+    } catch (ClassNotFoundException e) {
+      // The argument names a plugin of another kind, or none
+      return false;
+    }
+  }
+
+  private static boolean needsDenseRows(Class<?> type, Map<String, String> arguments) {
+    NeedsDenseRows declared = type.getAnnotation(NeedsDenseRows.class);
+    if (declared == null) {
+      return type.isAnnotationPresent(CoordinateWise.class);
+    }
+    List<String> given =
+        arguments.entrySet().stream()
+            .map(entry -> Ascii.toLowerCase(entry.getKey() + ":" + entry.getValue()))
+            .toList();
+    return declared.unless().length == 0 || !given.containsAll(List.of(declared.unless()));
   }
 
   private static boolean remembers(Defence defence) {
@@ -104,6 +123,9 @@ public final class SparseRows {
     this.unpacks =
         !codec.sharesMask()
             || remembers(defence)
+            || config.preAggregators().stream()
+                .map(spec -> registry.describe(PreAggregator.KIND, spec.name()))
+                .anyMatch(SparseRows::usesPositions)
             || needsWholeRows(registry.describe(Aggregator.KIND, config.aggregator().name()))
             || config
                 .attack()
@@ -113,8 +135,16 @@ public final class SparseRows {
 
   private static boolean needsWholeRows(PluginDescription plugin) {
     return Stateful.class.isAssignableFrom(plugin.type())
+        || usesPositions(plugin)
+        // Plugins written before the annotation existed rely on these names
         || plugin.arguments().stream()
-            .anyMatch(argument -> argument.name().matches("coordinate|mask"))
+            .anyMatch(argument -> argument.name().matches("coordinate|mask"));
+  }
+
+  private static boolean usesPositions(PluginDescription plugin) {
+    return plugin.type().isAnnotationPresent(NeedsWholeRows.class)
+        || AggregateWatcher.class.isAssignableFrom(plugin.type())
+        || plugin.provided().contains(ServerParameters.class)
         || plugin.provided().contains(ParameterRanges.class)
         || plugin.provided().contains(TrustedGradient.class);
   }

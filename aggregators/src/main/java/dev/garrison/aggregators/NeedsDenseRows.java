@@ -1,0 +1,20 @@
+package dev.garrison.aggregators;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares that a rule goes wrong at coordinates where most rows are zero. A run refuses it with a
+ * codec like {@code top-k}, unless a pre-aggregator {@link FillsRows}. {@link CoordinateWise}
+ * implies this.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface NeedsDenseRows {
+  /** Arguments like {@code tie:zero}; with all of them, the rule does not need dense rows. */
+  String[] unless() default {};
+}
