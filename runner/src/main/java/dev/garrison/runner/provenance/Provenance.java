@@ -28,6 +28,7 @@ import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.OneDnnSetting;
+import dev.garrison.runner.internal.Processor;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Feature;
@@ -378,6 +379,7 @@ public final class Provenance {
         "jvm", System.getProperty("java.vm.vendor") + " " + System.getProperty("java.vm.name"));
     machine.addProperty("os", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
     machine.addProperty("processors", Runtime.getRuntime().availableProcessors());
+    machine.addProperty("processor", Processor.describe());
     machine.addProperty("kernels", Vectors.implementation());
     return machine;
   }

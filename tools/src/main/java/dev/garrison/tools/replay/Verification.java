@@ -1,5 +1,7 @@
 package dev.garrison.tools.replay;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import dev.garrison.core.Failure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
@@ -7,6 +9,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Corrections;
+import dev.garrison.runner.internal.Processor;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.options.internal.Flags;
@@ -27,6 +30,7 @@ import dev.garrison.tools.common.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -88,6 +92,7 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
       throw UserException.option("verify", stretch, "since this run, " + corrected.get(0))
           .withRemedy("verify it with Garrison " + run.build());
     }
+    difference.ifPresent(text -> considerProcessors(run, stretch, start, to, text));
     for (long step : store.steps().subSet(Math.max(1, start), true, to, true)) {
       if (step == start && step == lastWithoutChecksum(claimed)) {
         System.out.printf("not checked: the checkpoint of step %d is older than checksums%n", step);
@@ -220,5 +225,45 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
     NavigableMap<Long, StepMetrics> steps = new TreeMap<>();
     MetricsFile.read(run.resolve(METRICS), row -> steps.put(row.step(), row));
     return steps;
+  }
+
+  /**
+   * Gives no verdict on steps that another processor computed, and says so where that is unknown.
+   */
+  private static void considerProcessors(
+      SavedRun run, String stretch, long start, long to, String difference) {
+    String here = Processor.describe();
+    List<Optional<String>> used = run.get(json -> processors(json, start, to));
+    Optional<String> other =
+        used.stream().flatMap(Optional::stream).filter(name -> !name.equals(here)).findFirst();
+    if (other.isPresent()) {
+      throw UserException.option(
+              "verify",
+              stretch,
+              "%s, but processors round differently, and the run had (%s), not (%s)"
+                  .formatted(difference, other.get(), here))
+          .withRemedy("verify it on that kind of processor");
+    }
+    if (used.contains(Optional.<String>empty())) {
+      System.out.println(
+          "not known: the run's processors; another kind than this one gives other checksums");
+    }
+  }
+
+  /** One for each part of the run within the stretch; unknown for nodes, and in older runs. */
+  private static List<Optional<String>> processors(JsonObject run, long start, long to) {
+    List<JsonObject> parts = new ArrayList<>(List.of(run));
+    if (run.has("history")) {
+      run.getAsJsonArray("history").forEach(part -> parts.add(part.getAsJsonObject()));
+    }
+    return parts.stream()
+        .filter(part -> part.get("first-step").getAsLong() < to)
+        .filter(part -> !part.has("last-step") || part.get("last-step").getAsLong() > start)
+        .map(
+            part ->
+                Optional.ofNullable(part.getAsJsonObject("machine").get("processor"))
+                    .filter(name -> !part.getAsJsonObject("run").has("cluster"))
+                    .map(JsonElement::getAsString))
+        .toList();
   }
 }

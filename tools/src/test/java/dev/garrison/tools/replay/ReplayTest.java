@@ -116,6 +116,18 @@ class ReplayTest {
   }
 
   @Test
+  void aDifferenceAccusesNoRunOfAnotherProcessor() throws IOException {
+    train("--model jvm-logistic --max-step 1");
+    Path run = folder.resolve("run.json");
+    Files.writeString(
+        run, Files.readString(run).replace("\"processor\": \"", "\"processor\": \"Another "));
+    replay(0, "--verify ..");
+    Path file = folder.resolve("metrics.csv");
+    Files.writeString(file, Files.readString(file).replaceFirst("(\n1,.*,)\\w+", "$1bad"));
+    assertTrue(replay(2, "--verify ..").err().contains("the run had (Another "));
+  }
+
+  @Test
   void namesThePreAggregatorThatNeedsTheModel() {
     train("--model jvm-logistic --max-step 1 --record-proposals 1 --pre-aggregators kardam");
     String said = replay(2, "--aggregator average").err();
