@@ -1,9 +1,11 @@
 package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.Stateful;
 import dev.garrison.experiments.Parameters;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * The workers as the parameter server sees them: it sends parameters and gets a proposal from each.
@@ -49,6 +51,19 @@ public interface WorkerPool extends Stateful, AutoCloseable {
   /** The machine on which a worker computes, in words for people. */
   default String place(int worker) {
     return "this process";
+  }
+
+  /**
+   * A hash of one fixed gradient on a worker's machine, as that claims it; empty if unknown. Honest
+   * workers with different hashes round differently.
+   */
+  default OptionalLong probeHash(int worker) {
+    return OptionalLong.empty();
+  }
+
+  /** The other processes that have said that oneDNN failed its check there, in words for people. */
+  default ImmutableSet<String> kernelFallbacks() {
+    return ImmutableSet.of();
   }
 
   /**

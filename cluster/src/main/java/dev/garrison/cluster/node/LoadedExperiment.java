@@ -10,6 +10,7 @@ import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An experiment with its graph, shared by runs that need the same one. Any thread.
@@ -48,10 +49,10 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
               throw new UserException(
                   "%s has other data: %s".formatted(need.experiment().name(), difference));
             });
-    return new LoadedExperiment(
-        need,
-        experiment,
-        new Replica(experiment.model(), experiment.train().shape(), need.options(), need.oneDnn()));
+    Replica replica =
+        new Replica(experiment.model(), experiment.train().shape(), need.options(), need.oneDnn());
+    replica.checkKernelsOn(experiment.train(), Set.of());
+    return new LoadedExperiment(need, experiment, replica);
   }
 
   /** Whether the data are unchanged; their files may have been modified. */

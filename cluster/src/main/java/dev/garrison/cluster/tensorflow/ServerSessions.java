@@ -16,6 +16,7 @@ import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.RemoteSession;
 import dev.garrison.experiments.Replica;
@@ -25,6 +26,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -61,6 +63,7 @@ final class ServerSessions implements Computing {
   private final Set<NodeAddress> listening = ConcurrentHashMap.newKeySet();
   private final Set<NodeAddress> lost = ConcurrentHashMap.newKeySet();
   private final Set<Integer> unanswered = ConcurrentHashMap.newKeySet();
+  private final Map<NodeAddress, OptionalLong> hashes = new ConcurrentHashMap<>();
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong received = new AtomicLong();
   private final ScheduledExecutorService background;
@@ -142,6 +145,7 @@ final class ServerSessions implements Computing {
       unanswered.remove(worker.id());
       if (lost.remove(server)) {
         LOG.info("{}: back", server);
+        hashes.remove(server);
       }
       return outcome;
     } catch (UserException e) {
@@ -157,12 +161,32 @@ final class ServerSessions implements Computing {
     }
   }
 
+  /** Computed when it is first asked for, and again after the server was lost. */
+  OptionalLong probeHash(int worker) {
+    return isListening(worker)
+        ? hashes.computeIfAbsent(server(worker), this::hash)
+        : hashes.getOrDefault(server(worker), OptionalLong.empty());
+  }
+
+  private OptionalLong hash(NodeAddress server) {
+    try (RemoteSession session = session(server);
+        GradientComputer lane = session.lane(experiment.batchSize())) {
+      return OptionalLong.of(replica.probeHash(lane, experiment.batchSize()));
+    } catch (RuntimeException e) {
+      LOG.warn("{}: computes no probe gradient: {}", server, PeerText.clean(Reason.of(e)));
+      return OptionalLong.empty();
+    }
+  }
+
+  private RemoteSession session(NodeAddress server) {
+    return replica.on(
+        SlurmJob.current().address(server.address()),
+        "/job:%s/task:%d".formatted(server.slot().job(), server.slot().index()),
+        timeout);
+  }
+
   private Open open(NodeAddress server) {
-    RemoteSession session =
-        replica.on(
-            SlurmJob.current().address(server.address()),
-            "/job:%s/task:%d".formatted(server.slot().job(), server.slot().index()),
-            timeout);
+    RemoteSession session = session(server);
     return new Open(
         session,
         ComputeSlot.of(

@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -154,6 +155,11 @@ public final class TensorFlowPool implements WorkerPool {
   @Override
   public String place(int worker) {
     return sessions.server(worker).toString();
+  }
+
+  @Override
+  public OptionalLong probeHash(int worker) {
+    return sessions.probeHash(worker);
   }
 
   /** Collecting the workers' state waits for gradients that are late. */

@@ -27,10 +27,6 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
       Flags.PACE.refuseIfGiven(
           options, "is about workers in one process; on a cluster each is as fast as it is");
     }
-    if (Flags.CODEC.get(options).name().matches("sign.*|dev\\.garrison\\..*\\.Sign\\w*")) {
-      throw Flags.CODEC.refusal(
-          "sign does not go with --trainer asynchronous; take float32 or bfloat16");
-    }
     int workers = population.workers();
     int least = 2 * population.declared() + 1;
     // On a cluster, Byzantine workers may say nothing

@@ -1,9 +1,10 @@
 package dev.garrison.runner.trainers;
 
-import dev.garrison.core.PluginSpec;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.ExactComparisons;
 import dev.garrison.runner.options.internal.HostFlags;
 
 /** Keeps what compares gradients bit for bit off GPUs, whose kernels add in varying orders. */
@@ -11,9 +12,9 @@ final class EqualBits {
   private EqualBits() {}
 
   /** Refuses such a run if a GPU may compute for it. */
-  static void check(RunConfig config) {
+  static void check(PluginRegistry registry, RunConfig config) {
     if (config.behaviour().gpu() && mayHaveGpu(config)) {
-      refuse(config);
+      refuse(registry, config);
     }
   }
 
@@ -25,21 +26,16 @@ final class EqualBits {
   }
 
   /** Refuses a run that needs equal bits. */
-  static void refuse(RunConfig config) {
+  static void refuse(PluginRegistry registry, RunConfig config) {
     if (config.audit().isOn()) {
       throw refusal("--audit", "leave out one of the two");
     }
-    if (config.aggregator().name().equals("decode")) {
+    if (ExactComparisons.decodes(registry, config.aggregator())) {
       throw refusal("decode", "compute on the CPU");
     }
-    if (config.preAggregators().stream().anyMatch(EqualBits::isExactVote)) {
+    if (ExactComparisons.vote(registry, config.preAggregators())) {
       throw refusal("vote", "give vote,tolerance:0.001, or compute on the CPU");
     }
-  }
-
-  private static boolean isExactVote(PluginSpec spec) {
-    return spec.name().equals("vote")
-        && spec.args().getOrDefault("tolerance", "0").matches("[-+0.]+([eE].*)?");
   }
 
   private static UserException refusal(String feature, String remedy) {

@@ -175,4 +175,9 @@ public interface Trainer extends AutoCloseable {
   default Optional<Set<Integer>> heardWorkers() {
     return Optional.empty();
   }
+
+  /** The other processes of the run in which oneDNN failed its check, in words for people. */
+  default Set<String> kernelFallbacks() {
+    return Set.of();
+  }
 }

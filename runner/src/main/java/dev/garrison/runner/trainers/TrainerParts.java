@@ -24,6 +24,7 @@ import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
@@ -31,9 +32,11 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.transport.Transport;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The parts of a run that its trainer is built from. The data are read and the model is built when
@@ -179,6 +182,18 @@ public final class TrainerParts implements AutoCloseable {
               experiment().train().shape(),
               options(),
               OneDnnSetting.of(config.options()));
+      replica.checkKernelsOn(
+          experiment().train(),
+          config
+              .outputs()
+              .runDir()
+              .filter(
+                  dir ->
+                      !config.outputs().isNew()
+                          && !config.resuming().overwrite()
+                          && Files.isDirectory(dir))
+              .map(KernelFallbacks::storedIn)
+              .orElse(Set.of()));
       experiment().tryOut(replica);
     }
     return replica;
@@ -187,7 +202,7 @@ public final class TrainerParts implements AutoCloseable {
   /** How the model is computed, here and elsewhere. */
   public ReplicaOptions options() {
     ReproducibilityOptions numerics = config.numerics();
-    EqualBits.check(config);
+    EqualBits.check(registry, config);
     return new ReplicaOptions(
         numerics.workerThreads(), config.behaviour().gpu(), numerics.l1(), numerics.l2());
   }

@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.training.Kinds;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EqualBitsTest {
+  private static final PluginRegistry REGISTRY = PluginRegistry.load(Kinds.ALL, List.of());
   private static final String VOTE = "median --assignment groups,size:3 --pre-aggregator vote";
 
   private static RunConfig config(String rule) {
@@ -25,6 +29,7 @@ class EqualBitsTest {
   @ValueSource(
       strings = {
         "median --audit 1",
+        "dev.garrison.aggregators.redundancy.Decode --assignment cyclic,s:1",
         "decode --assignment cyclic,s:1",
         VOTE,
         VOTE + ",tolerance:0.0"
@@ -33,14 +38,14 @@ class EqualBitsTest {
     RunConfig config = config(rule);
     assertEquals(
         Optional.of("use-gpu"),
-        assertThrows(UserException.class, () -> EqualBits.refuse(config)).option());
+        assertThrows(UserException.class, () -> EqualBits.refuse(REGISTRY, config)).option());
     assumeTrue(Devices.gpuCount(1) == 0, "this machine has a GPU");
-    assertDoesNotThrow(() -> EqualBits.check(config));
+    assertDoesNotThrow(() -> EqualBits.check(REGISTRY, config));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"median", VOTE + ",tolerance:0.001"})
   void otherRunsMayUseOne(String rule) {
-    assertDoesNotThrow(() -> EqualBits.refuse(config(rule)));
+    assertDoesNotThrow(() -> EqualBits.refuse(REGISTRY, config(rule)));
   }
 }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -30,6 +31,11 @@ import org.apache.logging.log4j.Logger;
  * equal to the bit. Where two differ, further workers compute the batch until f + 1 answers agree:
  * one of these at least is honest, and whoever said something else is proven wrong. The agreed
  * answer takes the place of a wrong proposal in the same step.
+ *
+ * <p>A worker that {@linkplain Roundings rounds differently} can neither be checked nor check
+ * others. It is not accused, but f + 1 others compute its batch at every step, so a liar gains
+ * nothing by that claim. Where too few round alike for that, which f liars alone cannot bring
+ * about, audits prove nothing.
  *
  * <p>One thread. After Gupta and Vaidya 2019, Randomized Reactive Redundancy for Byzantine
  * Fault-Tolerance in Parallelized Learning.
@@ -48,6 +54,7 @@ final class Audit implements Stateful {
   private final int enough;
   private final Seed seed;
   private final IntPredicate spares;
+  private final Roundings roundings;
 
   /** Steps at which a worker was proven wrong, by id. */
   private final float[] proven;
@@ -75,6 +82,12 @@ final class Audit implements Stateful {
     this.options = options;
     this.enough = agreeing(declared);
     this.spares = spares;
+    this.roundings =
+        new Roundings(
+            pool,
+            workers,
+            "audits cannot check it, and others compute its batches if at least %d of them are alike"
+                .formatted(enough));
     this.seed = seed;
     this.proven = new float[workers];
     this.leftOutAfter = new float[workers];
@@ -101,18 +114,33 @@ final class Audit implements Stateful {
   /** Audits a step, if it is one of those drawn. */
   Outcome check(StepRequest request, ImmutableList<WorkerResult> answers) {
     SplittableRandom random = seed.derive("audit", request.step()).random();
-    if (random.nextDouble() >= options.share() || answers.size() < enough) {
+    ImmutableSet<Integer> unusual = roundings.unusual(excluded());
+    boolean provable = unusual.isEmpty() || workers - excluded().size() - unusual.size() >= enough;
+    Set<Integer> replaced = provable ? unusual : Set.of();
+    boolean drawn = random.nextDouble() < options.share() && answers.size() >= enough;
+    if (!drawn && replaced.isEmpty()) {
       return new Outcome(answers, ImmutableList.of());
     }
     List<Disagreement> faults = new ArrayList<>();
     List<Disagreement> undecided = new ArrayList<>();
     Map<Integer, WorkerResult> corrected = new HashMap<>();
     answers.forEach(answer -> corrected.put(answer.worker(), answer));
-    for (Dispute dispute : disputes(request, answers, random)) {
-      settle(request, dispute, answers, random);
+    ImmutableList<WorkerResult> alike =
+        answers.stream()
+            .filter(answer -> !replaced.contains(answer.worker()))
+            .collect(ImmutableList.toImmutableList());
+    List<Dispute> disputes =
+        new ArrayList<>(drawn ? disputes(request, alike, replaced, random) : List.of());
+    replaced.stream()
+        .filter(corrected::containsKey)
+        .forEach(worker -> disputes.add(new Dispute(worker)));
+    for (Dispute dispute : disputes) {
+      settle(request, dispute, alike, random);
       Optional<Answer> right = dispute.agreed();
       if (right.isPresent()) {
-        faults.addAll(dispute.faults(right.get()));
+        if (provable) {
+          faults.addAll(dispute.faults(right.get()));
+        }
         corrected.put(dispute.batch, right.get().of(dispute.batch));
       } else {
         LOG.warn(
@@ -121,7 +149,9 @@ final class Audit implements Stateful {
             dispute.batch,
             dispute.answers.size(),
             enough);
-        undecided.add(dispute.undecided());
+        if (!replaced.contains(dispute.batch)) {
+          undecided.add(dispute.undecided());
+        }
         corrected.remove(dispute.batch);
       }
     }
@@ -140,8 +170,21 @@ final class Audit implements Stateful {
 
   /** Has every worker compute the batch of another one. */
   private List<Dispute> disputes(
-      StepRequest request, ImmutableList<WorkerResult> answers, SplittableRandom random) {
+      StepRequest request,
+      ImmutableList<WorkerResult> answers,
+      Set<Integer> replaced,
+      SplittableRandom random) {
     int shift = shift(random);
+    List<Dispute> disputes = new ArrayList<>();
+    for (WorkerResult answer : answers) {
+      // Otherwise a liar could shield the worker whom it should check
+      if (replaced.contains(Math.floorMod(answer.worker() - shift, workers))) {
+        Dispute dispute = new Dispute(answer.worker());
+        dispute.add(answer.worker(), answer);
+        disputes.add(dispute);
+      }
+    }
+
     ImmutableSet<Integer> present =
         answers.stream().map(WorkerResult::worker).collect(ImmutableSet.toImmutableSet());
     ImmutableSet<Integer> auditors =
@@ -149,11 +192,10 @@ final class Audit implements Stateful {
             .filter(worker -> present.contains((worker + shift) % workers))
             .collect(ImmutableSet.toImmutableSet());
     if (auditors.isEmpty()) {
-      return List.of();
+      return disputes;
     }
     Map<Integer, WorkerResult> owners = new HashMap<>();
     answers.forEach(answer -> owners.put(answer.worker(), answer));
-    List<Dispute> disputes = new ArrayList<>();
     try (StepResults second = pool.step(request.audit(auditors, shift))) {
       for (WorkerResult answer : second.answers()) {
         int batch = (answer.worker() + shift) % workers;

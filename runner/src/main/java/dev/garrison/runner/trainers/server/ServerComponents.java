@@ -21,6 +21,7 @@ import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.internal.ExactComparisons;
 import dev.garrison.runner.optimizers.ServerGraph;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.internal.Flags;
@@ -70,6 +71,9 @@ final class ServerComponents implements AutoCloseable {
   /** A warning, if the run may not fit into memory. */
   final Optional<String> memoryWarning;
 
+  /** Present if the defence compares the bits of different workers. */
+  final Optional<Roundings> comparedCopies;
+
   final Rounds rounds;
   private final Transport transport;
   private final TransportRun run;
@@ -92,6 +96,11 @@ final class ServerComponents implements AutoCloseable {
     Defence unweighted = defence(parts, cohort, Weights.equal());
     participation = Participation.of(config);
     codec = RunRules.inOption(Flags.CODEC.name(), () -> ChosenCodec.of(registry, config.codec()));
+    if (config.arrivals().isPresent() && codec.codec().packsSigns()) {
+      throw Flags.CODEC.refusal(
+          config.codec().name()
+              + " does not go with --trainer asynchronous; take float32 or bfloat16");
+    }
     unweighted.check(registry, config);
     if (!parts.copies().code().isEmpty() && !codec.codec().isPlain()) {
       throw Flags.CODEC.refusal(
@@ -148,6 +157,15 @@ final class ServerComponents implements AutoCloseable {
             registry, experiment, replica, setup, defence.minimum(), parts.stop()::isAsked);
     WorkerPool opened = transport.open(run);
     pool = StaleWorkers.around(opened, config);
+    comparedCopies =
+        ExactComparisons.vote(registry, config.preAggregators())
+                || ExactComparisons.decodes(registry, config.aggregator())
+            ? Optional.of(
+                new Roundings(
+                    pool,
+                    population.workers(),
+                    "decode, or a vote without a tolerance, may count its honest workers among the f faulty ones"))
+            : Optional.empty();
     audit =
         config.audit().isOn()
             ? Optional.of(

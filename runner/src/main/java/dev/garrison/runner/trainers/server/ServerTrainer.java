@@ -108,6 +108,11 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   }
 
   @Override
+  public Set<String> kernelFallbacks() {
+    return parts.pool.kernelFallbacks();
+  }
+
+  @Override
   public void awaitReady(Duration patience) {
     try {
       parts.pool.awaitReady(patience);
@@ -118,6 +123,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
 
   @Override
   public boolean advance(StepListener listener) {
+    parts.comparedCopies.ifPresent(roundings -> roundings.unusual(Set.of()));
     return server.advance(
         (made, step) -> {
           StepReport report = buffers.map(some -> some.note(made, step.answers())).orElse(made);

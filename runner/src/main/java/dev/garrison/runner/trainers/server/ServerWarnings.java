@@ -3,12 +3,14 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import dev.garrison.aggregators.Average;
+import dev.garrison.aggregators.redundancy.Decode;
+import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.trainers.internal.RunRules;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Warns of a parameter server's configuration that works but may not be intended. */
@@ -63,14 +65,15 @@ final class ServerWarnings {
               + " (signum, signsgd, sgd, distsgd)");
     }
     if (!parts.settings.batches().isEmpty()
-        && config.preAggregators().stream().noneMatch(spec -> spec.name().equals("vote"))) {
+        && parts.defence.parts().values().stream().noneMatch(Vote.class::isInstance)) {
       warnings.add(
           "--assignment %s: several workers compute the same, and nobody compares it; give"
                   .formatted(config.assignment())
               + " --pre-aggregators vote");
     }
     if (!parts.settings.code().isEmpty()
-        && !List.of("decode", "average").contains(config.aggregator().name())) {
+        && parts.defence.parts().values().stream()
+            .noneMatch(part -> part instanceof Decode || part instanceof Average)) {
       warnings.add(
           "--assignment %s: the workers' rows are coded, and --aggregator %s takes them for gradients;"
                   .formatted(config.assignment(), config.aggregator().name())

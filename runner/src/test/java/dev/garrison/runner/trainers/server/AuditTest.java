@@ -17,8 +17,11 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.AuditOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AuditTest {
   private static final int WORKERS = 11;
@@ -159,5 +162,39 @@ class AuditTest {
     Audit resumed = audit(pool, 1, 1, 3);
     resumed.restore(audit.state());
     assertEquals(ImmutableSet.of(4), resumed.excluded());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1e-6", "1, 1000", "0.01, 1000"})
+  void aWorkerThatClaimsAnotherProcessorIsNeitherAccusedNorBelieved(double share, float error) {
+    ComputingPool pool = new ComputingPool(WORKERS).with(0, adding(error));
+    pool.hashes.put(0, 7L);
+    Audit audit = audit(pool, share, 1, 1);
+    for (long step = 0; step < 20; step++) {
+      Audit.Outcome outcome = step(pool, audit, step);
+      assertClean(step, outcome);
+      assertEquals(WORKERS, outcome.answers().size());
+      assertEquals(List.of(), outcome.disagreements());
+    }
+  }
+
+  @Test
+  void aClaimOfAnotherProcessorShieldsNoAccomplice() {
+    for (long seed = 0; seed < 50; seed++) {
+      ComputingPool pool = new ComputingPool(WORKERS).with(0, adding(1)).with(4, adding(1));
+      pool.hashes.put(0, 7L);
+      Audit.Outcome outcome = step(pool, audit(pool, 1, 2, seed), 0);
+      assertClean(0, outcome);
+      assertEquals(
+          List.of(4),
+          outcome.disagreements().stream().map(Disagreement::worker).distinct().toList());
+    }
+  }
+
+  @Test
+  void nobodyIsAccusedWhereTooFewRoundAlike() {
+    ComputingPool pool = new ComputingPool(WORKERS).with(3, adding(1e-6f));
+    IntStream.range(0, WORKERS).forEach(worker -> pool.hashes.put(worker, (long) worker));
+    assertEquals(List.of(), step(pool, audit(pool, 1, 1, 1), 0).disagreements());
   }
 }

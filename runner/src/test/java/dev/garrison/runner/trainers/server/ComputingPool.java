@@ -12,6 +12,7 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.core.Seed;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
 /** Workers whose gradients are numbers drawn for a batch and a step, and some that err. */
@@ -20,6 +21,7 @@ final class ComputingPool implements WorkerPool {
 
   private final int workers;
   private final Map<Integer, LocalAttack> faults = new HashMap<>();
+  final Map<Integer, Long> hashes = new HashMap<>();
   int computed;
 
   ComputingPool(int workers) {
@@ -81,4 +83,9 @@ final class ComputingPool implements WorkerPool {
 
   @Override
   public void close() {}
+
+  @Override
+  public OptionalLong probeHash(int worker) {
+    return OptionalLong.of(hashes.getOrDefault(worker, 0L));
+  }
 }
