@@ -7,7 +7,6 @@ import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.udp.MissingValues;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.experiments.Experiment;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +39,7 @@ class DatagramPoolTest extends WorkerPoolContract {
         experiment,
         settings,
         codec,
-        new FixedTimeout(Duration.ofSeconds(5)),
+        new FixedTimeout(TestRuns.LONG),
         1,
         0,
         Optional.of(OPTIONS),

@@ -20,6 +20,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -64,40 +65,57 @@ class InProcessPoolTest extends WorkerPoolContract {
   @Test
   void aWorkerThatIsLateIsAbsentUntilItIsDone() throws InterruptedException {
     BlockingAttack.reset();
-    // Long enough for the four others on a busy machine.
-    StepTimeout timeout = new FixedTimeout(Duration.ofSeconds(3));
+    AdjustableTimeout timeout = new AdjustableTimeout(Duration.ofMillis(200));
     try (WorkerPool pool = open(toy, attacked(BLOCKING, 0, 1), 2, timeout)) {
+      List<List<Integer>> rounds = new ArrayList<>();
       try {
-        assertEquals(List.of(0, 2, 3, 4), ids(pool, 0));
+        rounds.add(ids(pool, 0));
         BlockingAttack.awaitEntered();
-        assertEquals(List.of(0, 2, 3, 4), ids(pool, 1));
+        timeout.set(TestRuns.LONG);
+        rounds.addAll(stepUntil(pool, List.of(0, 2, 3, 4)));
+        assertEquals(0, attended(rounds, 1));
       } finally {
         // Before the pool is closed, which waits for it.
         BlockingAttack.release();
       }
       BlockingAttack.awaitLeft();
-      long missed = 2;
-      List<Integer> present = ids(pool, 2);
       // It has left the attack; its task may need a moment more to be over.
-      while (present.size() < WORKERS) {
-        missed++;
-        present = ids(pool, 3);
-      }
-      assertEquals(List.of(0, 1, 2, 3, 4), present);
-      assertEquals(new WorkerCounts(1, 1, missed, 0), pool.counts().get(1));
-      assertEquals(new WorkerCounts(missed + 1, 0, 0, 0), pool.counts().get(2));
+      rounds.addAll(stepUntil(pool, List.of(0, 1, 2, 3, 4)));
+      assertEquals(new WorkerCounts(1, 1, rounds.size() - 1, 0), pool.counts().get(1));
+      assertEquals(attended(rounds, 2), pool.counts().get(2).onTime());
     }
+  }
+
+  /** Makes steps until exactly these workers answer one, and returns who answered each. */
+  private static List<List<Integer>> stepUntil(WorkerPool pool, List<Integer> expected) {
+    long deadline = System.nanoTime() + TestRuns.LONG.toNanos();
+    List<List<Integer>> rounds = new ArrayList<>();
+    do {
+      assertTrue(deadline - System.nanoTime() > 0, () -> "never " + expected);
+      rounds.add(ids(pool, 1));
+    } while (!rounds.get(rounds.size() - 1).equals(expected));
+    return rounds;
+  }
+
+  private static long attended(List<List<Integer>> rounds, int worker) {
+    return rounds.stream().filter(round -> round.contains(worker)).count();
   }
 
   @Test
   void slowWorkersWaitSideBySideOnOneThread() {
-    try (WorkerPool pool =
-        open(toy, attacked("slow,delay:1", 0, 0, 1, 2, 3, 4), 1, FixedTimeout.none())) {
+    StepTimeout timeout = new FixedTimeout(Duration.ofMillis(200));
+    try (WorkerPool pool = open(toy, attacked("slow,delay:86400", 0, 0, 1, 2, 3), 1, timeout)) {
+      // If they waited on the thread, the last worker's turn would come in four days
+      assertEquals(1, attended(stepUntil(pool, List.of(4)), 4));
+    }
+  }
+
+  @Test
+  void aSlowWorkerAnswersNoSoonerThanItsDelay() {
+    try (WorkerPool pool = open(toy, attacked("slow,delay:0.3", 0, 2), 1, FixedTimeout.none())) {
       long start = System.nanoTime();
       assertEquals(List.of(0, 1, 2, 3, 4), ids(pool, 0));
-      Duration took = Duration.ofNanos(System.nanoTime() - start);
-      // One after the other it would be five seconds and the computing.
-      assertTrue(took.toMillis() >= 1000 && took.toMillis() < 5000, took.toString());
+      assertTrue(Duration.ofNanos(System.nanoTime() - start).toMillis() >= 300);
     }
   }
 

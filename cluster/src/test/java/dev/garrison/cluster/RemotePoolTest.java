@@ -67,7 +67,7 @@ class RemotePoolTest extends WorkerPoolContract {
         experiment,
         settings,
         codec,
-        new FixedTimeout(Duration.ofSeconds(5)),
+        new FixedTimeout(TestRuns.LONG),
         1,
         resync,
         Optional.empty(),
@@ -209,9 +209,9 @@ class RemotePoolTest extends WorkerPoolContract {
   @Test
   void aWorkerThatIsLateIsAbsentUntilItIsDone() throws InterruptedException {
     BlockingAttack.reset();
-    // Long enough for the four others on a busy machine.
-    StepTimeout timeout = new FixedTimeout(Duration.ofSeconds(3));
-    try (RemotePool pool = open(attacked("blocking", 0, 1), timeout, 1)) {
+    AdjustableTimeout timeout = new AdjustableTimeout(SHORT.now());
+    // The step needs the four others, so it waits for them however long they take
+    try (RemotePool pool = open(attacked("blocking", 0, 1), timeout, 4)) {
       try {
         assertEquals(List.of(0, 2, 3, 4), ids(pool, 0));
         BlockingAttack.awaitEntered();
@@ -219,6 +219,7 @@ class RemotePoolTest extends WorkerPoolContract {
       } finally {
         BlockingAttack.release();
       }
+      timeout.set(TestRuns.LONG);
       awaitIds(pool, List.of(0, 1, 2, 3, 4));
       WorkerCounts counts = pool.counts().get(1);
       assertEquals(1, counts.late());

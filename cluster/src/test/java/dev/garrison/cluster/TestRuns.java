@@ -98,7 +98,7 @@ public final class TestRuns {
     return new RemotePool(
         routes,
         run,
-        new FixedTimeout(Duration.ofSeconds(5)),
+        new FixedTimeout(LONG),
         1,
         0,
         Optional.empty(),

@@ -71,10 +71,7 @@ class RunServerTest {
 
   private static RunClient client(RunServer server) {
     return new RunClient(
-        HostAndPort.fromParts("127.0.0.1", server.port()),
-        Optional.empty(),
-        SERVER,
-        Duration.ofSeconds(10));
+        HostAndPort.fromParts("127.0.0.1", server.port()), Optional.empty(), SERVER, LONG);
   }
 
   private static CompletableFuture<Integer> submit(RunClient client, Seen seen, String script) {

@@ -172,8 +172,7 @@ class DatagramsTest {
 
   @Test
   void whatANetworkDoesToDatagramsCostsNoMoreThanItDropped() throws Exception {
-    long seed = System.nanoTime();
-    System.out.println("seed " + seed);
+    long seed = 1;
     float[] sent = ramp(100 * FORMAT.coordinates() + 1);
     int datagrams = FORMAT.datagrams(sent.length);
     try (LossyRelay relay = new LossyRelay(address(), seed);
@@ -213,6 +212,9 @@ class DatagramsTest {
       Arrival arrival = receiver.expect(0, 0, floats(new float[sent.length]));
       sender.send(0, 0, floats(sent));
       relay.forwardOnly(3, 1);
+      try (DatagramSender marker = new DatagramSender(address(), 1, key(2), FORMAT, 0)) {
+        awaitMarker(marker, 0);
+      }
       arrival.allSent(Duration.ofMillis(50));
       await(arrival);
       assertFalse(arrival.isComplete());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpExchange;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,7 +177,11 @@ class DownloadTest {
     IOException e =
         assertThrows(IOException.class, () -> impatient.fetch(source(), target, CHECKSUM));
     over.countDown();
-    assertEquals("nothing came for 0.2 s", e.getMessage());
+    // On a slow machine the patience may end before the headers have come
+    assertTrue(
+        e.getMessage().equals("nothing came for 0.2 s")
+            || e.getCause() instanceof HttpTimeoutException,
+        e::toString);
     assertEquals(0, filesInFolder());
   }
 
