@@ -44,7 +44,7 @@ class VerdictTest {
 
   private String rare() throws IOException {
     return "--dataset csv,file:%1$s,test-file:%1$s,label:fraud --model jvm-logistic --nb-workers 7 "
-        .formatted(table("rare.csv", 400, 4, 1));
+        .formatted(table("rare.csv", 3000, 30, 1));
   }
 
   private static Outcome train(String options) {
@@ -92,9 +92,9 @@ class VerdictTest {
         "against 0.9900",
         "The rare class",
         "Confusion matrix",
-        ">396<",
+        ">2970<",
         ">0<",
-        ">4<",
+        ">30<",
         ">0<",
         "ROC");
     assertFalse(page(dir).contains("yes<b>"));
@@ -110,7 +110,7 @@ class VerdictTest {
     }
 
     Files.writeString(dir.resolve(Scorecard.FILE), "{");
-    assertInOrder(page(dir), "this model is useless", "scores.json is damaged");
+    assertInOrder(page(dir), "This model is useless", "scores.json is damaged");
     // Earlier releases left only the counts per class
     Files.delete(dir.resolve(Scorecard.FILE));
     assertInOrder(page(dir), "This model is useless", "Scores per class");
@@ -123,7 +123,7 @@ class VerdictTest {
     Outcome outcome =
         train(
             rare()
-                + "--aggregator median --f 1 --lr 0.5 --max-step 300 --checkpoint-dir - "
+                + "--aggregator median --f 1 --lr 0.5 --max-step 100 --checkpoint-dir - "
                 + remedy);
     assertFalse(outcome.err().contains("rare class"), outcome.err());
     assertFalse(outcome.out().contains("useless"), outcome.out());
@@ -136,14 +136,14 @@ class VerdictTest {
           """
       --aggregator average --f 1 |
       --aggregator trimmed-mean |
-      --aggregator server-momentum,rule:average |
+      --trainer peer-to-peer,algorithm:(robust,rule:average) |
       --aggregator median --local-steps 5 --local-learning-rate fixed |
       --trainer peer-to-peer |
       --aggregator multi-krum --f 1 | multi-krum
       --aggregator cge --f 1 --trainer asynchronous | cge
       --aggregator caf --f 1 --trainer replicated-servers | caf
       --aggregator trimmed-mean --f 1 --pre-aggregators nnm | nnm + trimmed-mean
-      --aggregator server-momentum | median
+      --aggregator average --pre-aggregators nnm --f 1 | nnm
       --trainer peer-to-peer,algorithm:robust --f 1 | median
       """)
   void everyTrainerScoresAndOnlyRulesThatRejectOutliersWarn(String options, String rules)
@@ -154,6 +154,15 @@ class VerdictTest {
         rules != null,
         outcome.err().contains(rules == null ? "rare class" : "so " + rules + " may"),
         outcome.err());
+  }
+
+  @Test
+  void aClassThatFewWorkersHaveIsWarnedOfDespiteMomentum() throws IOException {
+    Outcome outcome =
+        train(
+            rare()
+                + "--aggregator median --partition sorted --worker-momentum 0.9 --max-step 1 --checkpoint-dir -");
+    assertInOrder(outcome.err(), "only 1 of 7 workers have examples of the rare class");
   }
 
   @Test

@@ -45,19 +45,20 @@ final class VerdictSection {
     values.putAll(card.named());
   }
 
+  /** Earlier releases kept only the counts per class. */
   private Scorecard read(Path dir) throws IOException {
+    Optional<Scores> counted = Optional.empty();
     try {
-      Optional<Scorecard> stored = Scorecard.read(dir);
-      if (stored.isPresent()) {
-        return stored.get();
-      }
-      return Scorecard.of(
-          steps,
-          ClassScores.read(dir).filter(counts -> counts.step() == steps).map(Scores::of),
-          Optional.empty());
+      counted = ClassScores.read(dir).filter(counts -> counts.step() == steps).map(Scores::of);
     } catch (UserException e) {
       problems.add(e.getMessage());
-      return Scorecard.empty(steps);
+    }
+    Scorecard fallback = Scorecard.of(steps, counted, Optional.empty());
+    try {
+      return Scorecard.read(dir).orElse(fallback);
+    } catch (UserException e) {
+      problems.add(e.getMessage());
+      return fallback;
     }
   }
 

@@ -1,24 +1,30 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.cluster.Assignment;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.OutlierRules;
 import dev.garrison.runner.internal.scores.RareClass;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.List;
+import java.util.Optional;
 
 /** Warns before training if a run's defence and batch size are likely to erase a rare class. */
 final class RareClassWarning {
   private RareClassWarning() {}
 
   /** At most one line. */
-  static List<String> of(TrainerParts parts) {
+  static List<String> of(TrainerParts parts, Trainer trainer) {
     RunConfig config = parts.config();
     List<String> rules =
         OutlierRules.among(
@@ -32,18 +38,36 @@ final class RareClassWarning {
     if (rules.isEmpty() || config.rounds().participants() == 1) {
       return List.of();
     }
-    Experiment experiment = parts.experiment();
-    return RareClass.of(experiment)
+    String defence = String.join(" + ", rules);
+    return RareClass.of(parts.experiment())
         .flatMap(
             rare ->
-                rare.warning(
-                    String.join(" + ", rules),
-                    experiment.batchSize(),
-                    config.rounds().localSteps(),
-                    momentum(parts),
-                    !(experiment instanceof Federated)))
+                ofShards(rare, defence, parts.experiment().train(), trainer)
+                    .or(() -> ofBatches(rare, defence, parts)))
         .stream()
         .toList();
+  }
+
+  private static Optional<String> ofShards(
+      RareClass rare, String defence, Dataset train, Trainer trainer) {
+    return train instanceof AbsentExamples
+        ? Optional.empty()
+        : rare.amongFew(
+            defence,
+            train,
+            trainer.assignments().byWorker().values().stream().map(Assignment::shard).toList());
+  }
+
+  private static Optional<String> ofBatches(RareClass rare, String defence, TrainerParts parts) {
+    Experiment experiment = parts.experiment();
+    return experiment.partition().order() == BatchOrder.BALANCED
+        ? Optional.empty()
+        : rare.warning(
+            defence,
+            experiment.batchSize(),
+            parts.config().rounds().localSteps(),
+            momentum(parts),
+            !(experiment instanceof Federated));
   }
 
   private static float momentum(TrainerParts parts) {

@@ -22,8 +22,8 @@ final class RunVerdict {
   private Optional<String> note = Optional.empty();
   private Scorecard card;
 
-  RunVerdict(TrainerParts parts, List<String> given) {
-    warnings = Stream.concat(given.stream(), RareClassWarning.of(parts).stream()).toList();
+  RunVerdict(TrainerParts parts, List<String> warnings) {
+    this.warnings = List.copyOf(warnings);
     ofMedians = parts.experiment().test() instanceof AbsentExamples;
     card = Scorecard.empty(-1).withWarnings(warnings);
   }

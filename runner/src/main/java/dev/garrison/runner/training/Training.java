@@ -129,7 +129,7 @@ public final class Training implements AutoCloseable {
         resumption.restore(checkpoint, identity, observer.isPresent());
       }
     }
-    this.verdict = new RunVerdict(parts, List.of());
+    this.verdict = new RunVerdict(parts, RareClassWarning.of(parts, trainer));
     // Before the folder is written: the options for another machine may be wrong
     this.evaluator = trainer.evaluator(here);
   }

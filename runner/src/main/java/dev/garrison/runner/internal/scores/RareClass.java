@@ -1,20 +1,22 @@
 package dev.garrison.runner.internal.scores;
 
-import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A class that robust rules may suppress. If most proposals rest on none of its examples, the
  * others look like outliers.
  *
+ * @param number of the class
  * @param name of the class
  * @param share of the examples, above 0
  */
-public record RareClass(String name, double share) {
+public record RareClass(int number, String name, double share) {
   /** About ln 2: with fewer examples on average, over half of the batches have none. */
   private static final double LEAST_EXAMPLES = 0.7;
 
@@ -23,13 +25,26 @@ public record RareClass(String name, double share) {
 
   private static final double ADVISED_MOMENTUM = 0.9;
 
-  /** The rarest class, if the data are imbalanced and the batches are not balanced. */
+  /** The rarest class, if the data are imbalanced . */
   public static Optional<RareClass> of(Experiment experiment) {
     ClassShares shares = ClassShares.known(experiment);
     return shares
         .rarest()
-        .filter(k -> shares.isImbalanced() && experiment.partition().order() != BatchOrder.BALANCED)
-        .map(k -> new RareClass(Scoring.classNames(experiment).get(k), shares.share(k)));
+        .filter(k -> shares.isImbalanced())
+        .map(k -> new RareClass(k, Scoring.classNames(experiment).get(k), shares.share(k)));
+  }
+
+  /** The warning if most workers have no example of the class, which no batch size can mend. */
+  public Optional<String> amongFew(String defence, Dataset train, List<int[]> shards) {
+    long holders =
+        shards.stream()
+            .filter(shard -> IntStream.of(shard).anyMatch(i -> (int) train.target(i) == number))
+            .count();
+    return 2 * holders > shards.size()
+        ? Optional.empty()
+        : Optional.of(
+            "only %s of %s workers have examples of the rare class %s, so %s may suppress it as an outlier; take fewer workers, or divide its examples more evenly"
+                .formatted(holders, shards.size(), Verdict.quoted(name), defence));
   }
 
   /**
