@@ -147,8 +147,11 @@ final class ScoreCharts {
   private static Range around(DoubleStream values) {
     DoubleSummaryStatistics all = values.summaryStatistics();
     double length = all.getMax() - all.getMin();
-    double margin = 0.04 * (length > 0 ? length : Math.max(1, Math.abs(all.getMax())));
-    return new Range(all.getMin() - margin, all.getMax() + margin);
+    double margin = 0.02 * (length > 0 ? length : Math.max(1, Math.abs(all.getMax())));
+    // An axis spaces its ticks by the width of its bounds' digits, so these are round
+    double unit = Axes.round(margin);
+    return new Range(
+        Math.floor(all.getMin() / unit - 0.5) * unit, Math.ceil(all.getMax() / unit + 0.5) * unit);
   }
 
   private static ValueAxis shares(String label) {
@@ -161,7 +164,7 @@ final class ScoreCharts {
         CharMatcher.javaIsoControl().replaceFrom(ranking.name(), ' ').codePoints().toArray();
     return String.format(
         Locale.ROOT,
-        "%s%s (%.3f)",
+        "\"%s%s\" (%.3f)",
         new String(letters, 0, Math.min(letters.length, NAME_LENGTH)),
         letters.length > NAME_LENGTH ? "…" : "",
         score);

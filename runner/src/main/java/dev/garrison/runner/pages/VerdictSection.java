@@ -132,7 +132,10 @@ final class VerdictSection {
 
   /** Adds the tables and figures that the verdict rests on. */
   void evidence(Html page) {
-    ScoreTables.overall(page, values, constant());
+    ScoreTables.overall(
+        page,
+        values,
+        card.test().map(scores -> "always " + scores.constant()).orElse("constant answer"));
     card.test()
         .ifPresent(
             scores -> {
