@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.Failure;
@@ -127,7 +128,13 @@ class ReferencePagesIT {
     files.put("predictions.csv", folder.resolve("predictions.csv"));
     for (String name : Sets.filter(files.keySet(), one -> one.endsWith(".csv"))) {
       assertEquals(
-          described(name), Set.of(Files.readAllLines(files.get(name)).get(0).split(",", -1)), name);
+          described(name),
+          ImmutableSet.copyOf(
+              Files.readAllLines(files.get(name))
+                  .get(0)
+                  .replaceAll("probability_\\w+", "probability_CLASS")
+                  .split(",", -1)),
+          name);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.Batch;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
@@ -11,19 +13,42 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * What a model says of each test example, as CSV: its number, what is right, and the class with the
- * greatest output, or the value of a regression. One thread.
+ * greatest output, or the value of a regression. Those classes are positions; the example's source,
+ * the classes' names and the probabilities follow. One thread.
  */
 final class Predictions {
   private final BufferedWriter out;
   private final Label label;
+  private final Dataset examples;
+  private final List<String> names;
+
+  /** The classes that get a probability: none where each position of a sequence has a row. */
+  private final List<String> probable;
+
   private long row;
 
-  private Predictions(BufferedWriter out, Label label) {
+  private Predictions(BufferedWriter out, Label label, Dataset examples) {
     this.out = out;
     this.label = label;
+    this.examples = examples;
+    names = label instanceof Label.Classes classes ? classes.names() : List.of();
+    probable = examples.shape().targets() == 1 ? names : List.of();
+  }
+
+  private String header() {
+    List<String> header = new ArrayList<>(List.of("example", "target", "predicted", "source"));
+    if (!names.isEmpty()) {
+      header.addAll(List.of("target_name", "predicted_name"));
+    }
+    probable.forEach(name -> header.add("probability_" + name));
+    return Escape.csvRow(header) + "\n";
   }
 
   /** Replaces a file; it is complete, or what it was. */
@@ -32,8 +57,8 @@ final class Predictions {
     try {
       Files.createDirectories(temporary.getParent());
       try (BufferedWriter out = Files.newBufferedWriter(temporary)) {
-        Predictions all = new Predictions(out, experiment.schema().label());
-        out.write("example,target,predicted\n");
+        Predictions all = new Predictions(out, experiment.schema().label(), experiment.test());
+        out.write(all.header());
         replica.evaluate(model, experiment.test(), experiment.evalBatchSize(), all::add);
       }
       DurableFiles.publish(temporary, file.toAbsolutePath());
@@ -57,6 +82,7 @@ final class Predictions {
     int width = outputs.length / targets.length;
     try {
       for (int i = 0; i < targets.length; i++) {
+        String source = examples.source((int) (row / examples.shape().targets())).orElse("");
         out.write(row++ + ",");
         out.write(
             label instanceof Label.Value value
@@ -64,10 +90,27 @@ final class Predictions {
                     + ","
                     + Prediction.inUnits(outputs[i * width], value.scaling())
                 : (int) targets[i] + "," + greatest(outputs, i * width, width));
+        out.write("," + Escape.csv(source));
+        if (!names.isEmpty()) {
+          addClasses((int) targets[i], outputs, i * width);
+        }
         out.write('\n');
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private void addClasses(int target, float[] logits, int from) throws IOException {
+    int best = greatest(logits, from, names.size());
+    out.write("," + Escape.csvRow(List.of(names.get(target), names.get(best))));
+    double[] weights =
+        IntStream.range(0, probable.size())
+            .mapToDouble(k -> StrictMath.exp((double) logits[from + k] - logits[from + best]))
+            .toArray();
+    double sum = DoubleStream.of(weights).sum();
+    for (double weight : weights) {
+      out.write("," + (float) (weight / sum));
     }
   }
 

@@ -92,8 +92,14 @@ public final class TrainedModel implements AutoCloseable {
    * @return the number of examples
    */
   public long writeCsv(Path input, String tableFormat, Appendable out) throws IOException {
+    return writeCsv(input, tableFormat, List.of(), out);
+  }
+
+  /** The same with some columns of a table in front, as the option {@code --keep} names them. */
+  public long writeCsv(Path input, String tableFormat, List<String> keep, Appendable out)
+      throws IOException {
     try (Examples examples = encoder.open(input, tableFormat)) {
-      return stream(examples, new PredictionCsv(schema.label(), examples.files(), out));
+      return stream(examples, new PredictionCsv(schema.label(), examples, keep, out));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

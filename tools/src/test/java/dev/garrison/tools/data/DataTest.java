@@ -61,6 +61,18 @@ class DataTest {
   }
 
   @Test
+  void aSchemaHasItsUnitsAndANullInItIsNamed() throws IOException {
+    String spec = "csv,label:pet,file:" + table("share,pet", "1%,cat", "2%,dog", "4%,dog");
+    Path schema = folder.resolve("schema.json");
+    data(spec, "--write-schema", schema.toString());
+    String json = Files.readString(schema);
+    assertTrue(json.contains("\"unit\": \"%\""), json);
+    Files.writeString(schema, json.replaceFirst("\"mean\": [^,]*", "\"mean\": null"));
+    String err = data(spec + ",schema:" + schema).err();
+    assertTrue(err.contains("columns[0].mean: is null"), err);
+  }
+
+  @Test
   void aWrittenSchemaGivesTheSameDataAndReplacesNoOtherFile() throws IOException {
     Path table = table("who,day,pet", "a,2024-01-01,cat", "b,2024-01-05,dog");
     String files = "csv,file:%s,test-file:%s".formatted(table, table);

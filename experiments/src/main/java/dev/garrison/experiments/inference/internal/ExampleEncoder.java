@@ -199,6 +199,16 @@ public final class ExampleEncoder implements AutoCloseable {
     }
 
     @Override
+    public List<String> keep(List<String> columns) {
+      return reader.keep(columns);
+    }
+
+    @Override
+    public List<String> nextKept() {
+      return reader.nextKept();
+    }
+
+    @Override
     public void close() {
       reader.close();
     }

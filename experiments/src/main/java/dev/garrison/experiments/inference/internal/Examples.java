@@ -1,5 +1,6 @@
 package dev.garrison.experiments.inference.internal;
 
+import dev.garrison.core.UserException;
 import java.util.List;
 
 /** Unlabelled examples from a file or a folder, encoded and in order. One thread. */
@@ -13,6 +14,19 @@ public interface Examples extends AutoCloseable {
 
   /** The name of each example's file; empty if all are in one. */
   default List<String> files() {
+    return List.of();
+  }
+
+  /** Keeps some columns of a table for {@link #nextKept}, and returns their names. */
+  default List<String> keep(List<String> columns) {
+    if (!columns.isEmpty()) {
+      throw UserException.option("keep", "the input is not a table; leave the option out");
+    }
+    return List.of();
+  }
+
+  /** The kept cells of the next example among those that have been read. */
+  default List<String> nextKept() {
     return List.of();
   }
 

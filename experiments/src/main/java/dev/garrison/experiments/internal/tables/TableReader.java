@@ -4,7 +4,10 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 
 /**
  * Encodes a table under a schema, in one pass and constant memory. It needs no labels, and gives an
@@ -17,6 +20,8 @@ public final class TableReader implements AutoCloseable {
   private final RowEncoder encoder;
   private final PredictionAdvice advice;
   private final double[] raw;
+  private final Queue<List<String>> keptCells = new ArrayDeque<>();
+  private List<Integer> kept = List.of();
   private final SchemaAnnotations annotations;
 
   private TableReader(TableFile file, Schema schema, SchemaAnnotations annotations) {
@@ -74,9 +79,34 @@ public final class TableReader implements AutoCloseable {
         throw file.notes().refusal(file.explain(row, e)).because(e);
       }
       advice.check(row, raw);
+      if (!kept.isEmpty()) {
+        keptCells.add(kept.stream().map(row::cell).toList());
+      }
       encoder.write(raw, inputs, count * encoder.width());
     }
     return maxRows;
+  }
+
+  /**
+   * Holds some columns' cells of each row until {@link #nextKept} takes them.
+   *
+   * @param columns by name or position; each may be a list like a+b
+   * @return their names
+   */
+  public List<String> keep(List<String> columns) {
+    ColumnNames names = file.names();
+    kept =
+        columns.stream()
+            .flatMap(list -> names.split(list).stream())
+            .map(name -> names.resolve("--keep", name, names.size() - 1))
+            .distinct()
+            .toList();
+    return kept.stream().map(names::get).toList();
+  }
+
+  /** The kept cells of the next row among those that have been read. */
+  public List<String> nextKept() {
+    return kept.isEmpty() ? List.of() : keptCells.remove();
   }
 
   private void parse(Row row) throws Mistake {

@@ -71,6 +71,8 @@ public final class Predict {
         "table",
         "ARGS",
         "how the table is written, like separator:tab,decimal:comma; default: detected");
+    all.many(
+        "keep", "COLUMN", "copy columns of a table, such as an ID, in front of each prediction");
     all.flag("trusted", "allow a model that may do more than compute, such as use files");
     return all.options();
   }
@@ -81,18 +83,19 @@ public final class Predict {
     Path input = arguments.path("input").orElse(Path.of("/dev/stdin"));
     Optional<Path> output = arguments.path(OUTPUT);
     String format = arguments.text("table").orElse("");
+    List<String> keep = arguments.all("keep");
     if (output.isPresent()) {
       check(output.get(), input, dir);
     }
     try (TrainedModel model =
         arguments.has("trusted") ? TrainedModel.loadTrusted(dir) : TrainedModel.load(dir)) {
       if (output.isPresent()) {
-        long rows = replace(output.get(), model, input, format);
+        long rows = replace(output.get(), model, input, format, keep);
         System.out.println(
             "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
       } else {
         Writer out = new BufferedWriter(new OutputStreamWriter(new StandardOutput(), UTF_8));
-        model.writeCsv(input, format, out);
+        model.writeCsv(input, format, keep, out);
         out.flush();
       }
     }
@@ -111,7 +114,8 @@ public final class Predict {
   }
 
   /** Replaces a file once all rows are written. */
-  private static long replace(Path output, TrainedModel model, Path input, String format)
+  private static long replace(
+      Path output, TrainedModel model, Path input, String format, List<String> keep)
       throws IOException {
     Path temporary =
         DurableFiles.temporary(
@@ -124,7 +128,7 @@ public final class Predict {
       }
       long rows;
       try (Writer out = Files.newBufferedWriter(temporary)) {
-        rows = model.writeCsv(input, format, out);
+        rows = model.writeCsv(input, format, keep, out);
       }
       DurableFiles.publish(temporary, output);
       return rows;

@@ -15,6 +15,7 @@ import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.runner.training.Training;
+import dev.garrison.testing.Outcome;
 import dev.garrison.testing.Printed;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -158,6 +159,62 @@ class PredictTest {
   }
 
   @Test
+  void keptColumnsStandInFrontOfTheirPredictions() throws IOException {
+    List<List<String>> plain = predict(run, test);
+    List<List<String>> input = cells(test);
+    Outcome kept =
+        Outcome.of(() -> Predict.run("" + run, "--input", "" + test, "--keep", "price", "1"));
+    assertEquals(
+        IntStream.range(0, input.size())
+            .mapToObj(
+                i ->
+                    input.get(i).get(2)
+                        + ","
+                        + input.get(i).get(1)
+                        + ","
+                        + String.join(",", plain.get(i)))
+            .toList(),
+        kept.out().lines().toList());
+    Path odd =
+        Files.writeString(
+            folder.resolve("odd.csv"),
+            "id,prediction,area,town\n\"=1,2\",x,1000,t1\n007,x,1000,t1\n");
+    String out = Outcome.of(() -> Predict.run("" + run, "--input", "" + odd, "--keep", "id")).out();
+    assertTrue(out.contains("\n\"'=1,2\",cheap") && out.contains("\n007,cheap"), out);
+    for (String column : List.of("absent", "prediction")) {
+      assertEquals(
+          2,
+          Outcome.of(() -> Predict.run("" + run, "--input", "" + odd, "--keep", column)).status());
+    }
+  }
+
+  @Test
+  void aRunsOwnPredictionsNameTheirLinesAndClasses() throws IOException {
+    Path table = houses(folder.resolve("all.csv"), 90);
+    Path own = folder.resolve("own.csv");
+    Training.run(
+        config("csv,label:town,file:" + table, folder.resolve("run"))
+            .option("predictions", own.toString())
+            .build());
+    List<List<String>> predicted = predict(folder.resolve("run"), table);
+    List<List<String>> rows = cells(own);
+    assertEquals(
+        "example,target,predicted,source,target_name,predicted_name,probability_t0,probability_t1,probability_t2",
+        String.join(",", rows.get(0)));
+    for (List<String> row : rows.subList(1, 19)) {
+      int index = Integer.parseInt(row.get(3)) - 1;
+      assertEquals(List.of("t" + row.get(1), "t" + row.get(2)), row.subList(4, 6));
+      assertEquals(
+          List.of(cells(table).get(index).get(1), predicted.get(index).get(0)), row.subList(4, 6));
+      assertEquals(
+          Double.parseDouble(predicted.get(index).get(3)),
+          Double.parseDouble(row.get(8)),
+          1e-6,
+          "a float's rounding");
+    }
+  }
+
+  @Test
   void badInputLeavesTheOutputAsItWas() throws IOException {
     Path table = folder.resolve("new.csv");
     assertRefused("no such file", run, table);
@@ -212,7 +269,7 @@ class PredictTest {
             .average()
             .orElseThrow();
     assertEquals(trained.evaluation().loss(), loss, 1e-6);
-    assertEquals(List.of("0", "" + price, rows.get(1).get(0)), cells(own).get(1));
+    assertEquals(List.of("0", "" + price, rows.get(1).get(0), "2"), cells(own).get(1));
 
     // As version 0.1 left its folders
     Files.delete(dir.resolve("schema.json"));
