@@ -106,7 +106,7 @@ class ReportTest {
   }
 
   private static long count(List<String> rows, String targetAndPrediction) {
-    return rows.stream().filter(row -> row.matches("\\d+," + targetAndPrediction)).count();
+    return rows.stream().filter(row -> row.matches("\\d+," + targetAndPrediction + ",.*")).count();
   }
 
   @Test

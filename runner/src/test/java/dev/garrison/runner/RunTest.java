@@ -409,7 +409,7 @@ class RunTest {
                     + file));
     assertEquals(0, outcome.status(), outcome.err());
     List<String> rows = Files.readAllLines(file);
-    assertEquals("example,target,predicted", rows.get(0));
+    assertTrue(rows.get(0).startsWith("example,target,predicted,"), rows.get(0));
     long right =
         rows.stream()
             .skip(1)
