@@ -2,6 +2,7 @@ package dev.garrison.runner.internal;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
@@ -134,7 +135,7 @@ public final class AddedArguments {
             .without(Set.of(option + "-args"))
             .with(option, specs.stream().map(PluginSpec::toString).toList());
     // Shorthands stay options of their own, since they outlast --from RUN --experiment OTHER
-    for (String shorthand : Flags.SHORTHANDS) {
+    for (String shorthand : Iterables.concat(Flags.SHORTHANDS, List.of(Flags.TEST_DATA.name()))) {
       if (option.equals("experiment")
           && options.has(shorthand)
           && specs.get(0).args().containsKey(shorthand)) {

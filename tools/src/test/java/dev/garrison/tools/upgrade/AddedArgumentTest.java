@@ -19,6 +19,7 @@ import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
+import dev.garrison.tools.data.Data;
 import dev.garrison.tools.replay.Replay;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -149,6 +150,22 @@ class AddedArgumentTest {
     train(0, "new", "--max-step 1");
     assertNotEquals(checksums("whole").get(0), checksums("new").get(0));
     assertFalse(train(0, "new", "--max-step 1").err().contains("size:2"));
+  }
+
+  @Test
+  void theServersTestDataInheritAnEarlierValue() throws IOException {
+    String table = "csv,file:" + Files.writeString(folder.resolve("t.csv"), "x,y\n1,a\n2,b\n4,a\n");
+    Path schema = folder.resolve("schema.json");
+    run(0, Data.class, table + ",label:y", "--write-schema", schema);
+    String command =
+        "--aggregator average --nb-workers 1 --max-step 1 --checkpoint-dir %s --schema %s --site-data %s --test-data %s"
+            .formatted(folder.resolve("run"), schema, table, table);
+    run(0, Main.class, Splitter.on(' ').splitToList(command + ",revision:1").toArray());
+    Path stored = folder.resolve("run/run.json");
+    Files.writeString(stored, Files.readString(stored).replace(",revision:1", ""));
+
+    run(0, Main.class, Splitter.on(' ').splitToList(command).toArray());
+    assertEquals(2, checksums("run").size());
   }
 
   /** A run does not record its experiment's default model, so no earlier value would reach it. */
