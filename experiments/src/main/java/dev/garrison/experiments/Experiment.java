@@ -6,6 +6,7 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.DataFile;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
@@ -41,6 +42,9 @@ public interface Experiment {
    * @throws dev.garrison.core.UserException if the name or an argument is wrong, or data is missing
    */
   static Experiment create(PluginRegistry registry, PluginSpec spec, Seed run, ModelFile file) {
+    if (!registry.knows(KIND, spec.name()) && DataFile.isMeant(spec.name())) {
+      throw DataFile.inPlaceOfName(spec.name());
+    }
     return registry.create(
         KIND,
         spec,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.cli.internal.ShortForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,6 +78,9 @@ class PagesTest {
     // The shell resolves quotes and variables, as it does for a reader
     String[] words =
         new Desk(folder).run(0, "printf '%s\\n' " + arguments).out().lines().toArray(String[]::new);
+    if (!arguments.startsWith("-") && ShortForm.parse(words).isPresent()) {
+      return;
+    }
     if (NEEDS_FILES.matcher(arguments).find()) {
       Request.arguments(words);
     } else {

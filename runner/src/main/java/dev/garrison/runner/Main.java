@@ -6,6 +6,7 @@ import com.google.common.base.Throwables;
 import dev.garrison.core.Failure;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Devices;
@@ -13,6 +14,8 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.cli.ClientRequest;
 import dev.garrison.runner.cli.HelpPage;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.cli.internal.ShortForm;
+import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.client.RemoteRun;
 import dev.garrison.runner.internal.NamedFileStream;
 import dev.garrison.runner.internal.Terminal;
@@ -29,6 +32,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.logging.log4j.LogManager;
@@ -67,8 +71,14 @@ public final class Main {
     }
     try {
       List<String> warnings = new ArrayList<>();
-      Request request = Request.read(warnings::add, words);
+      Optional<List<String>> full = ShortForm.parse(words).map(ShortForm::expand);
+      Request request =
+          Request.read(warnings::add, full.map(all -> all.toArray(String[]::new)).orElse(words));
       duplicate(request);
+      if (request.action() instanceof Request.Run || request.action() instanceof Request.Client) {
+        full.ifPresent(
+            all -> System.out.println("command: garrison train " + ShellWords.join(all)));
+      }
       warnings.forEach(warning -> System.err.println("warn: " + warning));
       if (request.action() instanceof Request.Client client) {
         return elsewhere(client.request(), stop);
@@ -77,7 +87,7 @@ public final class Main {
         return act(request, registry, stop);
       }
     } catch (UserException e) {
-      return userError(e);
+      return userError(TypedNames.in(e, words));
     } catch (RuntimeException | Error e) {
       return Failure.report(e, System.err);
     } finally {
@@ -120,6 +130,9 @@ public final class Main {
       throws InterruptedException {
     try {
       return perform(request, registry, stop);
+    } catch (UserException e) {
+      // The caller knows how the option was typed
+      throw e;
     } catch (RuntimeException | Error e) {
       return failed(e, registry);
     }

@@ -8,11 +8,27 @@ import org.apache.commons.cli.Options;
 
 /** Every option of the runner: those of AggregaThor, and Garrison's own. */
 public final class CommandLineOptions {
+  /** The option of the short form, {@code garrison train FILE --label NAME}. No run stores it. */
+  public static final String LABEL = "label";
+
   private CommandLineOptions() {}
 
   /** Creates all options. */
   public static Options all() {
+    return complete(OptionSet.withHelp());
+  }
+
+  /** Creates all options and {@link #LABEL}. */
+  public static Options withLabel() {
     OptionSet set = OptionSet.withHelp();
+    set.one(
+        LABEL,
+        "NAME",
+        "with a table as FILE: the column to predict, by name, by position from 0, or last");
+    return complete(set);
+  }
+
+  private static Options complete(OptionSet set) {
     for (OptionGroup group : Flags.groups()) {
       set.group(group.heading());
       group.options().forEach(option -> add(option, set));

@@ -11,7 +11,7 @@ import org.apache.commons.cli.Options;
 public final class HelpPage {
   private static final String HEADER =
       "Trains a TensorFlow model on n workers, some of them Byzantine, under a gradient aggregation"
-          + " rule.";
+          + " rule. FILE is your own CSV table, .npz file or folder of class folders: Garrison then chooses the options that you leave out, and prints the full command. Without FILE, give --aggregator and --nb-workers.";
   private static final String FOOTER =
       "\nPlugins are named like multi-krum or multi-krum,m:5; --aggregator-args m:5 is"
           + " the same. Exit status: 0 done, or shut down gracefully on a signal; 1 the machine"
@@ -19,7 +19,7 @@ public final class HelpPage {
           + " second Ctrl-C; with --client, the run's, or 130 if the client detached and the"
           + " run continues.";
 
-  private static final String USAGE = "garrison train --aggregator NAME --nb-workers N [options]";
+  private static final String USAGE = "garrison train [FILE] [options]";
   private static final List<RunOption<?>> FIRST =
       List.of(
           Flags.EXPERIMENT,
@@ -43,6 +43,9 @@ public final class HelpPage {
   private static final String EXAMPLE =
 """
 
+On your own table:
+  garrison train my.csv --label churn
+
 Example:
   garrison train --model mlp \\
     --aggregator median --lr 0.1 \\
@@ -55,9 +58,8 @@ Example:
 
   /** The options that most runs need, and an example. */
   public static String brief(int width) {
-    Options all = CommandLineOptions.all();
-
-    Options first = new Options();
+    Options all = CommandLineOptions.withLabel();
+    Options first = new Options().addOption(all.getOption(CommandLineOptions.LABEL));
     for (RunOption<?> option : FIRST) {
       if (option.equals(Flags.MAX_EPOCH)) {
         all.getOption(option.alias().orElseThrow()).setDescription(option.help());
@@ -81,6 +83,7 @@ Example:
    * @param width of the terminal in characters, at least 40
    */
   public static String text(int width) {
-    return HelpText.of(width, USAGE, HEADER + "\n\nOptions:", CommandLineOptions.all(), FOOTER);
+    return HelpText.of(
+        width, USAGE, HEADER + "\n\nOptions:", CommandLineOptions.withLabel(), FOOTER);
   }
 }

@@ -1,0 +1,210 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.primitives.Ints;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Model;
+import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.internal.Scope;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Completes the options of a short form. What the user gave stays, and the other choices adapt to
+ * it. After a change here, run benchmarks/peers/short_form.py. Used once.
+ */
+final class ChosenOptions {
+  private static final String SMALL_CNN = "cnn,conv1:16,conv2:32,dense1:64";
+  private static final Set<String> LINEAR = Set.of("logistic", "jvm-logistic", "linear-regression");
+
+  private final PluginRegistry registry;
+  private final OptionValues given;
+  private final DataSummary data;
+  private final Abilities trainer;
+
+  /** The experiment's arguments, with those that the user gave as options. */
+  private final Map<String, String> arguments;
+
+  private OptionValues chosen = OptionValues.none();
+
+  ChosenOptions(PluginRegistry registry, OptionValues given, DataSummary data) {
+    this.registry = registry;
+    this.given = given;
+    this.data = data;
+    trainer = Abilities.ofTrainer(given);
+    arguments = new HashMap<>(data.experiment().args());
+    Flags.SHORTHANDS.forEach(key -> given.text(key).ifPresent(value -> arguments.put(key, value)));
+  }
+
+  /** The chosen options, followed by the given ones. */
+  OptionValues all() {
+    chosen = chosen.with(Flags.EXPERIMENT.alias().orElseThrow(), experiment());
+    String model = arguments.getOrDefault(Flags.MODEL.name(), model());
+    choose(Flags.MODEL, model);
+    choose(Flags.BATCH_SIZE, batchSize());
+    choose(Flags.PARTITION, "all-examples");
+    chooseDefence();
+    // With local steps the server applies model deltas, which its defaults suit
+    if (!Flags.LOCAL_STEPS.isGiven(given)) {
+      chooseUpdate(LINEAR.contains(PluginSpec.parse(model).name()));
+    }
+    chooseLength();
+    return chosen.with(given);
+  }
+
+  private PluginSpec experiment() {
+    PluginSpec spec = data.experiment();
+    if (spec.name().equals("npz") && data.shape().targets() == 1) {
+      return spec.set("scale", arguments.getOrDefault("scale", "true"));
+    }
+    return data.hasDates() && !arguments.containsKey("schema")
+        ? spec.set("calendar", arguments.getOrDefault("calendar", "true"))
+        : spec;
+  }
+
+  private String model() {
+    DataShape shape = data.shape();
+    if (shape.targets() > 1) {
+      return "char-gru";
+    } else if (!shape.isClassification()) {
+      // With fewer rows, a hidden layer does worse than none where the truth is linear
+      return data.examples() >= 100L * Math.max(10, shape.features())
+          ? "linregnet"
+          : "linear-regression";
+    } else if (data.isFlat()) {
+      return arguments.containsKey("objective") || HostFlags.TRANSPORT.isGiven(given)
+          ? "logistic"
+          : "jvm-logistic";
+    }
+    return registry.create(Model.KIND, PluginSpec.parse(SMALL_CNN), Bindings.none()).fits(shape)
+        ? SMALL_CNN
+        : "mlp";
+  }
+
+  /** Robust rules take a class that most batches lack for an outlier, so batches hold two of it. */
+  private int batchSize() {
+    int least = data.isFlat() ? 128 : 16;
+    int wanted = Ints.constrainToRange((int) Math.ceil(2 / data.rarestShare()), least, 4 * least);
+    return Math.min(wanted, Math.max(1, data.examples() / 2));
+  }
+
+  /** Every rule works with n = 4f + 3. */
+  private void chooseDefence() {
+    int attackers = Flags.NB_REAL_BYZ_WORKERS.get(given) + Flags.NB_LOCAL_BYZ_WORKERS.get(given);
+    int tolerated = Math.max(1, Flags.NB_DECL_BYZ_WORKERS.find(given).orElse(attackers));
+    int workers = Flags.NB_WORKERS.find(given).orElse(Ints.saturatedCast(4L * tolerated + 3));
+    if (!HostFlags.PEERS.isGiven(given)) {
+      choose(Flags.NB_WORKERS, workers);
+    }
+    if (trainer.allows(Feature.SERVER_RULE)) {
+      choose(
+          Flags.NB_DECL_BYZ_WORKERS,
+          Math.min((workers - 1) / 2, Math.max(tolerated, (workers - 3) / 4)));
+      choose(Flags.AGGREGATOR, "caf");
+    }
+  }
+
+  private void chooseUpdate(boolean linear) {
+    Optional<PluginSpec> own = Flags.OPTIMIZER.find(given);
+    boolean hasMomentum =
+        own.filter(
+                spec -> registry.create(Optimizer.KIND, spec, Bindings.none()).workerMomentum() > 0)
+            .isPresent();
+    if (!hasMomentum && !Flags.ASSIGNMENT.isGiven(given) && !Flags.AUDIT.isGiven(given)) {
+      choose(Flags.WORKER_MOMENTUM, 0.9);
+    }
+    // The workers' momentum takes the place of Adam's own
+    choose(
+        Flags.OPTIMIZER,
+        "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:" + rounded(weightDecay(linear)));
+    // Adam moves every weight by about the rate, so more inputs need a smaller one
+    double rate = Math.min(0.1, 0.5 / Math.sqrt(data.shape().features())) / (linear ? 1 : 5);
+    if (!trainer.allows(Feature.SERVER_RULE)
+        || own.filter(spec -> spec.name().matches("sgdw?|distsgd|adam")).isPresent()) {
+      // These follow the gradient's size; so does adam with its default epsilon of 1
+      choose(
+          Flags.LEARNING_RATE,
+          "fixed,initial-rate:" + (data.shape().isClassification() && data.isFlat() ? 0.1 : 0.01));
+    } else {
+      choose(
+          Flags.LEARNING_RATE,
+          "exponential,initial-rate:%s,decay-rate:0.5,decay-step:%d"
+              .formatted(
+                  rounded(data.shape().targets() > 1 ? 0.003 : rate),
+                  linear && data.examples() < 20_000 ? 200 : 600));
+    }
+  }
+
+  /**
+   * For a linear model, a standard normal prior on the weights. The factor 2 is for two classes,
+   * whose outputs each carry half of a coefficient, and for a squared error that is not halved.
+   */
+  private double weightDecay(boolean linear) {
+    if (!linear && !data.isFlat()) {
+      return 1e-4;
+    }
+    return (!linear ? 5.0 : data.shape().classes() <= 2 ? 2.0 : 1.0) / data.examples();
+  }
+
+  private void chooseLength() {
+    int delta = data.isFlat() ? 200 : 50;
+    if (!HostFlags.PEERS.isGiven(given)
+        && Flags.VALIDATION_SHARE.find(given).map(share -> share > 0).orElse(data.canValidate())) {
+      choose(Flags.VALIDATION_SHARE, 0.1);
+      choose(Flags.VALIDATION_DELTA, delta);
+      choose(Flags.EARLY_STOPPING, (data.isFlat() ? 3 : 5) * delta);
+      chosen = chosen.with(Flags.KEEP_BEST.name(), List.of());
+    }
+    if (Flags.in(Scope.LENGTH).stream().noneMatch(given::has)) {
+      if (Flags.in(Scope.EVALUATION).stream().noneMatch(given::has)) {
+        choose(Flags.EVALUATION_DELTA, delta);
+      }
+      // In a named folder, the same command then completes an interrupted run
+      choose(
+          HostFlags.CHECKPOINT_DIR.get(given).isPresent() ? Flags.UNTIL_STEP : Flags.MAX_STEP,
+          !data.canValidate() ? 5 * delta : data.isFlat() ? 5000 : 3000);
+    }
+  }
+
+  private void choose(RunOption<?> option, Object value) {
+    if (option.isGiven(given)
+        || arguments.containsKey(option.name())
+        || !option.feature().map(trainer::allows).orElse(true)) {
+      return;
+    }
+    chosen =
+        chosen.with(
+            option.alias().orElse(option.name()),
+            given.has(option.argsName()) ? withoutGivenArguments(option, value.toString()) : value);
+  }
+
+  /** An option like {@code --optimizer-args} overrides single arguments of the chosen plugin. */
+  private PluginSpec withoutGivenArguments(RunOption<?> option, String value) {
+    PluginSpec spec = PluginSpec.parse(value);
+    Map<String, String> args = new LinkedHashMap<>(spec.args());
+    OptionValues.spec(option.name(), spec.name(), given.all(option.argsName()))
+        .args()
+        .keySet()
+        .forEach(key -> args.remove(key.replace('_', '-')));
+    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+  }
+
+  private static String rounded(double value) {
+    return new BigDecimal(value, new MathContext(2)).stripTrailingZeros().toPlainString();
+  }
+}

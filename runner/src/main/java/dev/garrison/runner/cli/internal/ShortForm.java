@@ -1,0 +1,141 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.internal.DataFile;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.config.ConfigFile;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.training.Kinds;
+import java.nio.file.Files;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The command {@code garrison train FILE}. It only expands into an ordinary command line, which is
+ * then printed and run, so the two cannot differ.
+ */
+public final class ShortForm {
+  private static final String LABEL = CommandLineOptions.LABEL;
+
+  private final String path;
+  private final OptionValues given;
+
+  private ShortForm(String path, OptionValues given) {
+    this.path = path;
+    this.given = given;
+  }
+
+  /**
+   * Reads a command line, but not its data.
+   *
+   * @return empty if the command line is an ordinary one
+   */
+  public static Optional<ShortForm> parse(String... words) {
+    Arguments given =
+        Arguments.parse(
+            CommandLineOptions.withLabel(), Collections.nCopies(words.length, "FILE"), words);
+    List<String> paths = given.operands();
+    if (!given.has(LABEL) && (paths.isEmpty() || !DataFile.isMeant(paths.get(0)))) {
+      return Optional.empty();
+    } else if (paths.isEmpty()) {
+      throw UserException.option(LABEL, "goes with a table")
+          .withRemedy(
+              "write garrison train FILE --label NAME, or --dataset csv,file:FILE,label:NAME");
+    } else if (paths.size() > 1) {
+      throw new UserException(
+          "\"%s\": expected an option after the file \"%s\"; put a name with spaces in quotes"
+              .formatted(paths.get(1), paths.get(0)));
+    }
+    OptionValues options = ConfigFile.complete(given);
+    for (RunOption<?> option : List.of(Flags.EXPERIMENT, Flags.SCHEMA, HostFlags.SITES)) {
+      option.refuseIfGiven(
+          options,
+          "\"%s\" names the data already; leave one of the two out".formatted(paths.get(0)));
+    }
+    return Optional.of(new ShortForm(paths.get(0), options));
+  }
+
+  /** Reads the data, and returns the full command line. */
+  public List<String> expand() {
+    OptionValues options = given.without(Set.of(LABEL, Flags.EXPERIMENT.argsName()));
+    if (options.has("help")
+        || Stream.of(HostFlags.VERSION, HostFlags.LIST, HostFlags.DESCRIBE)
+            .anyMatch(page -> page.isGiven(given))) {
+      return options.words();
+    }
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, Flags.plugins(given))) {
+      PluginSpec data = data(registry);
+      return HostFlags.CHECK_DATA.isGiven(given)
+          ? options.with(Flags.EXPERIMENT.name(), data).words()
+          : new ChosenOptions(registry, options, DataSummary.read(registry, data)).all().words();
+    }
+  }
+
+  private PluginSpec data(PluginRegistry registry) {
+    if (!Files.exists(UserPath.parse(path))) {
+      throw new UserException(
+          path
+              + ": no such file or folder; name a table, an .npz file or a folder of class folders");
+    }
+    PluginSpec place = DataFile.experiment(writable(path, "rename the file"));
+    if (given.has(LABEL)) {
+      if (!place.name().equals("csv")) {
+        throw UserException.option(
+            LABEL, "names a column, and %s is not a table; leave it out".formatted(path));
+      }
+      place =
+          place.set(
+              LABEL,
+              writable(
+                  given.text(LABEL).orElseThrow().strip(),
+                  "give --label the column's position, from 0"));
+    }
+    PluginSpec spec =
+        registry.spelled(Experiment.KIND, place.with(given.all(Flags.EXPERIMENT.argsName())));
+    Map<String, String> args = new LinkedHashMap<>(spec.args());
+    if (spec.name().equals("imagenet")) {
+      args.putIfAbsent("image-size", "32");
+      args.putIfAbsent("augment", "none");
+    } else if (spec.name().equals("csv") && !args.containsKey("schema")) {
+      if (!args.containsKey(LABEL)) {
+        throw UserException.option(
+            LABEL,
+            "missing; give the column to predict by its name, by its position from 0, or as last");
+      }
+      args.putIfAbsent("missing", "mean");
+      args.putIfAbsent("identifiers", "drop");
+    }
+    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+  }
+
+  /** Refuses a value that would not come back from a plugin's arguments as it is. */
+  private static String writable(String value, String remedy) {
+    UserException refusal =
+        new UserException(
+            "\"%s\": an unmatched parenthesis, or a space at either end, cannot be passed on; %s"
+                .formatted(value, remedy));
+    PluginSpec spec = PluginSpec.of("csv").set("file", value);
+    try {
+      if (PluginSpec.parse(spec.toString()).equals(spec)) {
+        return value;
+      }
+    } catch (UserException e) {
+      throw refusal.because(e);
+    }
+    throw refusal;
+  }
+}
