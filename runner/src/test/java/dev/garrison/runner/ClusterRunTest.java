@@ -297,7 +297,10 @@ class ClusterRunTest {
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains("eval:0 at 127.0.0.1:" + evaluator.port() + ": ready"));
     assertFalse(outcome.err().contains("evaluating here"), outcome.err());
-    assertEquals(evaluations(here), evaluations(there));
+    // A node sends only accuracy and loss; the server adds the other scores at the last step
+    List<String> expected = new ArrayList<>(evaluations(here));
+    expected.subList(0, 2).replaceAll(line -> line.replaceFirst("\tbaseline-.*", ""));
+    assertEquals(expected, evaluations(there));
     assertEquals(-1, Files.mismatch(here.resolve("classes.json"), there.resolve("classes.json")));
 
     evaluator.kill();

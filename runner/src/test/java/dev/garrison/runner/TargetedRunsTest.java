@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
 import com.google.common.primitives.Floats;
 import dev.garrison.attacks.TargetedAttack;
@@ -90,8 +91,8 @@ class TargetedRunsTest {
         List.of(new AttackNotes.Steps(2, 2), new AttackNotes.Steps(4, 4)),
         AttackNotes.read(dir).attacked());
     assertTrue(
-        Files.readString(dir.resolve("eval"))
-            .endsWith("\tattack-success:1.0\tvalidation-attack-success:1.0\n"));
+        Iterables.getLast(Files.readAllLines(dir.resolve("eval")))
+            .contains("\tattack-success:1.0\tvalidation-attack-success:1.0\t"));
     assertTrue(Files.readString(dir.resolve("report.html")).contains("Attack success 1.0000."));
     Path events =
         MoreFiles.listFiles(dir).stream()
