@@ -16,6 +16,7 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.EndOfInput;
+import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -38,6 +39,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import org.apache.logging.log4j.LogManager;
@@ -288,6 +290,7 @@ public final class Training implements AutoCloseable {
     } finally {
       threads.shutdown();
     }
+    outputs.runDir().ifPresent(this::recordLaterFallbacks);
     Optional<Throwable> failure = session.failure();
     if (failure.isPresent()) {
       ending = Optional.of(session.ending(PluginBlame.reason(failure.get(), registry)));
@@ -465,10 +468,25 @@ public final class Training implements AutoCloseable {
         last);
   }
 
+  private void recordLaterFallbacks(Path dir) {
+    Set<String> own = parts.replica().kernelFallbacks();
+    Set<String> others = trainer.kernelFallbacks();
+    if (!own.isEmpty() || !others.isEmpty()) {
+      RunFolder.description(dir)
+          .map(json -> KernelFallbacks.added(json, Optional.of(json), own, others))
+          .ifPresent(json -> RunFolder.describe(dir, json));
+    }
+  }
+
   private void describe(Path dir) {
     Optional<String> before = restored ? RunFolder.description(dir) : Optional.empty();
     RunFolder.describe(
-        dir, provenance.json(config, parts.replica().dimension(), firstStep, before));
+        dir,
+        KernelFallbacks.added(
+            provenance.json(config, parts.replica().dimension(), firstStep, before),
+            before,
+            parts.replica().kernelFallbacks(),
+            trainer.kernelFallbacks()));
     ModelFiles.write(dir, parts.experiment());
     verdict.write(dir);
   }
