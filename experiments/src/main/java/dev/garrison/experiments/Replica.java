@@ -7,7 +7,6 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.Graphless;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.tuning.Fallbacks;
 import dev.garrison.experiments.internal.tuning.ForwardSession;
 import dev.garrison.experiments.internal.tuning.TunedGraph;
@@ -90,12 +89,11 @@ public final class Replica implements AutoCloseable, LaneSource {
    * Prepares the check of oneDNN's kernels, which a model that is not bundled gets at its first
    * lane of each batch size. Without this call, the check uses random inputs.
    *
-   * @param examples whose first batch is computed with and without oneDNN
+   * @param examples whose first batch is computed with and without oneDNN; empty for random ones
    * @param failedBefore {@link #kernelFallbacks} of a run that is resumed; they stay in force
    */
-  public void checkKernelsOn(Dataset examples, Set<String> failedBefore) {
-    probed =
-        Optional.of(examples).filter(some -> !(some instanceof AbsentExamples) && some.size() > 0);
+  public void checkKernelsOn(Optional<Dataset> examples, Set<String> failedBefore) {
+    probed = examples.filter(some -> some.size() > 0);
     if (checks.isPresent()) {
       failedBefore.forEach(
           computation -> fallbacks.add(computation, "oneDNN failed its check earlier in this run"));

@@ -51,7 +51,7 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
             });
     Replica replica =
         new Replica(experiment.model(), experiment.train().shape(), need.options(), need.oneDnn());
-    replica.checkKernelsOn(experiment.train(), Set.of());
+    replica.checkKernelsOn(Optional.of(experiment.train()), Set.of());
     return new LoadedExperiment(need, experiment, replica);
   }
 

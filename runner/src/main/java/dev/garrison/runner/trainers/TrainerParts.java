@@ -21,6 +21,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
@@ -36,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -183,7 +185,8 @@ public final class TrainerParts implements AutoCloseable {
               options(),
               OneDnnSetting.of(config.options()));
       replica.checkKernelsOn(
-          experiment().train(),
+          Optional.of(experiment().train())
+              .filter(examples -> !(examples instanceof AbsentExamples)),
           config
               .outputs()
               .runDir()
