@@ -1,74 +1,170 @@
-"""The process's one JVM, started at its first use."""
+"""The child process that runs the rules, RuleServer.java.
 
+A JVM needs its own handler of SIGSEGV. Inside Python, it would abort as soon as faulthandler, Ray
+or any other library replaced that handler.
+"""
+
+import atexit
+import itertools
 import os
 import re
+import subprocess
 import threading
-from importlib.util import find_spec
-from pathlib import Path
-from typing import Any
+import weakref
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 
-from garrison._errors import GarrisonError, extra
+import numpy as np
+from numpy.typing import NDArray
 
-_KERNELS = "dev.garrison.aggregators.kernels.VectorKernels"
-# bin/launch explains the compiler's options. -Xrs leaves SIGINT and SIGTERM to Python.
-_OPTIONS = [
-    "-Xrs",
-    "--add-modules=jdk.incubator.vector",
-    "--enable-native-access=ALL-UNNAMED",
-    "-XX:PerMethodTrapLimit=10000",
-    "-XX:CompileCommand=quiet",
-    *(
-        f"-XX:CompileCommand=dontinline,{_KERNELS}::{loop}"
-        for loop in ("allFinite", "add*", "*code", "squaredDistance*")
-    ),
-]
-_REMEDY = "install a JDK, 17 or newer, and set JAVA_HOME to its folder"
-_lock = threading.Lock()
-_owner: int | None = None
+from garrison._connection import Connection
+from garrison._errors import GarrisonError, NotEnoughRows
+from garrison._java import command
+
+_FAILURES = {
+    "rows": NotEnoughRows,
+    "user": GarrisonError,
+    "memory": MemoryError,
+    "internal": RuntimeError,
+}
+# A scheduler signals all processes of a job, and Python may want to finish its round
+_IGNORING_SIGNALS = ["/bin/sh", "-c", 'trap "" HUP INT TERM USR1; exec "$@"', "sh"]
 
 
-def java() -> Any:
-    """The module jpype, with a JVM that has the rules."""
-    global _owner
-    with extra("rules"):
-        import jpype
-    with _lock:
-        if _owner is None:
-            jars = _jars()
-            if jpype.isJVMStarted():
-                raise GarrisonError(
-                    "another library has started the JVM; create the first Rule before it does"
-                )
-            options = _OPTIONS + os.environ.get("GARRISON_JAVA_OPTS", "").split()
-            jpype.startJVM(*options, jvmpath=_library(jpype), classpath=jars, interrupt=False)
-            _owner = os.getpid()
-    if _owner != os.getpid():
-        raise GarrisonError('a JVM does not survive a fork; start processes with "spawn"')
-    return jpype
+class Jvm:
+    """Any thread. Concurrent calls each get a connection, and so a thread of the JVM."""
 
-
-def _jars() -> list[str]:
-    found = find_spec("garrison_jars")
-    if found is None or not found.submodule_search_locations:
-        raise GarrisonError(
-            "this package was built without the rules; install a JDK, 17 or newer, and Maven,"
-            " then install it again with --force-reinstall --no-cache-dir"
+    def __init__(self) -> None:
+        self._process = subprocess.Popen(
+            _IGNORING_SIGNALS + command(), stdin=subprocess.PIPE, bufsize=0, start_new_session=True
         )
-    return sorted(map(str, Path(found.submodule_search_locations[0]).glob("*.jar")))
+        assert self._process.stdin
+        self._commands = self._process.stdin
+        self._owner = os.getpid()
+        self._ids = itertools.count()
+        self._idle: list[Connection] = []
+        self._connections: weakref.WeakSet[Connection] = weakref.WeakSet()
+
+    def create(self, holder: object, spec: str, n: int, f: int, seed: int) -> int:
+        """The number of a new rule, which lives as long as its holder."""
+        rule = next(self._ids)
+        weakref.finalize(holder, self._release, rule).atexit = False
+        with self._call("create", rule, spec, n, f, seed):
+            return rule
+
+    def aggregate(
+        self, rule: int, rows: Sequence[NDArray[np.float32]], workers: Sequence[int]
+    ) -> tuple[NDArray[np.float32], tuple[int, ...]]:
+        """The aggregate, and the excluded workers. `workers` are in rising order."""
+        result = np.empty(rows[0].shape, np.float32)
+        with self._call("aggregate", rule, result.size, len(rows), *workers, rows=rows) as answer:
+            excluded = answer.read_ints()
+            answer.read_row(result.reshape(-1))
+        return result, excluded
+
+    def check_owner(self) -> None:
+        if self._owner != os.getpid():
+            raise GarrisonError("a Rule does not survive a fork; make another in this process")
+
+    def is_alive(self) -> bool:
+        return self._process.poll() is None
+
+    def close(self) -> None:
+        """Ends the JVM. A forked process only closes its copies of the descriptors."""
+        self._commands.close()
+        for connection in list(self._connections):
+            connection.close()
+        self._idle.clear()
+        if self._owner == os.getpid():
+            self._process.kill()
+            self._process.wait()
+        else:
+            # Or Popen would warn of a running child, which is not this process's
+            self._process.returncode = 0
+
+    @contextmanager
+    def _call(
+        self, *request: int | str, rows: Sequence[NDArray[np.float32]] = ()
+    ) -> Iterator[Connection]:
+        """Yields a connection from which to read the answer, or raises the JVM's failure."""
+        with self._connection() as connection:
+            connection.write(*request)
+            connection.write_rows(rows)
+            if (status := connection.read_text()) == "ok":
+                yield connection
+                return
+            message = connection.read_text()
+        raise _FAILURES[status](re.sub("pass a RuleContext.*", "garrison train has that", message))
+
+    @contextmanager
+    def _connection(self) -> Iterator[Connection]:
+        try:
+            connection = self._take()
+            try:
+                yield connection
+            except BaseException:
+                # After Ctrl-C, the next call must not read the rest of this answer
+                connection.close()
+                raise
+            self._idle.append(connection)
+        except ConnectionError:
+            # Its sockets close a moment before it has a status
+            with suppress(subprocess.TimeoutExpired):
+                self._process.wait(5)
+            status = self._process.returncode
+            what = "dropped a call" if status is None else f"ended with status {status}"
+            raise GarrisonError(
+                f"the rules' JVM {what}; check the free memory and GARRISON_JAVA_OPTS,"
+                " then make a new Rule"
+            ) from None
+
+    def _take(self) -> Connection:
+        with suppress(IndexError):
+            return self._idle.pop()
+        connection = Connection(lambda folder: self._tell(f"connect {folder}"), self.is_alive)
+        self._connections.add(connection)
+        return connection
+
+    def _release(self, rule: int) -> None:
+        # A JVM that has ended holds nothing
+        with suppress(BrokenPipeError):
+            self._tell(f"release {rule}")
+
+    def _tell(self, line: str) -> None:
+        """One short write to a pipe is atomic, so finalizers can call this without a lock."""
+        if self._commands.closed:
+            raise BrokenPipeError
+        self._commands.write(os.fsencode(line + "\n"))
 
 
-def _library(jpype: Any) -> str:
-    home = os.environ.get("JAVA_HOME")
-    if home and not any(Path(home).glob("**/libjvm.*")):
-        raise GarrisonError(f"JAVA_HOME: no JVM in {home}; {_REMEDY}")
-    try:
-        library = Path(jpype.getDefaultJVMPath())
-    except (jpype.JVMNotFoundException, jpype.JVMNotSupportedException):
-        raise GarrisonError(f"Rule needs Java, which was not found; {_REMEDY}") from None
-    # An old JVM would end the whole process over the options
-    for release in (folder / "release" for folder in library.parents):
-        if release.is_file():
-            version = re.search(r'^JAVA_VERSION="((\d+)[^"]*)', release.read_text(), re.MULTILINE)
-            if version and int(version[2]) < 17:
-                raise GarrisonError(f"Java {version[1]} in {release.parent} is too old; {_REMEDY}")
-    return str(library)
+_lock = threading.Lock()
+_current: Jvm | None = None
+
+
+def jvm() -> Jvm:
+    """This process's JVM. It starts at the first use, and again if it has ended."""
+    global _current
+    with _lock:
+        if _current is None or not _current.is_alive():
+            _close()
+            _current = Jvm()
+        return _current
+
+
+def _close() -> None:
+    global _current
+    if _current is not None:
+        _current.close()
+        _current = None
+
+
+def _after_fork() -> None:
+    global _lock
+    _lock = threading.Lock()
+    _close()
+
+
+atexit.register(_close)
+# Sites import this module on Windows too
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_after_fork)

@@ -1,20 +1,15 @@
 """The Java rules on arrays."""
 
-import ctypes
-import re
 import sys
 import threading
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Iterable, Sequence
 from typing import Any, NoReturn
 
 import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, NotEnoughRows
-from garrison._jvm import java
-
-_RULES = "dev.garrison.aggregators."
+from garrison._jvm import jvm
 
 
 class Rule:
@@ -28,15 +23,16 @@ class Rule:
     """The workers whose rows the last call left out whole."""
 
     def __init__(self, spec: str, n: int, f: int, *, seed: int = 0) -> None:
-        for name, value in ("n", n), ("f", f), ("seed", seed):
-            if not isinstance(value, int | np.integer):
-                raise GarrisonError(f"{name}: expected an integer, got {value!r}")
+        if not isinstance(spec, str):
+            raise GarrisonError(f'spec: expected a name like "median", got {type(spec).__name__}')
+        for name, value, bits in ("n", n, 32), ("f", f, 32), ("seed", seed, 64):
+            limit = 2 ** (bits - 1)
+            if not isinstance(value, int | np.integer) or not -limit <= int(value) < limit:
+                raise GarrisonError(f"{name}: expected an integer of {bits} bits, got {value!r}")
         self.spec, self.n, self.f = spec, n, f
         self.excluded = ()
-        with _java_errors() as jvm:
-            self._rule = jvm.JClass(_RULES + "Rules").of(spec, n, f, seed)
-        self._step = 0
-        self._buffers: list[Any] = []
+        self._jvm = jvm()
+        self._id = self._jvm.create(self, spec, n, f, seed)
         self._lock = threading.Lock()
 
     def __reduce__(self) -> NoReturn:
@@ -54,20 +50,12 @@ class Rule:
         given = list(rows)
         ids = list(range(len(given)) if workers is None else map(int, workers))
         arrays = [_floats(row) for row in given]
-        with self._lock, _java_errors() as jvm:
+        self._jvm.check_owner()
+        with self._lock:
             self.excluded = ()
             self._check(arrays, ids)
-            result = np.empty(arrays[0].shape, np.float32)
-            if not self._buffers or len(self._buffers[0]) != result.size:
-                self._buffers = [jvm.JFloat[result.size] for _ in range(self.n + 1)]
-            out, *copies = self._buffers[: len(arrays) + 1]
-            for copy, k in zip(copies, np.argsort(ids), strict=True):
-                _view(jvm, arrays[k]).get(copy)
-            proposals = jvm.JClass(_RULES + "Proposals")(self._step, sorted(ids), copies)
-            self._step += 1
-            self._rule.aggregate(proposals, out)
-            _view(jvm, result).put(out)
-            self.excluded = tuple(map(int, proposals.excludedWorkers()))
+            ordered = [arrays[k] for k in np.argsort(ids)]
+            result, self.excluded = self._jvm.aggregate(self._id, ordered, sorted(ids))
         if _is_tensor(given[0]):
             return sys.modules["torch"].from_numpy(result).to(given[0].device)
         return result
@@ -104,28 +92,3 @@ def _floats(row: Any) -> NDArray[np.float32]:
     # What overflows becomes infinite, which the rules expect.
     with np.errstate(over="ignore"):
         return np.require(array, np.float32, ["C", "A"])
-
-
-def _view(jvm: Any, array: NDArray[np.float32]) -> Any:
-    """The array's own memory as a FloatBuffer, whose bulk copies are faster than JPype's."""
-    order = jvm.JClass("java.nio.ByteOrder").nativeOrder()
-    # By address: a buffer of the array itself would keep it alive until Java collects garbage
-    memory = (ctypes.c_byte * array.nbytes).from_address(array.ctypes.data)
-    return jvm.nio.convertToDirectBuffer(memory).order(order).asFloatBuffer()
-
-
-@contextmanager
-def _java_errors() -> Iterator[Any]:
-    jvm = java()
-    try:
-        yield jvm
-    except jvm.JClass(_RULES + "NotEnoughProposalsException") as error:
-        raise NotEnoughRows(str(error.getMessage())) from None
-    except (
-        jvm.JClass("dev.garrison.core.UserException"),
-        jvm.JClass("java.lang.IllegalArgumentException"),
-    ) as error:
-        message = re.sub("pass a RuleContext.*", "garrison train has that", str(error.getMessage()))
-        raise GarrisonError(message) from None
-    except jvm.JClass("java.lang.OutOfMemoryError"):
-        raise MemoryError("the JVM's heap is full; set -Xmx in GARRISON_JAVA_OPTS") from None

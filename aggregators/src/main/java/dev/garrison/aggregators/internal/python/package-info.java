@@ -1,0 +1,2 @@
+/** The process in which the Python package runs the rules. */
+package dev.garrison.aggregators.internal.python;
