@@ -4,8 +4,10 @@ import re
 import subprocess
 import sys
 import weakref
+from collections import UserDict
 
 import numpy as np
+import pandas as pd
 import pytest
 
 from garrison import GarrisonError, NotEnoughRows, Rule
@@ -22,6 +24,9 @@ def rows(n=7, *shape):
         np.asfortranarray,
         np.ndarray.tolist,
         iter,
+        lambda x: dict(enumerate(x)),
+        lambda x: UserDict(enumerate(x)),
+        lambda x: pd.Series(list(x), list("abcdefg")),
         lambda x: x.astype(">f8"),
         lambda x: np.broadcast_to(x, x.shape),
     ],
@@ -30,6 +35,19 @@ def test_the_median_is_numpys_however_the_rows_are_stored(form):
     x = rows(7, 3, 5)
     assert np.array_equal(Rule("median", 7, 2)(form(x)), np.median(rows(7, 3, 5), axis=0))
     assert np.array_equal(x, rows(7, 3, 5))
+
+
+def test_a_data_frame_gives_its_rows_and_not_its_labels():
+    frame, rule = pd.DataFrame(rows(5, 3)), Rule("median", 5, 1)
+    assert np.array_equal(rule(frame), frame.median())
+    assert np.array_equal(rule(row for _, row in frame.iterrows()), frame.median())
+
+
+def test_the_keys_of_a_mapping_are_the_workers():
+    rule = Rule("cge", 3, 1)
+    assert rule({8: [1], 30: [100], 2: [1]}).tolist() == rule([[1], [100], [1]]).tolist()
+    rule({8: [1], 30: [100], 2: [1]})
+    assert rule.excluded == (30,)
 
 
 def test_a_pipeline_follows_its_definition():
@@ -100,6 +118,14 @@ def test_keeps_no_array_alive():
         (lambda: Rule("median", 3, 1)(rows(3), [0, 1, 1]), "different numbers"),
         (lambda: Rule("median", 11, 2.2), "f: expected an integer"),
         (lambda: Rule("median", 3, 1)([[np.ones((2, 2)), np.ones(3)]] * 3), "join its layers"),
+        (lambda: Rule("median", 3, 1)([{"w": np.ones(3)}] * 3), "join its layers"),
+        (lambda: Rule("median", 3, 1)([UserDict({0: 7, 1: 7})] * 3), "join its layers"),
+        (lambda: Rule("median", 3, 1)(dict.fromkeys("abc", 7)), "numbers as keys"),
+        (lambda: Rule("median", 3, 1)({0: 7, 1: 7, 2: 7}, [2, 1, 0]), "no other `workers`"),
+        (lambda: Rule("median", 3, 1)(7.0), "got one float"),
+        (lambda: Rule("median", 3, 1)(rows(3), "abc"), "a number for each row"),
+        (lambda: Rule(np.median, 3, 1), "spec: expected a name"),
+        (lambda: Rule("median", 2**31, 1), "n: expected an integer of 32 bits"),
         (lambda: copy.deepcopy(Rule("median", 3, 1)), "cannot be copied"),
     ],
 )

@@ -11,7 +11,7 @@ from safetensors import safe_open
 from safetensors.torch import load_file
 from torch import nn
 
-from garrison import Rule
+from garrison import GarrisonError, Rule
 from garrison.torch import get_tensors, save, set_tensors
 
 EXAMPLE = HOME / "examples/pytorch/mnist.py"
@@ -22,6 +22,14 @@ MNIST = Path(os.environ.get("GARRISON_DATA_DIR", ""), "mnist")
 def test_a_rule_takes_and_gives_tensors(dtype):
     rows = torch.arange(60.0).sin().reshape(12, 5).T.to(dtype).requires_grad_()
     assert torch.equal(Rule("median", 5, 1)(rows), rows.median(0).values.float())
+
+
+def test_a_rule_takes_sparse_rows_and_refuses_whole_models():
+    rule, model = Rule("median", 3, 1), nn.Linear(2, 2)
+    assert torch.equal(rule([k * torch.eye(2).to_sparse() for k in (1, 2, 9)]), 2 * torch.eye(2))
+    for row in list(model.parameters()), model.state_dict():
+        with pytest.raises(GarrisonError, match="join its layers"):
+            rule([row] * 3)
 
 
 def test_buffers_and_frozen_weights_are_state_and_all_loads_back(tmp_path):

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, NotEnoughRows
 from garrison._jvm import jvm
+from garrison._rows import floats, is_tensor, unpack
 
 
 class Rule:
@@ -46,17 +47,17 @@ class Rule:
 
         PyTorch's tensors give a tensor on their device, and anything else a NumPy array.
         `workers` numbers the rows' senders, which rules with memory need when some are absent.
+        A mapping from those numbers to rows gives both.
         """
-        given = list(rows)
-        ids = list(range(len(given)) if workers is None else map(int, workers))
-        arrays = [_floats(row) for row in given]
+        given, ids = unpack(rows, workers)
+        arrays = [floats(row) for row in given]
         self._jvm.check_owner()
         with self._lock:
             self.excluded = ()
             self._check(arrays, ids)
             ordered = [arrays[k] for k in np.argsort(ids)]
             result, self.excluded = self._jvm.aggregate(self._id, ordered, sorted(ids))
-        if _is_tensor(given[0]):
+        if is_tensor(given[0]):
             return sys.modules["torch"].from_numpy(result).to(given[0].device)
         return result
 
@@ -74,21 +75,3 @@ class Rule:
                 raise GarrisonError(f"rows[{k}]: expected shape {rows[0].shape}, got {row.shape}")
         if not 0 < rows[0].nbytes < 2**31:
             raise GarrisonError(f"rows: expected 1 to 2^29 - 1 values each, got {rows[0].size}")
-
-
-def _is_tensor(row: Any) -> bool:
-    return "torch" in sys.modules and isinstance(row, sys.modules["torch"].Tensor)
-
-
-def _floats(row: Any) -> NDArray[np.float32]:
-    if _is_tensor(row):
-        row = (row.float() if row.is_floating_point() else row).numpy(force=True)
-    try:
-        array = np.asarray(row)
-    except ValueError as error:
-        raise GarrisonError("rows: expected one array each; flatten and join its layers") from error
-    if not np.can_cast(array.dtype, np.float32, "same_kind"):
-        raise GarrisonError(f"rows: expected real numbers, got {array.dtype}")
-    # What overflows becomes infinite, which the rules expect.
-    with np.errstate(over="ignore"):
-        return np.require(array, np.float32, ["C", "A"])
