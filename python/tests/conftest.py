@@ -77,8 +77,9 @@ class Federation:
     def revoke(self, name):
         finish(self.garrison(f"site revoke {name} --federation fed"))
 
-    def train(self, options):
-        experiment = "--experiment tensors,file:initial.safetensors --lr 1 --step-timeout none"
+    def train(self, options, rate=1):
+        experiment = "--experiment tensors,file:initial.safetensors --step-timeout none"
+        options = f"--lr {rate} {options}"
         return self.garrison(f"train --sites fed --listen {self.address} {experiment} {options}")
 
 

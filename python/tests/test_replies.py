@@ -62,3 +62,11 @@ def test_clipping_sees_updates_and_statistics_get_the_median():
 @pytest.mark.parametrize("replies", [{}, {"a": {}}, {"a": GOOD, "b": {}}])
 def test_too_few_replies_give_no_model(replies):
     assert Replies(Rule("krum", 5, 1)).aggregate(SENT, replies)[0] is None
+
+
+@pytest.mark.parametrize("own, wire", [("f2", "f2"), ("f2", "f4"), ("f2", ">f8"), ("f4", "f4")])
+def test_idle_clients_of_less_precision_change_nothing(own, wire):
+    sent = {"w": np.sin(np.arange(50)), "bn.running_var": np.array(1.0001)}
+    reply = {name: npy(array.astype(own).astype(wire)) for name, array in sent.items()}
+    model, _ = Replies(Rule("median", 3, 1)).aggregate(sent, dict.fromkeys("abc", reply))
+    np.testing.assert_equal(model, sent)

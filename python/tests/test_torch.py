@@ -11,7 +11,7 @@ from safetensors import safe_open
 from safetensors.torch import load_file
 from torch import nn
 
-from garrison import GarrisonError, Rule
+from garrison import GarrisonError, Rule, Site
 from garrison.torch import get_tensors, save, set_tensors
 
 EXAMPLE = HOME / "examples/pytorch/mnist.py"
@@ -47,6 +47,27 @@ def test_buffers_and_frozen_weights_are_state_and_all_loads_back(tmp_path):
     set_tensors(other, {name: array.astype("f4") for name, array in get_tensors(model).items()})
     torch.testing.assert_close(other.state_dict(), model.state_dict(), rtol=0, atol=0)
     torch.testing.assert_close(load_file(file), model.float().state_dict(), rtol=0, atol=0)
+
+
+def test_a_site_in_bfloat16_trains_and_keeps_progress_below_its_precision(federation, tmp_path):
+    torch.manual_seed(0)
+    model = nn.ParameterDict({"w": torch.ones(1), "idle": torch.randn(100)})
+    model.register_buffer("frozen", torch.randn(100))
+    save(model, tmp_path / "initial.safetensors")
+    site = Site(*federation.invite("zurich"), get_tensors(model.bfloat16()), max_wait=300)
+    options = "--aggregator average --nb-workers 1 --max-step 20 --export-dir out"
+    server = federation.train(options, rate=0.25)
+    optimizer = torch.optim.SGD(model.parameters(), 1 / 128)
+    for round in site:
+        set_tensors(model, round.tensors)
+        optimizer.zero_grad()
+        (loss := -model["w"].sum()).backward()
+        optimizer.step()
+        round.send(get_tensors(model), loss.item())
+    finish(server)
+    expected = load_file(tmp_path / "initial.safetensors") | {"w": torch.tensor([1 + 20 / 512])}
+    trained = load_file(tmp_path / "out/model.safetensors")
+    torch.testing.assert_close(trained, expected, rtol=0, atol=0)
 
 
 @pytest.fixture

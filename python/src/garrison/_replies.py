@@ -9,6 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import NotEnoughRows
+from garrison._precision import as_loaded
 from garrison._rule import Rule
 
 Model = dict[str, NDArray[Any]]
@@ -79,11 +80,11 @@ def _is_state(name: str, array: NDArray[Any]) -> bool:
 def _change(sent: Model, reply: Mapping[str, bytes]) -> Model:
     if reply.keys() != sent.keys():
         raise ValueError("its arrays are not those of the model")
+    trained = {name: _decode(name, reply[name], array.shape) for name, array in sent.items()}
     change = {}
-    for name, array in sent.items():
+    for name, array in (sent | as_loaded(sent, trained)).items():
         with np.errstate(all="ignore"):
-            theirs = _decode(name, reply[name], array.shape)
-            change[name] = np.subtract(array, theirs, dtype=np.float64).astype(np.float32)
+            change[name] = np.subtract(array, trained[name], dtype=np.float64).astype(np.float32)
         if not np.isfinite(change[name]).all():
             raise ValueError(f"array {name} is not finite")
     return change

@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 
 from garrison import _wire as wire
 from garrison._errors import GarrisonError
+from garrison._precision import as_loaded
 
 Tensors = dict[str, NDArray[np.float32]]
 Shapes = dict[str, tuple[int, ...]]
@@ -115,7 +116,7 @@ class Session:
                 averages = bytearray()
                 tensors = {name: tensor.copy() for name, tensor in self.latest.items()}
                 if kind == "step":
-                    yield from self._step(message, parameters, tensors)
+                    yield from self._step(message, tensors)
                 else:
                     self._score(message.step, tensors, evaluate)
             elif kind == "state_asked":
@@ -125,13 +126,13 @@ class Session:
             elif kind != "state_restored":
                 raise wire.violation(f"an unexpected message {kind}")
 
-    def _step(self, asked: Any, parameters: _Vector, tensors: Tensors) -> Iterator[Round]:
+    def _step(self, asked: Any, tensors: Tensors) -> Iterator[Round]:
         seat, step = self._task.seat, asked.step
 
         def answer(trained: Mapping[str, Any], loss: float) -> None:
             _compare(shapes_of(trained), self._shapes)
-            state = _join(self._state, trained)
-            proposal = self._proposal(parameters - _join(self._weights, trained))
+            update, state = self._changes(trained)
+            proposal = self._proposal(update)
             for frame in (
                 *wire.vector(1 + seat, step, proposal),
                 *wire.averages(seat, step, state),
@@ -144,6 +145,18 @@ class Session:
         if current._open:
             current._open = False
             self._send(wire.control("answered", worker=seat, step=step))
+
+    def _changes(self, trained: Mapping[str, Any]) -> tuple[_Vector, _Vector]:
+        """The weights' decrease and the new state, both without the rounding error of loading."""
+        loaded = as_loaded(self.latest, trained)
+        update = _join(self._weights, self.latest | loaded)
+        for name, part in self._split(self._weights, update).items():
+            part -= np.asarray(trained[name], np.float32)
+        state = _join(self._state, trained)
+        for name, part in self._split(self._state, state).items():
+            if name in loaded:
+                np.copyto(part, self.latest[name], where=part == loaded[name])
+        return update, state
 
     def _proposal(self, update: _Vector) -> _Vector:
         clip, beta = self._task.worker_clip, self._task.worker_momentum

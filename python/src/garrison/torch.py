@@ -8,6 +8,7 @@ from typing import Any
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, extra
+from garrison._precision import Widened
 
 with extra("torch"):
     import torch
@@ -15,16 +16,24 @@ with extra("torch"):
 
 __all__ = ["get_tensors", "save", "set_tensors"]
 
+_NARROW = {torch.bfloat16: "bfloat16", torch.float16: "float16"}
+
 
 def get_tensors(model: torch.nn.Module) -> dict[str, NDArray[Any]]:
     """A copy of the state_dict in NumPy, with all floats as float32."""
-    arrays = {}
+    arrays, types = {}, {}
     for name, tensor in model.state_dict().items():
         if not isinstance(tensor, torch.Tensor) or tensor.is_complex() or tensor.is_quantized:
             raise GarrisonError(f"{name} is no tensor of real numbers; drop it from the state_dict")
+        if tensor.dtype in _NARROW:
+            types[name] = _NARROW[tensor.dtype]
         tensor = tensor.float() if tensor.is_floating_point() else tensor
         arrays[name] = tensor.numpy(force=True).copy()
-    return arrays
+    if not types:
+        return arrays
+    widened = Widened(arrays)
+    widened.types = types
+    return widened
 
 
 def set_tensors(model: torch.nn.Module, tensors: Mapping[str, NDArray[Any]]) -> None:
