@@ -53,6 +53,7 @@ def test_a_site_in_bfloat16_trains_and_keeps_progress_below_its_precision(federa
     torch.manual_seed(0)
     model = nn.ParameterDict({"w": torch.ones(1), "idle": torch.randn(100)})
     model.register_buffer("frozen", torch.randn(100))
+    model.register_buffer("codes", torch.tensor([-128, 127], dtype=torch.int8))
     save(model, tmp_path / "initial.safetensors")
     site = Site(*federation.invite("zurich"), get_tensors(model.bfloat16()), max_wait=300)
     options = "--aggregator average --nb-workers 1 --max-step 20 --export-dir out"
@@ -68,6 +69,20 @@ def test_a_site_in_bfloat16_trains_and_keeps_progress_below_its_precision(federa
     expected = load_file(tmp_path / "initial.safetensors") | {"w": torch.tensor([1 + 20 / 512])}
     trained = load_file(tmp_path / "out/model.safetensors")
     torch.testing.assert_close(trained, expected, rtol=0, atol=0)
+    model.load_state_dict(trained)
+    assert model.codes.tolist() == [-128, 127]
+
+
+@pytest.mark.parametrize("value", [-torch.inf, torch.nan, 2**24 + 1, -(2**63)])
+def test_save_refuses_values_that_the_server_would_and_its_remedy_works(value, tmp_path):
+    model, file = nn.Linear(1, 1), tmp_path / "initial"
+    model.register_buffer("mask", torch.tensor([0, value]))
+    with pytest.raises(GarrisonError, match="mask: .*persistent=False"):
+        save(model, file)
+    assert not file.exists()
+    model.register_buffer("mask", model.mask, persistent=False)
+    save(model, file)
+    assert load_file(file).keys() == {"weight", "bias"}
 
 
 @pytest.fixture

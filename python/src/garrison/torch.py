@@ -5,6 +5,7 @@ import os
 from collections.abc import Mapping
 from typing import Any
 
+import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, extra
@@ -43,6 +44,19 @@ def set_tensors(model: torch.nn.Module, tensors: Mapping[str, NDArray[Any]]) -> 
 
 def save(model: torch.nn.Module, file: str | os.PathLike[str]) -> None:
     """Writes the file for `--experiment tensors`. Buffers and frozen weights count as state."""
-    tensors = get_tensors(model)
+    tensors = {name: _readable(name, array) for name, array in get_tensors(model).items()}
     state = [name for name, t in model.state_dict(keep_vars=True).items() if not t.requires_grad]
     save_file(tensors, os.fspath(file), {"format": "pt", "garrison.state": json.dumps(state)})
+
+
+def _readable(name: str, array: NDArray[Any]) -> NDArray[Any]:
+    """The tensor in a type that the server reads. Its values must be exact in a finite float32."""
+    most = float(np.finfo(np.float32).max) if array.dtype.kind == "f" else 2**24
+    for value in array.min(initial=0).item(), array.max(initial=0).item():
+        if not abs(value) <= most:
+            raise GarrisonError(
+                f"{name}: expected finite floats, or integers up to 2^24, got {value}; keep such"
+                " a constant at the sites with register_buffer(..., persistent=False)"
+            )
+    known = array.dtype.name in ("float32", "int64", "int32", "uint8", "bool")
+    return array if known else array.astype(np.int32)
