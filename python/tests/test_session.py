@@ -82,3 +82,20 @@ def test_a_damaged_request_is_refused_or_gives_the_right_shapes():
         except GarrisonError:
             refused += 1
     assert refused > 1000
+
+
+@pytest.mark.parametrize("scores", [0.5, None, {0: 3, 1: 0.5}, (1, {"auc": 1}), (None, 1), (1, 90)])
+def test_scores_of_another_form_get_one_line(scores):
+    with pytest.raises(GarrisonError, match="^evaluate: "):
+        list(Session(task(), [].append, SHAPES, 0).rounds(iter(SERVER[1:]), lambda _: scores))
+
+
+def test_a_mistaken_send_can_be_corrected():
+    sent = []
+    round = next(Session(task(), sent.append, SHAPES, 0).rounds(iter(SERVER[1:]), None))
+    for trained, loss in (round.tensors, None), (list(round.tensors.values()), 1):
+        with pytest.raises(GarrisonError, match="^send: "):
+            round.send(trained, loss)
+    assert len(sent) == 1
+    round.send(round.tensors, 1)
+    assert len(sent) > 1

@@ -34,6 +34,28 @@ def _compare(ours: Shapes, theirs: Shapes) -> None:
             )
 
 
+def _number(what: str, value: Any) -> float:
+    try:
+        return float(value)
+    except (RuntimeError, TypeError, ValueError):
+        raise GarrisonError(f"{what} must be one number, got {type(value).__name__}") from None
+
+
+def _scores(given: Any) -> tuple[float, float | None]:
+    try:
+        # Unpacking a mapping would give its keys
+        loss, accuracy = [] if isinstance(given, Mapping) else given
+    except (TypeError, ValueError):
+        raise GarrisonError(
+            f"evaluate: expected (loss, accuracy) or (loss, None), got {type(given).__name__}"
+        ) from None
+    if accuracy is not None:
+        accuracy = _number("evaluate: the accuracy", accuracy)
+        if not 0 <= accuracy <= 1:
+            raise GarrisonError(f"evaluate: expected an accuracy from 0 to 1, got {accuracy}")
+    return _number("evaluate: the loss", loss), accuracy
+
+
 class Round:
     """One step of the run. A round that sends nothing counts as absent."""
 
@@ -53,7 +75,9 @@ class Round:
         """Sends the weights' change, the running statistics, and the training loss."""
         if not self._open:
             raise GarrisonError(f"step {self.step} is over; send once, before the next round")
-        self._answer(trained, float(loss))
+        if not hasattr(trained, "items"):
+            raise GarrisonError(f"send: expected arrays by name, got {type(trained).__name__}")
+        self._answer(trained, _number("send: the loss", loss))
         self._open = False
 
 
@@ -174,10 +198,8 @@ class Session:
         if evaluate is None:
             self._send(wire.control("evaluated", step=step, problem="it reports no scores"))
             return
-        loss, accuracy = evaluate(tensors)
-        if accuracy is not None and not 0 <= (accuracy := float(accuracy)) <= 1:
-            raise GarrisonError(f"evaluate: expected an accuracy from 0 to 1, got {accuracy}")
-        self._send(wire.control("evaluated", step=step, loss=float(loss), accuracy=accuracy))
+        loss, accuracy = _scores(evaluate(tensors))
+        self._send(wire.control("evaluated", step=step, loss=loss, accuracy=accuracy))
 
     def _checkpoint(self, request: int) -> None:
         if self._momentum is not None:
