@@ -99,3 +99,18 @@ def test_a_mistaken_send_can_be_corrected():
     assert len(sent) == 1
     round.send(round.tensors, 1)
     assert len(sent) > 1
+
+
+def test_momentum_follows_the_vectors_that_java_does():
+    text = (HOME / "cluster/src/test/resources/worker-momentum.txt").read_text()
+    workers = [block.splitlines() for block in text.split("\nbeta ")[1:]]
+    assert workers
+    for beta, *steps in workers:
+        offer = task(worker_momentum=float(beta))
+        offer.worker_clip = 0
+        session = Session(offer, [].append, SHAPES, 0)
+        for step in steps:
+            gradient, proposal, momentum = (np.float32(part.split()) for part in step.split("|"))
+            np.testing.assert_array_equal(session._proposal(gradient), proposal)
+            kept = 0 if session._momentum is None else session._momentum
+            np.testing.assert_array_equal(kept, momentum)
