@@ -8,9 +8,10 @@ from typing import Any, TypeAlias
 import numpy as np
 from numpy.typing import NDArray
 
-from garrison._errors import NotEnoughRows
+from garrison._errors import GarrisonError, NotEnoughRows
 from garrison._precision import as_loaded
 from garrison._rule import Rule
+from garrison._statistics import Statistics
 
 Model = dict[str, NDArray[Any]]
 _Row: TypeAlias = NDArray[np.float32]
@@ -21,10 +22,16 @@ LOG = logging.getLogger("flwr")
 class Replies:
     """A rule sees the clients' updates, not their models, as clipping and momentum need."""
 
-    def __init__(self, rule: Rule) -> None:
+    def __init__(self, rule: Rule, state: Iterable[str | int] | None = None) -> None:
+        self._statistics = Statistics(state)
         self._rule = rule
         self._median = Rule("median", rule.n, 0)
         self._workers: dict[Hashable, int] = {}
+
+    def check(self, model: Model) -> None:
+        """Refuses a model that lacks the listed state, or has nothing else."""
+        if model and len(self._statistics.names(model)) == len(model):
+            raise GarrisonError("state: no array is left for the rule; send the weights as floats")
 
     def aggregate(
         self, sent: Model, replies: Mapping[Any, Mapping[str, bytes]]
@@ -33,7 +40,7 @@ class Replies:
 
         `replies` has each client's arrays in NumPy's file format.
         """
-        state = [name for name, array in sent.items() if _is_state(name, array)]
+        state = self._statistics.names(sent)
         weights = [name for name in sent if name not in state]
         updates, reports, faulty = {}, [], []
         for client in sorted(replies):
@@ -70,11 +77,6 @@ class Replies:
         # A robust rule counts a row of NaN as one of its f, and then needs fewer others
         rows += [np.full_like(rows[0], np.nan)] * len(faulty)
         return self._rule(rows, [*updates, *faulty])
-
-
-def _is_state(name: str, array: NDArray[Any]) -> bool:
-    """Counters and running statistics are no gradients, and would dominate all distances."""
-    return array.dtype.kind != "f" or name.endswith(("running_mean", "running_var"))
 
 
 def _change(sent: Model, reply: Mapping[str, bytes]) -> Model:

@@ -3,6 +3,9 @@
 
 A round trains at most `rule.n` clients, and by default waits for that many. Each has one vote,
 whatever number of examples it claims. `excluded` lists, by round, the clients that were left out.
+
+`state` lists running statistics by name or position. They get the median instead of the rule, as
+do integer arrays and those with PyTorch's or Keras's names for statistics.
 """
 
 from collections import Counter
@@ -28,20 +31,27 @@ __all__ = ["LegacyRobustFedAvg", "RobustFedAvg"]
 class RobustFedAvg(FedAvg):
     """Replaces `flwr.serverapp.strategy.FedAvg`, and takes its options. Metrics are medians."""
 
-    def __init__(self, rule: Rule, **options: Any) -> None:
+    def __init__(
+        self,
+        rule: Rule,
+        *,
+        state: Iterable[str | int] | None = None,
+        **options: Any,
+    ) -> None:
         options.setdefault("min_train_nodes", rule.n)
         options.setdefault("train_metrics_aggr_fn", _medians)
         options.setdefault("evaluate_metrics_aggr_fn", _medians)
         super().__init__(**options)
         self.rule = rule
         self.excluded: dict[int, list[int]] = {}
-        self._replies = Replies(rule)
+        self._replies = Replies(rule, state)
         self._sent: Model = {}
 
     def configure_train(
         self, server_round: int, arrays: ArrayRecord, config: ConfigRecord, grid: Grid
     ) -> Iterable[Message]:
         self._sent = {name: array.numpy() for name, array in arrays.items()}
+        self._replies.check(self._sent)
         return list(super().configure_train(server_round, arrays, config, grid))[: self.rule.n]
 
     def aggregate_train(
@@ -88,7 +98,13 @@ class RobustFedAvg(FedAvg):
 class LegacyRobustFedAvg(LegacyFedAvg):
     """Replaces `flwr.server.strategy.FedAvg`, and takes its options. The loss is the median."""
 
-    def __init__(self, rule: Rule, **options: Any) -> None:
+    def __init__(
+        self,
+        rule: Rule,
+        *,
+        state: Iterable[str | int] | None = None,
+        **options: Any,
+    ) -> None:
         options.setdefault("min_fit_clients", rule.n)
         options["min_available_clients"] = max(
             options.get("min_available_clients", 2), options["min_fit_clients"]
@@ -96,13 +112,14 @@ class LegacyRobustFedAvg(LegacyFedAvg):
         super().__init__(**options)
         self.rule = rule
         self.excluded: dict[int, list[str]] = {}
-        self._replies = Replies(rule)
+        self._replies = Replies(rule, state)
         self._sent: Model = {}
 
     def configure_fit(
         self, server_round: int, parameters: Parameters, client_manager: Any
     ) -> list[Any]:
         self._sent = _numbered(parameters_to_ndarrays(parameters))
+        self._replies.check(self._sent)
         return list(super().configure_fit(server_round, parameters, client_manager))[: self.rule.n]
 
     def aggregate_fit(
