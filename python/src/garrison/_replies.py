@@ -34,19 +34,20 @@ class Replies:
             raise GarrisonError("state: no array is left for the rule; send the weights as floats")
 
     def aggregate(
-        self, sent: Model, replies: Mapping[Any, Mapping[str, bytes]]
+        self, sent: Model, replies: Mapping[Any, Mapping[str, bytes]], plain: bool = False
     ) -> tuple[Model | None, list[Any]]:
         """The next model, if the round gives one, and the clients that were left out.
 
-        `replies` has each client's arrays in NumPy's file format.
+        `replies` has each client's arrays in NumPy's file format. With `plain`, the rule gets all
+        arrays, and their differences from exactly what was sent.
         """
-        state = self._statistics.names(sent)
+        state = [] if plain else self._statistics.names(sent)
         weights = [name for name in sent if name not in state]
         updates, reports, faulty = {}, [], []
         for client in sorted(replies):
             worker = self._workers.setdefault(client, len(self._workers))
             try:
-                change = _change(sent, replies[client])
+                change = _change(sent, replies[client], plain)
             except ValueError as error:
                 LOG.warning("client %s loses its vote: %s", client, error)
                 faulty.append(worker)
@@ -79,12 +80,12 @@ class Replies:
         return self._rule(rows, [*updates, *faulty])
 
 
-def _change(sent: Model, reply: Mapping[str, bytes]) -> Model:
+def _change(sent: Model, reply: Mapping[str, bytes], plain: bool) -> Model:
     if reply.keys() != sent.keys():
         raise ValueError("its arrays are not those of the model")
     trained = {name: _decode(name, reply[name], array.shape) for name, array in sent.items()}
     change = {}
-    for name, array in (sent | as_loaded(sent, trained)).items():
+    for name, array in (sent if plain else sent | as_loaded(sent, trained)).items():
         with np.errstate(all="ignore"):
             change[name] = np.subtract(array, trained[name], dtype=np.float64).astype(np.float32)
         if not np.isfinite(change[name]).all():

@@ -6,6 +6,9 @@ whatever number of examples it claims. `excluded` lists, by round, the clients t
 
 `state` lists running statistics by name or position. They get the median instead of the rule, as
 do integer arrays and those with PyTorch's or Keras's names for statistics.
+
+Secure aggregation and central differential privacy assume a mean, and are refused with other rules.
+`allow_central_noise` accepts the latter, for noise that you have calibrated for the rule.
 """
 
 from collections import Counter
@@ -17,6 +20,7 @@ import numpy as np
 from garrison._errors import extra
 from garrison._replies import Model, Replies
 from garrison._rule import Rule
+from garrison._wrappers import Wrappers
 
 with extra("flower"):
     from flwr.app import Array, ArrayRecord, ConfigRecord, Message, MetricRecord, RecordDict
@@ -36,6 +40,7 @@ class RobustFedAvg(FedAvg):
         rule: Rule,
         *,
         state: Iterable[str | int] | None = None,
+        allow_central_noise: bool = False,
         **options: Any,
     ) -> None:
         options.setdefault("min_train_nodes", rule.n)
@@ -45,11 +50,13 @@ class RobustFedAvg(FedAvg):
         self.rule = rule
         self.excluded: dict[int, list[int]] = {}
         self._replies = Replies(rule, state)
+        self._wrappers = Wrappers(rule, allow_central_noise)
         self._sent: Model = {}
 
     def configure_train(
         self, server_round: int, arrays: ArrayRecord, config: ConfigRecord, grid: Grid
     ) -> Iterable[Message]:
+        self._wrappers.check()
         self._sent = {name: array.numpy() for name, array in arrays.items()}
         self._replies.check(self._sent)
         return list(super().configure_train(server_round, arrays, config, grid))[: self.rule.n]
@@ -57,6 +64,7 @@ class RobustFedAvg(FedAvg):
     def aggregate_train(
         self, server_round: int, replies: Iterable[Message]
     ) -> tuple[ArrayRecord | None, MetricRecord | None]:
+        self._wrappers.check()
         contents = self._contents(replies, is_train=True)
         model, self.excluded[server_round] = self._replies.aggregate(
             self._sent,
@@ -64,6 +72,7 @@ class RobustFedAvg(FedAvg):
                 node: {name: array.data for name, array in _only(content.array_records).items()}
                 for node, content in contents.items()
             },
+            self._wrappers.need_plain_mean(),
         )
         if model is None:
             return None, None
@@ -103,6 +112,7 @@ class LegacyRobustFedAvg(LegacyFedAvg):
         rule: Rule,
         *,
         state: Iterable[str | int] | None = None,
+        allow_central_noise: bool = False,
         **options: Any,
     ) -> None:
         options.setdefault("min_fit_clients", rule.n)
@@ -113,11 +123,13 @@ class LegacyRobustFedAvg(LegacyFedAvg):
         self.rule = rule
         self.excluded: dict[int, list[str]] = {}
         self._replies = Replies(rule, state)
+        self._wrappers = Wrappers(rule, allow_central_noise)
         self._sent: Model = {}
 
     def configure_fit(
         self, server_round: int, parameters: Parameters, client_manager: Any
     ) -> list[Any]:
+        self._wrappers.check()
         self._sent = _numbered(parameters_to_ndarrays(parameters))
         self._replies.check(self._sent)
         return list(super().configure_fit(server_round, parameters, client_manager))[: self.rule.n]
@@ -125,10 +137,13 @@ class LegacyRobustFedAvg(LegacyFedAvg):
     def aggregate_fit(
         self, server_round: int, results: list[Any], failures: list[Any]
     ) -> tuple[Parameters | None, dict[str, Any]]:
+        self._wrappers.check([fit.parameters for _, fit in results])
         if failures and not self.accept_failures:
             return None, {}
         model, self.excluded[server_round] = self._replies.aggregate(
-            self._sent, {client.cid: _numbered(fit.parameters.tensors) for client, fit in results}
+            self._sent,
+            {client.cid: _numbered(fit.parameters.tensors) for client, fit in results},
+            self._wrappers.need_plain_mean(),
         )
         if model is None:
             return None, {}
