@@ -19,20 +19,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
 /** A model without a graph: the tensors of a safetensors file. Immutable, any thread. */
 public final class NamedTensors implements Model, Graphless {
   private static final String STATE = "garrison.state";
+  private static final Pattern KERAS = Pattern.compile("moving_(mean|variance)(:\\d+)?$");
 
   private final Safetensors file;
   private final List<Tensor> parameters;
   private final List<Tensor> state;
 
-  NamedTensors(Safetensors file) {
+  NamedTensors(Safetensors file, boolean kerasStatistics) {
     this.file = file;
-    Predicate<String> listed = stateNames(file);
+    Predicate<String> listed = stateNames(file, kerasStatistics);
     Predicate<Tensor> isState = tensor -> !tensor.type().isFloat() || listed.test(tensor.name());
     parameters = file.tensors().stream().filter(isState.negate()).toList();
     state = file.tensors().stream().filter(isState).toList();
@@ -42,10 +44,13 @@ public final class NamedTensors implements Model, Graphless {
     file.tensors().forEach(this::checkValues);
   }
 
-  /** Those that the metadata list, or else PyTorch's names for running statistics. */
-  private static Predicate<String> stateNames(Safetensors file) {
+  /** Those that the metadata list, or else the frameworks' names for running statistics. */
+  private static Predicate<String> stateNames(Safetensors file, boolean kerasStatistics) {
     if (file.metadata(STATE).isEmpty()) {
-      return name -> name.endsWith("running_mean") || name.endsWith("running_var");
+      return name ->
+          name.endsWith("running_mean")
+              || name.endsWith("running_var")
+              || (kerasStatistics && KERAS.matcher(name).find());
     }
     ImmutableList<UserJson> names = UserJson.parse(STATE, file.metadata(STATE).get()).items();
     for (UserJson name : names) {

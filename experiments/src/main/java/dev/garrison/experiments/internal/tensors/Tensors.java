@@ -36,12 +36,29 @@ public final class Tensors implements Federated {
   private final NamedTensors model;
   private final String hash;
 
+  /**
+   * Reads the file, and knows Keras's statistics.
+   *
+   * @deprecated use {@link #Tensors(Path, boolean)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Tensors(Path file) {
+    this(file, true);
+  }
+
   /** Reads the file. */
   public Tensors(
-      @Arg(name = "file", help = "safetensors file with the initial tensors") Path file) {
+      @Arg(name = "file", help = "safetensors file with the initial tensors") Path file,
+      @Arg(
+              name = "keras-statistics",
+              value = "true",
+              earlier = "false",
+              help = "moving_mean and moving_variance are state, unless the file lists its state")
+          boolean kerasStatistics) {
     try {
       byte[] bytes = ModelFile.HERE.read(file).read();
-      model = new NamedTensors(new Safetensors(bytes));
+      model = new NamedTensors(new Safetensors(bytes), kerasStatistics);
       hash = Hashing.sha256().hashBytes(bytes).toString();
     } catch (IOException e) {
       throw new UserException("tensors %s: cannot be read: %s".formatted(file, Reason.of(e)), e);

@@ -55,7 +55,7 @@ class TensorsTest {
   }
 
   private Tensors read(byte[] bytes) throws IOException {
-    return new Tensors(Files.write(folder.resolve("initial"), bytes));
+    return new Tensors(Files.write(folder.resolve("initial"), bytes), true);
   }
 
   @Test
@@ -82,6 +82,16 @@ class TensorsTest {
     }
     assertArrayEquals(
         file(HEADER, -7, 9), Files.readAllBytes(folder.resolve("out/model.safetensors")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n/moving_variance, true", "n/moving_mean:0, true", "n/moving_variance, false"})
+  void theStatisticsOfKerasAreStateUnlessSwitchedOff(String name, boolean on) throws IOException {
+    byte[] bytes = file(HEADER.replace("n.running_var", name), 1, 5);
+    Tensors tensors = new Tensors(Files.write(folder.resolve("initial"), bytes), on);
+    assertEquals(
+        on ? List.of("count", "mask", name) : List.of("count", "mask"),
+        tensors.model().state(tensors.train().shape()).stream().map(Weight::name).toList());
   }
 
   @Test
