@@ -85,14 +85,15 @@ public final class Axes {
         : linear(label, around(values, ceiling), false);
   }
 
-  /** Adds a margin to a range, but not below 0 or above a ceiling. */
+  /** Adds a margin to a range, but not above a ceiling, nor below 0 unless values are. */
   private static Range around(Range values, double ceiling) {
     double room =
         values.getLength() > 0
             ? MARGIN * values.getLength()
-            : Math.max(1e-3, values.getLowerBound() / 10);
+            : Math.max(1e-3, Math.abs(values.getLowerBound()) / 10);
+    double floor = values.getLowerBound() < 0 ? Double.NEGATIVE_INFINITY : 0;
     return new Range(
-        Math.max(0, values.getLowerBound() - room),
+        Math.max(floor, values.getLowerBound() - room),
         Math.min(ceiling, values.getUpperBound() + room));
   }
 

@@ -1,6 +1,7 @@
 package dev.garrison.runner.figures;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.NeedsFonts;
 import java.awt.Graphics2D;
@@ -116,5 +117,15 @@ class AxesTest {
     assertEquals(10, Axes.round(6.9));
     assertEquals(0.5, Axes.round(0.21));
     assertEquals(2, Axes.round(2));
+  }
+
+  @Test
+  void negativeLossesAreShown() {
+    for (double last : new double[] {-3, -1, 2}) {
+      ValueAxis axis =
+          Axes.loss("Loss", curve(-3, last), Axes.upTo(9), Double.POSITIVE_INFINITY, false);
+      assertTrue(
+          axis.getLowerBound() < -3 && axis.getUpperBound() > last, axis.getRange().toString());
+    }
   }
 }
