@@ -66,7 +66,7 @@ class Federation:
         self.folder, self.start, self.address = folder, start, f"127.0.0.1:{free_port()}"
 
     def garrison(self, words):
-        brief = {**os.environ, "GARRISON_JAVA_OPTS": "-XX:TieredStopAtLevel=1"}
+        brief = {**os.environ, "GARRISON_JAVA_OPTS": "-Xshare:auto -XX:TieredStopAtLevel=1"}
         return self.start(HOME / "bin/garrison", *words.split(), cwd=self.folder, env=brief)
 
     def invite(self, name, federation="fed"):
@@ -81,6 +81,12 @@ class Federation:
         experiment = "--experiment tensors,file:initial.safetensors --step-timeout none"
         options = f"--lr {rate} {options}"
         return self.garrison(f"train --sites fed --listen {self.address} {experiment} {options}")
+
+    def listen(self, options, rate=1):
+        """As train, but returns once sites can connect."""
+        server = self.train(options, rate)
+        read_until(server, "listening for sites")
+        return server
 
 
 @pytest.fixture

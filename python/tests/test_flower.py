@@ -115,6 +115,7 @@ def test_a_legacy_app_trains_over_grpc_against_a_liar():
     assert history.losses_centralized[-1][1] < 0.02
 
 
+@pytest.mark.long
 def test_a_deployed_app_trains_against_a_liar(start, tmp_path, monkeypatch):
     """Takes a minute, and idle processors: Flower starts a process for each message."""
     monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=os.pathsep)

@@ -55,9 +55,9 @@ def test_a_site_in_bfloat16_trains_and_keeps_progress_below_its_precision(federa
     model.register_buffer("frozen", torch.randn(100))
     model.register_buffer("codes", torch.tensor([-128, 127], dtype=torch.int8))
     save(model, tmp_path / "initial.safetensors")
-    site = Site(*federation.invite("zurich"), get_tensors(model.bfloat16()), max_wait=300)
+    site = Site(*federation.invite("zurich"), get_tensors(model.bfloat16()), max_wait=0)
     options = "--aggregator average --nb-workers 1 --max-step 20 --export-dir out"
-    server = federation.train(options, rate=0.25)
+    server = federation.listen(options, rate=0.25)
     optimizer = torch.optim.SGD(model.parameters(), 1 / 128)
     for round in site:
         set_tensors(model, round.tensors)
@@ -107,6 +107,7 @@ def accuracy(export):
     return value
 
 
+@pytest.mark.long
 def test_sites_survive_a_liar_a_killed_server_and_a_revocation(federation, sites, tmp_path):
     options = (
         "--nb-workers 5 --f 1 --pre-aggregators nnm --aggregator trimmed-mean"
@@ -127,6 +128,7 @@ def test_sites_survive_a_liar_a_killed_server_and_a_revocation(federation, sites
     assert accuracy(tmp_path / "out") > 0.9
 
 
+@pytest.mark.long
 def test_the_average_fails(federation, sites, tmp_path):
     options = "--nb-workers 5 --min-sites 5 --aggregator average --max-step 20 --export-dir out"
     print(finish(federation.train(options)))

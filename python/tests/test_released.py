@@ -1,0 +1,63 @@
+"""Against the latest release, whose python/src .ci/python puts in GARRISON_RELEASED_PYTHON."""
+
+import os
+import shutil
+import sys
+
+import numpy as np
+import pytest
+from conftest import HOME, finish, result
+from safetensors.numpy import load_file, save_file
+
+from garrison import Site
+
+RELEASED = os.environ.get("GARRISON_RELEASED_PYTHON")
+pytestmark = pytest.mark.skipif(not RELEASED, reason="needs GARRISON_RELEASED_PYTHON")
+
+OLD_SITE = """
+import sys
+sys.path.insert(0, sys.argv[1])
+import garrison
+assert garrison.__file__.startswith(sys.argv[1])
+site = garrison.Site(*sys.argv[2:], evaluate=lambda tensors: (2, 0.5), max_wait=0)
+for round in site:
+    round.send({name: tensor + 12 for name, tensor in round.tensors.items()}, 0.5)
+print("final", site.tensors["w"][-1])
+"""
+
+
+def test_a_released_site_trains_beside_one_of_today(federation, start, tmp_path):
+    initial = {"w": np.zeros(70_000, "f4"), "n.running_mean": np.zeros(3, "f4")}
+    save_file(initial, tmp_path / "initial.safetensors")
+    old, new = federation.invite("old"), federation.invite("new")
+    server = federation.listen(
+        "--aggregator average --nb-workers 2 --min-sites 2 --worker-momentum 0.5 --max-step 3"
+        " --export-dir out"
+    )
+    released = start(sys.executable, "-c", OLD_SITE, RELEASED, *old)
+    for round in Site(*new, max_wait=0):
+        round.send({name: tensor + 4 for name, tensor in round.tensors.items()}, 0.5)
+    # The mean update is 8, of which momentum passes 4, 6 and 7
+    assert "final 17.0" in finish(released)
+    assert float(result(finish(server))["loss"]) == 2
+    trained = load_file(tmp_path / "out/model.safetensors")
+    assert (set(trained["w"]), set(trained["n.running_mean"])) == ({17}, {24})
+
+
+@pytest.mark.parametrize(
+    "file, before, after, named",
+    [
+        ("flower.py", "def aggregate_fit(", "def other(", "aggregate_fit"),
+        ("torch.py", "def save(", "def other(", "save"),
+        ("_rule.py", "def __call__(", "def other(", "Rule.__call__"),
+        ("_rule.py", "seed: int", "other: int", "seed"),
+        ("_site.py", "def tensors(", "def other(", "Site.tensors"),
+        ("_session.py", "def send(", "def other(", "Round.send"),
+        ("keras/__init__.py", "load_weights", "other", "load_weights"),
+    ],
+)
+def test_the_api_check_notices_a_removal(file, before, after, named, start, tmp_path):
+    source = shutil.copytree(RELEASED, tmp_path / "src") / "garrison" / file
+    source.write_text(source.read_text().replace(before, after))
+    check = start(sys.executable, HOME / ".ci/python_api.py", RELEASED, tmp_path / "src")
+    assert named in finish(check, 1)
