@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * Reads a text file, or all {@code .txt} files below a folder in the order of their paths. The last
@@ -44,12 +45,20 @@ public record TextFiles(int length, double testShare) {
     checkSize(place, files.stream().mapToLong(file -> file.toFile().length()).sum());
     ByteArrayOutputStream train = new ByteArrayOutputStream();
     ByteArrayOutputStream test = new ByteArrayOutputStream();
+    boolean differs = !literal && Files.isDirectory(place) && !files.equals(found(place, true));
     for (Path file : files) {
       byte[] text = read(file, literal);
+      differs |= !literal && Files.isRegularFile(file) && text.length != file.toFile().length();
       checkSize(place, (long) train.size() + test.size() + text.length);
       int border = (int) (text.length * (1 - testShare));
       train.write(text, 0, border);
       test.write(text, border, text.length - border);
+    }
+    if (differs) {
+      LogManager.getLogger()
+          .warn(
+              "text: path {}: includes text that is unpacked, converted, or in further files; before 0.2.0 it was read as with literal:true",
+              place);
     }
     return new Split(windows(place, "training", train), windows(place, "test", test)).from(place);
   }
@@ -66,15 +75,19 @@ public record TextFiles(int length, double testShare) {
     if (!Files.isDirectory(place)) {
       return ImmutableList.of(place);
     }
+    ImmutableList<Path> files = found(place, literal);
+    if (files.isEmpty()) {
+      throw new UserException(
+          "text: path %s: has no .txt file; name a file or another folder".formatted(place));
+    }
+    return files;
+  }
+
+  private static ImmutableList<Path> found(Path place, boolean literal) {
     try {
       List<Path> found = new ArrayList<>();
       collect(place, literal, new HashSet<>(), found);
-      ImmutableList<Path> files = ImmutableList.sortedCopyOf(found);
-      if (files.isEmpty()) {
-        throw new UserException(
-            "text: path %s: has no .txt file; name a file or another folder".formatted(place));
-      }
-      return files;
+      return ImmutableList.sortedCopyOf(found);
     } catch (IOException e) {
       throw unreadable(place, e);
     }

@@ -45,7 +45,8 @@ final class GridArguments {
     }
     boolean comparison = mode.equals("comparison");
     if (arguments.has("labels")) {
-      throw UserException.option("labels", "for runs; here curves are named after their settings");
+      System.err.println(
+          "warn: --labels: ignored: it is for runs; here curves are named after their settings");
     }
     if (arguments.has("metrics")) {
       throw new UserException("--metrics: for runs; here METRICS is the fourth word");

@@ -131,11 +131,10 @@ sealed interface PlotRequest {
     out.map(file -> file.getFileName().toString())
         .filter(name -> !name.matches(".*\\.(png|svg)") && name.matches(".*\\.[A-Za-z]{2,4}"))
         .ifPresent(
-            name -> {
-              throw UserException.option(
-                  "out",
-                  "expected a name that ends in .png, .svg or neither, got \"%s\"".formatted(name));
-            });
+            name ->
+                System.err.printf(
+                    "warn: --out: figures are PNG or SVG, so this writes %1$s.png and %1$s.svg%n",
+                    name));
     return out;
   }
 

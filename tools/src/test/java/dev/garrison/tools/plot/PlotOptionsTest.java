@@ -33,7 +33,7 @@ class PlotOptionsTest {
             --xlim 0,50
             --log
             --size 800x600
-            --labels a | only runs .
+            --labels a | only runs . | so
             --by-parent | only redteams .
             --out here
             """);

@@ -357,11 +357,18 @@ class PlotTest {
     assertEquals(1, outcome.err().lines().count(), outcome.err());
   }
 
+  @Test
+  void warnsOfAnotherFormatAndOfLabelsWithoutEffect() {
+    String said =
+        plot("10 logreg signum loss --results %s%splot --labels a --out %s"
+                .formatted(folder, NET, folder.resolve("x.pdf")))
+            .err();
+    assertTrue(said.contains("writes x.pdf.png and x.pdf.svg"), said);
+    assertTrue(said.contains("warn: --labels: ignored"), said);
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "x.pdf, '--out: expected a name that ends in .png, .svg or neither, got '",
-    "'', is a folder"
-  })
+  @CsvSource({"'', is a folder"})
   void refusesFilesItCannotWrite(String name, String expected) throws IOException {
     study("signum", 0, 0, "0.1", 1);
     Outcome outcome =
