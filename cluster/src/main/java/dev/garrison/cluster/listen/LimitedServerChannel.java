@@ -2,22 +2,15 @@ package dev.garrison.cluster.listen;
 
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** A listening socket that closes connections above the limits, before it reads a byte of TLS. */
 final class LimitedServerChannel extends NioServerSocketChannel {
-  private final int most;
-  private final int mostPerAddress;
-  private final Map<InetAddress, Integer> open = new HashMap<>();
-  private int all;
+  private final OpenConnections open;
 
-  LimitedServerChannel(ConnectionLimits limits) {
-    this.most = limits.connections();
-    this.mostPerAddress = limits.perAddress();
+  LimitedServerChannel(OpenConnections open) {
+    this.open = open;
   }
 
   @Override
@@ -27,26 +20,11 @@ final class LimitedServerChannel extends NioServerSocketChannel {
       return count;
     }
     Channel channel = (Channel) accepted.get(accepted.size() - 1);
-    if (channel.remoteAddress() instanceof InetSocketAddress from && admit(from.getAddress())) {
-      channel.closeFuture().addListener(closed -> release(from.getAddress()));
-      return count;
+    if (!(channel.remoteAddress() instanceof InetSocketAddress from && open.admit(channel, from))) {
+      accepted.remove(accepted.size() - 1);
+      channel.unsafe().closeForcibly();
     }
-    accepted.remove(accepted.size() - 1);
-    channel.unsafe().closeForcibly();
+    // Ends the batch, so that a connection has its event loop before the next one can evict it
     return 0;
-  }
-
-  private synchronized boolean admit(InetAddress from) {
-    if (all >= most || open.getOrDefault(from, 0) >= mostPerAddress) {
-      return false;
-    }
-    all++;
-    open.merge(from, 1, Integer::sum);
-    return true;
-  }
-
-  private synchronized void release(InetAddress from) {
-    all--;
-    open.computeIfPresent(from, (address, count) -> count == 1 ? null : count - 1);
   }
 }

@@ -7,6 +7,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,6 +21,7 @@ public final class Listener implements AutoCloseable {
   private static final int END_SECONDS = 10;
 
   private final ConnectionLimits limits;
+  private final OpenConnections open;
   private final EventLoopGroup boss;
   private final EventLoopGroup loops;
 
@@ -27,10 +29,29 @@ public final class Listener implements AutoCloseable {
    * @param name of its threads
    */
   public Listener(String name, ConnectionLimits limits) {
+    this(name, limits, false);
+  }
+
+  private Listener(String name, ConnectionLimits limits, boolean evicts) {
+    this.open = new OpenConnections(limits, evicts);
     GrpcLog.quieten();
     this.limits = limits;
     this.boss = threads(name + "-accept", 1);
     this.loops = threads(name + "-io", 0);
+  }
+
+  /**
+   * A listener at which a connection above the limits replaces one that is not {@linkplain #hold
+   * held}. Behind a proxy all come from one address, so refusing it would let a stranger keep
+   * everybody out.
+   */
+  public static Listener evicting(String name, ConnectionLimits limits) {
+    return new Listener(name, limits, true);
+  }
+
+  /** Keeps the connection from an address from being evicted, until the result is run once. */
+  public Runnable hold(SocketAddress from) {
+    return open.hold(from);
   }
 
   /**
@@ -43,7 +64,7 @@ public final class Listener implements AutoCloseable {
     return NettyServerBuilder.forAddress(address)
         .bossEventLoopGroup(boss)
         .workerEventLoopGroup(loops)
-        .channelFactory(() -> new LimitedServerChannel(limits))
+        .channelFactory(() -> new LimitedServerChannel(open))
         .maxInboundMetadataSize(HEADERS)
         .maxConnectionIdle(silence, TimeUnit.MILLISECONDS)
         .handshakeTimeout(silence, TimeUnit.MILLISECONDS)

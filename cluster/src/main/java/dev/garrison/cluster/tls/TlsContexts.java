@@ -2,6 +2,7 @@ package dev.garrison.cluster.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.common.net.InternetDomainName;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
@@ -16,6 +17,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Predicate;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -100,7 +102,21 @@ public final class TlsContexts {
    */
   public static SslContext trusting(X509Certificate authority, Optional<Credentials> own)
       throws SSLException {
+    return trusting(authority, own, "");
+  }
+
+  /**
+   * The same for a server behind a proxy that routes by name. Its certificate need not have that
+   * name.
+   *
+   * @param host sent as the TLS server name, unless it is an IP address or no valid DNS name
+   */
+  public static SslContext trusting(
+      X509Certificate authority, Optional<Credentials> own, String host) throws SSLException {
     SslContextBuilder builder = SslContextBuilder.forClient();
+    if (InternetDomainName.isValid(host) && host.matches("[A-Za-z0-9.-]+")) {
+      builder.serverName(new SNIHostName(InternetDomainName.from(host).toString()));
+    }
     own.ifPresent(
         some -> builder.keyManager(stream(some.certificate()), stream(some.privateKey())));
     return finish(builder, SlotTrustManager.trusting(authority), provider());
