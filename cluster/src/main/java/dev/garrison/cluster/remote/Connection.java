@@ -51,6 +51,7 @@ final class Connection {
   private final ClientCall<Frame<ToNode>, Frame<ToServer>> call;
   private final Outbox<ToNode> outbox = new Outbox<>(new Line());
   private final AtomicInteger broadcasts = new AtomicInteger();
+  private final AtomicInteger evaluations = new AtomicInteger();
   private volatile boolean reached;
   private volatile String cutBecause = "";
 
@@ -165,7 +166,21 @@ final class Connection {
     send(
         ToNode.newBuilder().setEvaluationAsked(EvaluationAsked.newBuilder().setStep(step)).build());
     Parameters kept = model.retain();
-    outbox.send(PieceHeader.PARAMETERS, step, PieceSource.of(kept), kept.dimension(), kept::close);
+    evaluations.incrementAndGet();
+    outbox.send(
+        PieceHeader.PARAMETERS,
+        step,
+        PieceSource.of(kept),
+        kept.dimension(),
+        () -> {
+          evaluations.decrementAndGet();
+          kept.close();
+        });
+  }
+
+  /** Whether the models of all evaluations have been handed to gRPC. */
+  boolean areEvaluationsSent() {
+    return evaluations.get() == 0;
   }
 
   /** Sends one vector of a worker's state; it must not be modified. */

@@ -92,6 +92,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private int generation;
   private State state = State.DOWN;
   private long readySince;
+  private volatile boolean scoring;
 
   /**
    * @param opening opens the run there
@@ -256,9 +257,30 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     if (!isReady()) {
       return false;
     }
+    if (!connection.orElseThrow().areEvaluationsSent()) {
+      // Otherwise it could make the server queue models without a limit
+      cut("has scored a model that it did not take");
+      return false;
+    }
+    scoring = true;
     expectTaken(0);
     connection.orElseThrow().askEvaluation(step, at);
     return true;
+  }
+
+  @Override
+  public void stopAwaitingScores() {
+    scoring = false;
+  }
+
+  /** Whether the server is waiting for an evaluation there. */
+  boolean isScoring() {
+    return scoring;
+  }
+
+  /** Whether the other end is a site, whose link and code may both be slow. */
+  boolean isSite() {
+    return node instanceof InboundRoute;
   }
 
   /**
@@ -272,9 +294,12 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     taking.add(connection.orElseThrow().isSent(), bytes);
   }
 
-  /** Ends the connection if the node has not received everything by the deadline. */
+  /**
+   * Ends the connection if the node has not received everything by the deadline. A site has none:
+   * it need not read while its own code runs, and at most one step and one evaluation wait for it.
+   */
   synchronized void cutIfStuck() {
-    if (isReady() && !connection.orElseThrow().isSent() && taking.isOver()) {
+    if (!isSite() && isReady() && !connection.orElseThrow().isSent() && taking.isOver()) {
       connection.get().cut("does not take the parameters");
     }
   }
@@ -283,11 +308,11 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
    * Requests the state of the node's workers.
    *
    * @param limits for each worker
-   * @return empty if the node is not ready
+   * @return empty if the node is not ready, or still owes an earlier answer
    */
   synchronized Optional<StateReceiver> askMemory(
       long request, ImmutableMap<Integer, StateReceiver.Limit> limits) {
-    if (!isReady()) {
+    if (!isReady() || memoryAsked.filter(earlier -> !earlier.result().isDone()).isPresent()) {
       return Optional.empty();
     }
     StateReceiver intake = new StateReceiver(request, memoryChannel(), limits);
@@ -451,6 +476,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
 
     @Override
     public void evaluated(Evaluated evaluated) {
+      scoring = false;
       listener.evaluated(evaluated);
     }
 

@@ -25,7 +25,6 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.dial.Route;
-import dev.garrison.cluster.internal.InboundRoute;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.DatagramCounts;
 import dev.garrison.cluster.udp.DatagramReceiver;
@@ -458,7 +457,7 @@ public final class RemotePool implements WorkerPool {
 
   /** Whether there are enough proposals, or too few can still arrive. */
   private boolean isEnough(StepRequest request, int least) {
-    if (links.stream().anyMatch(link -> link.node() instanceof InboundRoute)) {
+    if (links.stream().anyMatch(NodeLink::isSite)) {
       // Every site that takes part can still send one
       return board.proposals() >= least
           || receptions.keySet().stream().filter(request::includes).count() < least;

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.remote;
 
 import dev.garrison.cluster.dial.Backoff;
-import dev.garrison.cluster.internal.InboundRoute;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
@@ -29,7 +28,7 @@ final class Retries {
    */
   List<NodeLink> declined() {
     return links.stream()
-        .filter(link -> link.node() instanceof InboundRoute)
+        .filter(NodeLink::isSite)
         .filter(
             link ->
                 link.receptions().values().stream()

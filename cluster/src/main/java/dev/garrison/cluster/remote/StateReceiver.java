@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /**
@@ -33,6 +34,7 @@ final class StateReceiver {
   private final Map<String, float[]> vectors = new HashMap<>();
   private final CompletableFuture<Optional<Map<String, float[]>>> result =
       new CompletableFuture<>();
+  private final AtomicLong bytes = new AtomicLong();
   private String name;
   private VectorIntake current;
 
@@ -50,6 +52,11 @@ final class StateReceiver {
   /** All vectors, by {@code workerN/name}; empty if the transfer failed. */
   CompletableFuture<Optional<Map<String, float[]>>> result() {
     return result;
+  }
+
+  /** The bytes of the values that have arrived. */
+  long bytes() {
+    return bytes.get();
   }
 
   /** Ends the transfer as failed. */
@@ -91,6 +98,7 @@ final class StateReceiver {
     if (isOver() || current == null || piece.header().step() != request || !current.accept(piece)) {
       return failed("values of a memory out of turn");
     }
+    bytes.addAndGet((long) Float.BYTES * piece.header().count());
     finishCurrent();
     return FINE;
   }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * Keeps the last state collected from the workers or restored to them, so that a node that
@@ -68,6 +69,7 @@ final class WorkerStates {
         link.askMemory(request, limits(link)).ifPresent(intake -> asked.put(link, intake));
       }
     }
+    awaitSites(asked);
     long deadline = System.nanoTime() + PATIENCE.toNanos() + transferNanos();
     Map<String, float[]> all = new HashMap<>();
     for (NodeLink link : links) {
@@ -121,13 +123,42 @@ final class WorkerStates {
     links.forEach(link -> link.remember(all, send));
   }
 
+  /** Waits for each site while its state arrives, or an evaluation holds it up. */
+  private static void awaitSites(Map<NodeLink, StateReceiver> asked) {
+    Map<NodeLink, ProgressDeadline> open = new HashMap<>();
+    asked.keySet().stream()
+        .filter(NodeLink::isSite)
+        .forEach(link -> open.put(link, new ProgressDeadline(System.nanoTime())));
+    while (!open.isEmpty()) {
+      CompletableFuture.allOf(
+              open.keySet().stream()
+                  .map(link -> asked.get(link).result())
+                  .toArray(CompletableFuture<?>[]::new))
+          .completeOnTimeout(null, Readiness.GLANCE.toNanos(), TimeUnit.NANOSECONDS)
+          .join();
+      open.keySet()
+          .removeIf(
+              link ->
+                  asked.get(link).result().isDone()
+                      || open.get(link)
+                          .isOver(System.nanoTime(), asked.get(link).bytes(), link.isScoring()));
+    }
+  }
+
   private Optional<Map<String, float[]>> await(NodeLink link, StateReceiver intake, long deadline) {
     CompletableFuture<Optional<Map<String, float[]>>> result = intake.result();
-    long left = Math.max(0, deadline - System.nanoTime());
+    long left = link.isSite() ? 0 : Math.max(0, deadline - System.nanoTime());
     Optional<Map<String, float[]>> own =
         result.copy().completeOnTimeout(Optional.empty(), left, TimeUnit.NANOSECONDS).join();
     if (!result.isDone()) {
-      link.cut("does not say what its workers remember");
+      if (link.isSite()) {
+        LogManager.getLogger()
+            .warn(
+                "{}: has not sent its state in time, so checkpoints keep the one before",
+                link.node());
+      } else {
+        link.cut("does not say what its workers remember");
+      }
       pause(link);
     } else if (own.isPresent()) {
       pauses.remove(link);

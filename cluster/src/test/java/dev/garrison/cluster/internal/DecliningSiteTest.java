@@ -22,12 +22,14 @@ import dev.garrison.experiments.Parameters;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A step needs two proposals, and the site in seat 1 answers without one. */
+/** The site in seat 1 answers without a proposal. */
 @Timeout(300)
 class DecliningSiteTest {
   @TempDir private Path dir;
@@ -47,6 +49,7 @@ class DecliningSiteTest {
     final List<Long> asked = new CopyOnWriteArrayList<>();
     private final ClientCall<Frame<ToServer>, Frame<ToNode>> call;
     private final Outbox<ToServer> outbox = new Outbox<>(this);
+    final CompletableFuture<Status> end = new CompletableFuture<>();
     private final int failures;
     private final boolean malformed;
 
@@ -81,6 +84,11 @@ class DecliningSiteTest {
           answer(control.message().getStep().getStep());
         }
       }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      end.complete(status);
     }
 
     private void answer(long step) {
@@ -139,6 +147,23 @@ class DecliningSiteTest {
       assertEquals(malformed ? 2 : 0, pool.counts().get(1).malformed());
       pool.complete();
       assertTrue(honest.get());
+    }
+  }
+
+  @Test
+  void oneThatIsNotNeededIsAskedOnceAndHearsHowLittleItCounted() throws Exception {
+    try (TestFederation sites = new TestFederation(dir);
+        SitePool pool = sites.pool(2, 0)) {
+      pool.listen(sites.socket, 0);
+      Future<Boolean> honest = sites.join(sites.invite("honest"));
+      Site site = new Site(sites, 10, false);
+      for (int step = 0; step <= 10; step++) {
+        assertEquals(step < 10 ? 1 : 2, proposals(pool));
+      }
+      pool.complete();
+      assertTrue(honest.get() && site.end.get().isOk());
+      String remark = site.end.get().getDescription();
+      assertTrue(remark.matches(".* only 1 of 11 steps; .*--step-timeout.*"), remark);
     }
   }
 

@@ -22,6 +22,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -196,6 +198,10 @@ final class Desk {
                   .filter(one -> one.number() == number && one.key().equals(key) && !one.revoked())
                   .findAny();
           if (member.isEmpty() || farewell.isPresent()) {
+            if (member.isEmpty() && lines.add(number, 1) < LINES_PER_MINUTE) {
+              LOG.warn(
+                  "a site is refused: the certificate of member {} is revoked or unknown", number);
+            }
             call.close(member.isEmpty() ? REVOKED : farewell.get());
             return;
           }
@@ -327,6 +333,29 @@ final class Desk {
                                               return scores;
                                             })))));
     return answers;
+  }
+
+  /** The evaluation is over, so scores that are still owed excuse no other delay. */
+  void stopAwaitingScores() {
+    Arrays.stream(links).forEach(InboundRoute.Link::stopAwaitingScores);
+  }
+
+  /** Ends all calls as complete, with the remark that there may be for a seat. */
+  void complete(IntFunction<Optional<String>> remarks) {
+    await(
+        () -> {
+          farewell = farewell.or(() -> Optional.of(Status.OK));
+          Map.copyOf(visits)
+              .forEach(
+                  (call, visit) ->
+                      end(
+                          call,
+                          (visit.joined
+                                  ? remarks.apply(visit.seat.getAsInt())
+                                  : Optional.<String>empty())
+                              .map(farewell.get()::augmentDescription)
+                              .orElse(farewell.get())));
+        });
   }
 
   /** Ends all calls with a status, also later ones. Only the first status counts. */

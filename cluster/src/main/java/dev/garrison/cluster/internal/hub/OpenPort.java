@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.net.HostAndPort;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.garrison.cluster.internal.SlowLink;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.proto.EnrolReply;
@@ -18,6 +19,7 @@ import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.UserException;
+import io.grpc.Context;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -47,6 +49,14 @@ final class OpenPort implements AutoCloseable {
   private static final int ENROLMENT_BYTES = 1024;
   private static final int END_SECONDS = 5;
 
+  private static final Duration PING_WITHIN = Duration.ofSeconds(10);
+
+  /**
+   * A site's ping queues behind its upload, and it gives up after 20 s without any frame. The
+   * server acknowledges each half of this window, which takes a {@link SlowLink} about 10 s.
+   */
+  private static final int UPLOAD_WINDOW = 1 << 20;
+
   private final Federation federation;
   private final Desk desk;
   private final ConnectionLimits limits;
@@ -56,8 +66,12 @@ final class OpenPort implements AutoCloseable {
   /** Refused enrolments of this minute; the desk's thread only. */
   private final Multiset<InetAddress> failures = HashMultiset.create();
 
-  /** Listens. All sites may be behind one proxy, and each may be replacing a connection. */
-  OpenPort(InetSocketAddress address, int seats, Federation federation, Desk desk)
+  /**
+   * Listens. All sites may be behind one proxy, and each may be replacing a connection.
+   *
+   * @param download most bytes that are sent to a site before it answers
+   */
+  OpenPort(InetSocketAddress address, int seats, long download, Federation federation, Desk desk)
       throws IOException {
     this.federation = federation;
     this.desk = desk;
@@ -66,7 +80,7 @@ final class OpenPort implements AutoCloseable {
         new ConnectionLimits(
             spare.connections() + 2 * seats, spare.perAddress() + 2 * seats, spare.silence());
     SslContext tls = TlsContexts.enrolling(federation.serverCredentials());
-    listener = new Listener("sites", limits);
+    listener = Listener.evicting("sites", limits);
     server =
         listener
             .at(address)
@@ -82,7 +96,11 @@ final class OpenPort implements AutoCloseable {
             .maxInboundMessageSize(FrameMarshaller.LONGEST)
             .addStreamTracerFactory(new OversizeTracer.PerCall())
             .maxConcurrentCallsPerConnection(1)
-            .flowControlWindow(SiteMethods.WINDOW)
+            .flowControlWindow(UPLOAD_WINDOW)
+            // A ping queues behind as much of a download as the site's window holds
+            .keepAliveTimeout(
+                PING_WITHIN.plus(SlowLink.time(Math.min(download, SiteMethods.WINDOW))).toMillis(),
+                TimeUnit.MILLISECONDS)
             .build();
     try {
       server.start();
@@ -103,6 +121,8 @@ final class OpenPort implements AutoCloseable {
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     try {
       X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
+      Runnable release = listener.hold(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+      Context.current().addListener(ended -> release.run(), Runnable::run);
       SiteCall site = new SiteCall(call, desk);
       desk.arrived(site, TlsContexts.slot(session).index(), certificate, limits.silence());
       return site.listener();

@@ -125,6 +125,10 @@ final class Seats {
     return claims;
   }
 
+  synchronized boolean isPresent(int seat) {
+    return held.containsKey(seat) && held.get(seat).present();
+  }
+
   synchronized long present() {
     return held.values().stream().filter(Tenure::present).count();
   }

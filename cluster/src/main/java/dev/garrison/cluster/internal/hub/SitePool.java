@@ -14,6 +14,7 @@ import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.cluster.internal.SlowLink;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.wire.PeerText;
@@ -25,6 +26,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,9 @@ public final class SitePool implements SeatedPool {
   private final Federation federation;
   private final Patience patience;
   private final int count;
+  private final long modelBytes;
+  private final long taskBytes;
+  private final MissedSteps missed;
   private final Seats seats;
   private final Desk desk;
   private final RemotePool pool;
@@ -77,7 +82,11 @@ public final class SitePool implements SeatedPool {
     this.patience = patience;
     count = run.workers().count();
     seats = new Seats(count);
-    desk = new Desk(federation, TaskOffer.of(run, experiment, oneDnn), seats);
+    missed = new MissedSteps(count);
+    modelBytes = Float.BYTES * ((long) run.dimension() + run.stateSize());
+    TaskOffer offer = TaskOffer.of(run, experiment, oneDnn);
+    taskBytes = offer.task().getSchemaLength() + offer.task().getGraphLength();
+    desk = new Desk(federation, offer, seats);
     pool =
         new RemotePool(
             IntStream.range(0, count).mapToObj(desk::route).collect(toImmutableList()),
@@ -101,7 +110,8 @@ public final class SitePool implements SeatedPool {
   public int listen(InetSocketAddress address, long step) throws IOException {
     seats.at(step);
     desk.open();
-    port = Optional.of(new OpenPort(address, count, federation, desk));
+    // Momentum, a codec's remainder, an evaluation and a step may follow each other
+    port = Optional.of(new OpenPort(address, count, taskBytes + 4 * modelBytes, federation, desk));
     return port.get().number();
   }
 
@@ -155,6 +165,7 @@ public final class SitePool implements SeatedPool {
     desk.refresh();
     for (int seat : seats.vacated()) {
       pool.forget(seat);
+      missed.forget(seat);
       vacated.accept(seat);
       seats.cleared(seat);
     }
@@ -163,12 +174,26 @@ public final class SitePool implements SeatedPool {
     seats.vacated().forEach(vacated::accept);
     seats.at(request.step() + 1);
     answered.accept(results.answers().stream().mapToInt(WorkerResult::worker).toArray());
+    if (patience.window().isEmpty()) {
+      noteMissed(request, results);
+    }
     return results;
+  }
+
+  private void noteMissed(StepRequest request, StepResults results) {
+    BitSet counted = new BitSet(count);
+    results.answers().forEach(answer -> counted.set(answer.worker()));
+    for (int seat = 0; seat < count; seat++) {
+      if (request.includes(seat) && seats.isPresent(seat) && missed.note(seat, counted.get(seat))) {
+        LOG.warn("{}: {}", PeerText.clean(seats.describe(seat)), missed.remark(seat).orElseThrow());
+      }
+    }
   }
 
   /**
    * What the connected sites claim about a model, on their own test examples. Once most have
-   * answered, the others get ten times as long. One thread at a time, beside the training loop.
+   * answered, the others get ten times as long, and the time to download the model. One thread at a
+   * time, beside the training loop.
    */
   public List<Evaluation> scores(long step, Parameters model) {
     long start = System.nanoTime();
@@ -184,22 +209,25 @@ public final class SitePool implements SeatedPool {
             .filter(wait -> wait.compareTo(SCORES_AT_MOST) < 0)
             .orElse(SCORES_AT_MOST)
             .toNanos();
+    long download = SlowLink.time(modelBytes).toNanos();
     while (!Uninterruptibles.awaitUninterruptibly(open, GLANCE)
-        && System.nanoTime() - start < limit) {
+        && System.nanoTime() - start < limit + download) {
       if (patience.stopAsked().getAsBoolean()) {
         limit = SCORES_AT_LEAST.toNanos();
+        download = 0;
       } else if (2 * open.getCount() <= answers.size()) {
         limit =
             Math.min(limit, Math.max(SCORES_AT_LEAST.toNanos(), 10 * (System.nanoTime() - start)));
       }
     }
+    desk.stopAwaitingScores();
     desk.await(report);
     return answers.stream().flatMap(answer -> answer.getNow(Optional.empty()).stream()).toList();
   }
 
   /** Tells the sites that the run is complete. After {@link #close} alone, they keep dialling. */
   public void complete() {
-    desk.dismissAll(Status.OK);
+    desk.complete(missed::remark);
   }
 
   /** Tells the sites that the run is over and has failed, so that they end with an error. */

@@ -110,6 +110,9 @@ public final class SiteClient {
         long start = System.nanoTime();
         served = false;
         Status status = attempt();
+        if (status.isOk() && status.getDescription() != null) {
+          LOG.warn("{}: {}", server(), PeerText.clean(status.getDescription()));
+        }
         if (status.isOk() || stopped.getCount() == 0) {
           return status.isOk();
         }
@@ -251,7 +254,9 @@ public final class SiteClient {
   }
 
   private ManagedChannel dial(Optional<Credentials> own) throws IOException {
-    SslContext tls = TlsContexts.trusting(TlsContexts.certificate(invitation.authority()), own);
+    SslContext tls =
+        TlsContexts.trusting(
+            TlsContexts.certificate(invitation.authority()), own, invitation.address().getHost());
     HostAndPort address = invitation.address();
     ManagedChannel channel =
         Dialler.forFrames(

@@ -1,0 +1,33 @@
+package dev.garrison.cluster.remote;
+
+import dev.garrison.cluster.internal.SlowLink;
+import dev.garrison.cluster.wire.FrameMarshaller;
+import java.time.Duration;
+
+/** A deadline that moves on while bytes arrive at the rate of a {@link SlowLink}. One thread. */
+final class ProgressDeadline {
+  /** The longest pause. Bytes count only when their frame is whole. */
+  private static final long PAUSE =
+      Duration.ofSeconds(10).plus(SlowLink.time(FrameMarshaller.LONGEST)).toNanos();
+
+  private long end;
+  private long counted;
+
+  /** Starts at a time of {@link System#nanoTime}. */
+  ProgressDeadline(long now) {
+    end = now + PAUSE;
+  }
+
+  /**
+   * Whether the sender has fallen behind. A fast start earns it no longer pause.
+   *
+   * @param bytes all that have arrived
+   * @param excused whether it is busy with something else that it was asked for
+   */
+  boolean isOver(long now, long bytes, boolean excused) {
+    long left = end - now + SlowLink.time(bytes).minus(SlowLink.time(counted)).toNanos();
+    counted = bytes;
+    end = now + (excused ? PAUSE : Math.min(PAUSE, left));
+    return end - now < 0;
+  }
+}

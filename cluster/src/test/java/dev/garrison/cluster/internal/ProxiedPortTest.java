@@ -1,0 +1,112 @@
+package dev.garrison.cluster.internal;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.io.Closer;
+import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.StepResults;
+import dev.garrison.cluster.internal.federation.Invitation;
+import dev.garrison.cluster.internal.hub.SitePool;
+import dev.garrison.cluster.listen.ConnectionLimits;
+import dev.garrison.cluster.listen.Listener;
+import dev.garrison.experiments.Parameters;
+import io.grpc.Server;
+import java.io.DataInputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Behind a reverse proxy, sites are routed by name, and share their address with strangers. */
+@Timeout(300)
+class ProxiedPortTest {
+  @TempDir private Path dir;
+
+  @ParameterizedTest
+  @CsvSource({"localhost, true", "127.0.0.1, false"})
+  void theTlsHelloNamesTheInvitedHostButNoAddress(String host, boolean named) throws Exception {
+    try (TestFederation sites = new TestFederation(dir);
+        ServerSocket proxy = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      var unused =
+          sites.join(
+              sites.federation.invite(
+                  "site", HostAndPort.fromParts(host, proxy.getLocalPort()), TestFederation.LONG));
+      try (Socket site = proxy.accept()) {
+        DataInputStream in = new DataInputStream(site.getInputStream());
+        // A record has its type and version before its length
+        in.skipNBytes(3);
+        assertEquals(
+            named, new String(in.readNBytes(in.readUnsignedShort()), ISO_8859_1).contains(host));
+      }
+    }
+  }
+
+  @Test
+  void idleConnectionsMakeRoomForASiteAndEvictNone() throws Exception {
+    try (TestFederation sites = new TestFederation(dir);
+        SitePool pool = sites.pool(2, 0.5f)) {
+      pool.listen(sites.socket, 0);
+      Future<Boolean> first = sites.join(sites.invite("first"));
+      pool.awaitReady(TestFederation.LONG);
+      float before = firstValue(pool, 0);
+      List<Socket> idle = new ArrayList<>();
+      // Twice the limit for one address
+      for (int k = 0; k < 40; k++) {
+        idle.add(
+            sites.closer.register(new Socket(sites.socket.getAddress(), sites.socket.getPort())));
+      }
+      assertEquals(-1, idle.get(0).getInputStream().read());
+      Invitation byName =
+          sites.federation.invite(
+              "second",
+              HostAndPort.fromParts("localhost", sites.socket.getPort()),
+              TestFederation.LONG);
+      Future<Boolean> second = sites.join(byName);
+      pool.awaitReady(TestFederation.LONG);
+      // A site that had to reconnect would have lost its momentum
+      assertEquals(before, pool.state().get("worker0/momentum")[0]);
+      assertNotEquals(0f, before);
+      pool.complete();
+      assertTrue(first.get() && second.get());
+    }
+  }
+
+  private static float firstValue(SitePool pool, long step) {
+    try (Parameters zero = Parameters.copyOf(new float[TestFederation.D]);
+        StepResults results = pool.step(step, zero)) {
+      return results.answers().get(0).row()[0];
+    }
+  }
+
+  @Test
+  void aNewConnectionIsRefusedOnlyIfAllOthersAreHeld() throws Exception {
+    InetAddress here = InetAddress.getLoopbackAddress();
+    try (Listener listener =
+            Listener.evicting("test", new ConnectionLimits(9, 1, Duration.ofDays(1)));
+        Closer closer = Closer.create()) {
+      Server server = listener.at(new InetSocketAddress(here, 0)).build().start();
+      closer.register(server::shutdownNow);
+      // The server greets each connection that it admits
+      Socket held = closer.register(new Socket(here, server.getPort()));
+      assertNotEquals(-1, held.getInputStream().read());
+      Runnable release = listener.hold(held.getLocalSocketAddress());
+      assertEquals(-1, closer.register(new Socket(here, server.getPort())).getInputStream().read());
+      release.run();
+      assertNotEquals(
+          -1, closer.register(new Socket(here, server.getPort())).getInputStream().read());
+    }
+  }
+}
