@@ -1,5 +1,9 @@
 package dev.garrison.aggregators.kernels;
 
+import static jdk.incubator.vector.VectorOperators.ASHR;
+import static jdk.incubator.vector.VectorOperators.LSHR;
+import static jdk.incubator.vector.VectorOperators.XOR;
+
 import jdk.incubator.vector.DoubleVector;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
@@ -13,7 +17,9 @@ import jdk.incubator.vector.VectorSpecies;
  *
  * <p>The JIT of Java 17 turns vectors into objects, on some runs and not on others, when it cannot
  * tell the class of one or when a compiled method grows past a limit. So loops are small, and a sum
- * carried round a loop is only ever the argument of an operation on a vector just made.
+ * carried round a loop is only ever the argument of an operation on a vector just made. No method
+ * takes or returns a vector, which would be an object wherever the JIT chose not to inline the
+ * call. That is why each loop spells out {@link Kernels#flip(int)}.
  */
 final class VectorKernels implements Kernels {
   private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
@@ -156,10 +162,10 @@ final class VectorKernels implements Kernels {
       DoubleVector sum10 = sum00;
       DoubleVector sum11 = sum00;
       for (int i = lane; i < length; i += WIDE_LANES) {
-        DoubleVector x0 = load(a0, i);
-        DoubleVector x1 = load(a1, i);
-        DoubleVector y0 = load(b0, i);
-        DoubleVector y1 = load(b1, i);
+        DoubleVector x0 = DoubleVector.fromArray(DOUBLES, a0, i);
+        DoubleVector x1 = DoubleVector.fromArray(DOUBLES, a1, i);
+        DoubleVector y0 = DoubleVector.fromArray(DOUBLES, b0, i);
+        DoubleVector y1 = DoubleVector.fromArray(DOUBLES, b1, i);
         sum00 = x0.mul(y0).add(sum00);
         sum01 = x0.mul(y1).add(sum01);
         sum10 = x1.mul(y0).add(sum10);
@@ -180,7 +186,8 @@ final class VectorKernels implements Kernels {
     for (int lane = 0; lane < WIDE_LANES; lane += WIDE_WIDTH) {
       DoubleVector sum = DoubleVector.zero(DOUBLES);
       for (int i = lane; i < length; i += WIDE_LANES) {
-        DoubleVector off = load(a, i).sub(load(b, i));
+        DoubleVector off =
+            DoubleVector.fromArray(DOUBLES, a, i).sub(DoubleVector.fromArray(DOUBLES, b, i));
         sum = off.mul(off).add(sum);
       }
       DoubleVector.zero(DOUBLES).add(sum).intoArray(scratch, lane);
@@ -193,8 +200,8 @@ final class VectorKernels implements Kernels {
     FloatVector zeros = FloatVector.zero(FLOATS);
     int i = from;
     for (; i <= to - 2 * WIDTH; i += 2 * WIDTH) {
-      FloatVector x = load(a, i);
-      FloatVector y = load(a, i + WIDTH);
+      FloatVector x = FloatVector.fromArray(FLOATS, a, i);
+      FloatVector y = FloatVector.fromArray(FLOATS, a, i + WIDTH);
       // 0 if both are finite, NaN otherwise
       zeros = x.sub(x).mul(y).add(zeros);
     }
@@ -209,7 +216,9 @@ final class VectorKernels implements Kernels {
   public void add(float[] a, int from, float[] out, int at, int length) {
     int k = 0;
     for (; k <= length - WIDTH; k += WIDTH) {
-      load(out, at + k).add(load(a, from + k)).intoArray(out, at + k);
+      FloatVector.fromArray(FLOATS, out, at + k)
+          .add(FloatVector.fromArray(FLOATS, a, from + k))
+          .intoArray(out, at + k);
     }
     for (; k < length; k++) {
       out[at + k] += a[from + k];
@@ -222,11 +231,11 @@ final class VectorKernels implements Kernels {
     int k = 0;
     for (; k <= length - WIDTH; k += WIDTH) {
       int i = from + k;
-      load(out, at + k)
-          .add(load(a, i))
-          .add(load(b, i))
-          .add(load(c, i))
-          .add(load(d, i))
+      FloatVector.fromArray(FLOATS, out, at + k)
+          .add(FloatVector.fromArray(FLOATS, a, i))
+          .add(FloatVector.fromArray(FLOATS, b, i))
+          .add(FloatVector.fromArray(FLOATS, c, i))
+          .add(FloatVector.fromArray(FLOATS, d, i))
           .intoArray(out, at + k);
     }
     for (; k < length; k++) {
@@ -239,7 +248,8 @@ final class VectorKernels implements Kernels {
   public void encode(float[] values, int from, int[] keys, int length) {
     int k = 0;
     for (; k <= length - WIDTH; k += WIDTH) {
-      flip(load(values, from + k).reinterpretAsInts()).intoArray(keys, k);
+      IntVector bits = FloatVector.fromArray(FLOATS, values, from + k).reinterpretAsInts();
+      bits.lanewise(ASHR, 31).lanewise(LSHR, 1).lanewise(XOR, bits).intoArray(keys, k);
     }
     for (; k < length; k++) {
       keys[k] = Kernels.flip(Float.floatToRawIntBits(values[from + k]));
@@ -250,7 +260,10 @@ final class VectorKernels implements Kernels {
   public void decode(int[] keys, float[] out, int at, int length) {
     int k = 0;
     for (; k <= length - WIDTH; k += WIDTH) {
-      values(keys, k).intoArray(out, at + k);
+      IntVector bits = IntVector.fromArray(INTS, keys, k);
+      FloatVector value =
+          bits.lanewise(ASHR, 31).lanewise(LSHR, 1).lanewise(XOR, bits).reinterpretAsFloats();
+      value.intoArray(out, at + k);
     }
     for (; k < length; k++) {
       out[at + k] = Kernels.value(keys[k]);
@@ -261,7 +274,10 @@ final class VectorKernels implements Kernels {
   public void addDecoded(int[] keys, float[] out, int at, int length) {
     int k = 0;
     for (; k <= length - WIDTH; k += WIDTH) {
-      load(out, at + k).add(values(keys, k)).intoArray(out, at + k);
+      IntVector bits = IntVector.fromArray(INTS, keys, k);
+      FloatVector value =
+          bits.lanewise(ASHR, 31).lanewise(LSHR, 1).lanewise(XOR, bits).reinterpretAsFloats();
+      FloatVector.fromArray(FLOATS, out, at + k).add(value).intoArray(out, at + k);
     }
     for (; k < length; k++) {
       out[at + k] += Kernels.value(keys[k]);
@@ -303,9 +319,11 @@ final class VectorKernels implements Kernels {
   public void keepNearer(float[] best, int[] candidates, float[] centre, int length) {
     int k = 0;
     for (; k <= length - WIDTH; k += WIDTH) {
-      FloatVector kept = load(best, k);
-      FloatVector candidate = values(candidates, k);
-      FloatVector middle = load(centre, k);
+      FloatVector kept = FloatVector.fromArray(FLOATS, best, k);
+      IntVector bits = IntVector.fromArray(INTS, candidates, k);
+      FloatVector candidate =
+          bits.lanewise(ASHR, 31).lanewise(LSHR, 1).lanewise(XOR, bits).reinterpretAsFloats();
+      FloatVector middle = FloatVector.fromArray(FLOATS, centre, k);
       kept.blend(candidate, candidate.sub(middle).compare(VectorOperators.LT, middle.sub(kept)))
           .intoArray(best, k);
     }
@@ -327,12 +345,18 @@ final class VectorKernels implements Kernels {
       float[] upper,
       int length) {
     for (int k = 0; k < length; k += WIDTH) {
-      FloatVector value = values(keys, k);
-      FloatVector begin = load(end, k);
-      FloatVector middle = load(half, k);
-      load(lower, k).blend(value, begin.compare(VectorOperators.LT, middle)).intoArray(lower, k);
-      load(upper, k).blend(value, begin.compare(VectorOperators.LE, middle)).intoArray(upper, k);
-      begin.add(floats(weights, k)).intoArray(end, k);
+      IntVector bits = IntVector.fromArray(INTS, keys, k);
+      FloatVector value =
+          bits.lanewise(ASHR, 31).lanewise(LSHR, 1).lanewise(XOR, bits).reinterpretAsFloats();
+      FloatVector begin = FloatVector.fromArray(FLOATS, end, k);
+      FloatVector middle = FloatVector.fromArray(FLOATS, half, k);
+      FloatVector.fromArray(FLOATS, lower, k)
+          .blend(value, begin.compare(VectorOperators.LT, middle))
+          .intoArray(lower, k);
+      FloatVector.fromArray(FLOATS, upper, k)
+          .blend(value, begin.compare(VectorOperators.LE, middle))
+          .intoArray(upper, k);
+      begin.add(IntVector.fromArray(INTS, weights, k).reinterpretAsFloats()).intoArray(end, k);
     }
   }
 
@@ -340,34 +364,18 @@ final class VectorKernels implements Kernels {
   public void addInside(
       int[] keys, int[] weights, float[] end, float[] from, float[] to, float[] sum, int length) {
     for (int k = 0; k < length; k += WIDTH) {
-      FloatVector begin = load(end, k);
-      FloatVector after = begin.add(floats(weights, k));
+      FloatVector begin = FloatVector.fromArray(FLOATS, end, k);
+      FloatVector after = begin.add(IntVector.fromArray(INTS, weights, k).reinterpretAsFloats());
       after.intoArray(end, k);
-      FloatVector inside = after.min(load(to, k)).sub(begin.max(load(from, k))).max(0);
-      load(sum, k).add(values(keys, k).mul(inside)).intoArray(sum, k);
+      FloatVector inside =
+          after
+              .min(FloatVector.fromArray(FLOATS, to, k))
+              .sub(begin.max(FloatVector.fromArray(FLOATS, from, k)))
+              .max(0);
+      IntVector bits = IntVector.fromArray(INTS, keys, k);
+      FloatVector value =
+          bits.lanewise(ASHR, 31).lanewise(LSHR, 1).lanewise(XOR, bits).reinterpretAsFloats();
+      FloatVector.fromArray(FLOATS, sum, k).add(value.mul(inside)).intoArray(sum, k);
     }
-  }
-
-  private static FloatVector floats(int[] bits, int from) {
-    return IntVector.fromArray(INTS, bits, from).reinterpretAsFloats();
-  }
-
-  private static FloatVector load(float[] a, int from) {
-    return FloatVector.fromArray(FLOATS, a, from);
-  }
-
-  private static DoubleVector load(double[] a, int from) {
-    return DoubleVector.fromArray(DOUBLES, a, from);
-  }
-
-  private static FloatVector values(int[] keys, int from) {
-    return flip(IntVector.fromArray(INTS, keys, from)).reinterpretAsFloats();
-  }
-
-  /** {@link Kernels#flip(int)}. */
-  private static IntVector flip(IntVector bits) {
-    return bits.lanewise(VectorOperators.ASHR, 31)
-        .lanewise(VectorOperators.LSHR, 1)
-        .lanewise(VectorOperators.XOR, bits);
   }
 }

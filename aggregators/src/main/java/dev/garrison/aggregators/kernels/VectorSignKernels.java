@@ -49,7 +49,14 @@ final class VectorSignKernels implements SignKernels {
   private static int minus(float[] row, int from) {
     IntVector signs = IntVector.zero(INTS);
     for (int k = 0; k < Integer.SIZE; k += WIDTH) {
-      signs = place(bits(row, from + k), k).lanewise(VectorOperators.OR, signs);
+      // The sign of each lane becomes bit lane + k
+      signs =
+          FloatVector.fromArray(FLOATS, row, from + k)
+              .reinterpretAsInts()
+              .lanewise(VectorOperators.AND, SIGN)
+              .lanewise(VectorOperators.LSHR, TO_SIGN)
+              .lanewise(VectorOperators.LSHL, k)
+              .lanewise(VectorOperators.OR, signs);
     }
     return signs.reduceLanes(VectorOperators.OR);
   }
@@ -58,24 +65,20 @@ final class VectorSignKernels implements SignKernels {
   private static int silent(float[] row, int from) {
     IntVector none = IntVector.zero(INTS);
     for (int k = 0; k < Integer.SIZE; k += WIDTH) {
-      IntVector size = bits(row, from + k).lanewise(VectorOperators.AND, ~SIGN);
+      IntVector size =
+          FloatVector.fromArray(FLOATS, row, from + k)
+              .reinterpretAsInts()
+              .lanewise(VectorOperators.AND, ~SIGN);
       IntVector zero = size.sub(1);
       IntVector nan = IntVector.broadcast(INTS, INFINITY).sub(size);
-      none = place(zero.lanewise(VectorOperators.OR, nan), k).lanewise(VectorOperators.OR, none);
+      none =
+          zero.lanewise(VectorOperators.OR, nan)
+              .lanewise(VectorOperators.AND, SIGN)
+              .lanewise(VectorOperators.LSHR, TO_SIGN)
+              .lanewise(VectorOperators.LSHL, k)
+              .lanewise(VectorOperators.OR, none);
     }
     return none.reduceLanes(VectorOperators.OR);
-  }
-
-  /** The sign of each lane as bit lane + k. */
-  private static IntVector place(IntVector signs, int k) {
-    return signs
-        .lanewise(VectorOperators.AND, SIGN)
-        .lanewise(VectorOperators.LSHR, TO_SIGN)
-        .lanewise(VectorOperators.LSHL, k);
-  }
-
-  private static IntVector bits(float[] row, int from) {
-    return FloatVector.fromArray(FLOATS, row, from).reinterpretAsInts();
   }
 
   @Override
@@ -84,7 +87,18 @@ final class VectorSignKernels implements SignKernels {
       long minus = negatives[at + w];
       long none = silent[at + w];
       for (int k = 0; k < Long.SIZE; k += WIDTH) {
-        signs((int) (minus >>> k), (int) (none >>> k)).intoArray(out, to + Long.SIZE * w + k);
+        IntVector mask =
+            IntVector.broadcast(INTS, (int) (none >>> k))
+                .lanewise(VectorOperators.LSHL, TO_SIGN)
+                .lanewise(VectorOperators.ASHR, Integer.SIZE - 1);
+        // −1, 1, or 0 where silent
+        IntVector.broadcast(INTS, (int) (minus >>> k))
+            .lanewise(VectorOperators.LSHL, TO_SIGN)
+            .lanewise(VectorOperators.AND, SIGN)
+            .lanewise(VectorOperators.OR, ONE)
+            .lanewise(VectorOperators.AND_NOT, mask)
+            .reinterpretAsFloats()
+            .intoArray(out, to + Long.SIZE * w + k);
       }
     }
   }
@@ -104,24 +118,21 @@ final class VectorSignKernels implements SignKernels {
       long none = silent[at + w];
       for (int k = 0; k < Long.SIZE; k += WIDTH) {
         int i = to + Long.SIZE * w + k;
-        FloatVector step = signs((int) (minus >>> k), (int) (none >>> k)).mul(move);
+        IntVector mask =
+            IntVector.broadcast(INTS, (int) (none >>> k))
+                .lanewise(VectorOperators.LSHL, TO_SIGN)
+                .lanewise(VectorOperators.ASHR, Integer.SIZE - 1);
+        FloatVector step =
+            IntVector.broadcast(INTS, (int) (minus >>> k))
+                .lanewise(VectorOperators.LSHL, TO_SIGN)
+                .lanewise(VectorOperators.AND, SIGN)
+                .lanewise(VectorOperators.OR, ONE)
+                .lanewise(VectorOperators.AND_NOT, mask)
+                .reinterpretAsFloats()
+                .mul(move);
         FloatVector.fromArray(FLOATS, x, i).mul(keep).sub(step).intoArray(x, i);
       }
     }
-  }
-
-  /** −1, 1, or 0 where silent, of as many of the lowest bits as there are lanes. */
-  private static FloatVector signs(int minus, int none) {
-    IntVector mask =
-        IntVector.broadcast(INTS, none)
-            .lanewise(VectorOperators.LSHL, TO_SIGN)
-            .lanewise(VectorOperators.ASHR, Integer.SIZE - 1);
-    return IntVector.broadcast(INTS, minus)
-        .lanewise(VectorOperators.LSHL, TO_SIGN)
-        .lanewise(VectorOperators.AND, SIGN)
-        .lanewise(VectorOperators.OR, ONE)
-        .lanewise(VectorOperators.AND_NOT, mask)
-        .reinterpretAsFloats();
   }
 
   @Override
@@ -129,9 +140,9 @@ final class VectorSignKernels implements SignKernels {
       long[] sum, long[] a, int aFrom, long[] b, int bFrom, long[] carry, int words) {
     int w = 0;
     for (; w <= words - WIDE_WIDTH; w += WIDE_WIDTH) {
-      LongVector x = load(a, aFrom + w);
-      LongVector y = load(b, bFrom + w);
-      LongVector s = load(sum, w);
+      LongVector x = LongVector.fromArray(LONGS, a, aFrom + w);
+      LongVector y = LongVector.fromArray(LONGS, b, bFrom + w);
+      LongVector s = LongVector.fromArray(LONGS, sum, w);
       LongVector one = x.lanewise(VectorOperators.XOR, y);
       x.lanewise(VectorOperators.AND, y)
           .lanewise(VectorOperators.OR, s.lanewise(VectorOperators.AND, one))
@@ -151,11 +162,12 @@ final class VectorSignKernels implements SignKernels {
   public void compare(long[] a, long[] b, long[] greater, long[] equal, int words) {
     int w = 0;
     for (; w <= words - WIDE_WIDTH; w += WIDE_WIDTH) {
-      LongVector x = load(a, w);
-      LongVector y = load(b, w);
-      LongVector e = load(equal, w);
+      LongVector x = LongVector.fromArray(LONGS, a, w);
+      LongVector y = LongVector.fromArray(LONGS, b, w);
+      LongVector e = LongVector.fromArray(LONGS, equal, w);
       LongVector more = x.lanewise(VectorOperators.AND_NOT, y).lanewise(VectorOperators.AND, e);
-      more.lanewise(VectorOperators.OR, load(greater, w)).intoArray(greater, w);
+      more.lanewise(VectorOperators.OR, LongVector.fromArray(LONGS, greater, w))
+          .intoArray(greater, w);
       e.lanewise(VectorOperators.AND_NOT, x.lanewise(VectorOperators.XOR, y)).intoArray(equal, w);
     }
     for (; w < words; w++) {
@@ -168,14 +180,12 @@ final class VectorSignKernels implements SignKernels {
   public void without(long[] a, long[] b, int from, long[] out, int words) {
     int w = 0;
     for (; w <= words - WIDE_WIDTH; w += WIDE_WIDTH) {
-      load(a, from + w).lanewise(VectorOperators.AND_NOT, load(b, from + w)).intoArray(out, w);
+      LongVector.fromArray(LONGS, a, from + w)
+          .lanewise(VectorOperators.AND_NOT, LongVector.fromArray(LONGS, b, from + w))
+          .intoArray(out, w);
     }
     for (; w < words; w++) {
       out[w] = a[from + w] & ~b[from + w];
     }
-  }
-
-  private static LongVector load(long[] a, int from) {
-    return LongVector.fromArray(LONGS, a, from);
   }
 }
