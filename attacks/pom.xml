@@ -50,4 +50,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <!-- The contract counts allocations. A thread that waits for the compiler gets the vector
+             kernels after the same calls on every machine -->
+        <garrison.test.jit>-Xbatch</garrison.test.jit>
+      </properties>
+    </profile>
+  </profiles>
 </project>

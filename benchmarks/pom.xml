@@ -14,8 +14,8 @@
   <properties>
     <!-- No library -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- SteadyStateTest counts what optimized code allocates -->
-    <garrison.test.jit/>
+    <!-- Scalar kernels in every tier, so that what SteadyStateTest counts does not depend on the JIT -->
+    <garrison.test.jit>-XX:TieredStopAtLevel=1</garrison.test.jit>
     <forkCount>1</forkCount>
   </properties>
 

@@ -11,17 +11,44 @@ import dev.garrison.aggregators.Nnm;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.testing.Outcome;
+import dev.garrison.testing.OwnJvm;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/** This JVM has the scalar kernels, which allocate the same whether they are compiled or not. */
 class SteadyStateTest {
   private static final int D = 100_000;
+
+  /**
+   * With -Xbatch a thread waits for the compiler, so the machine's speed and load decide nothing.
+   */
+  @Test
+  @Tag("process")
+  @Tag("gate") // Compiles every vector kernel
+  void theVectorKernelsAllocateNoRowEither() throws Exception {
+    List<String> options =
+        List.of(OwnJvm.VECTORS, "-Xbatch", "-XX:PerMethodTrapLimit=10000", "-XX:+UseSerialGC");
+    Outcome outcome = Outcome.of(OwnJvm.with(options, SteadyStateTest.class));
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(outcome.lastLine().startsWith("vector-"), outcome.out());
+  }
+
+  public static void main(String[] arguments) {
+    SteadyStateTest test = new SteadyStateTest();
+    test.noRuleAllocatesARowPerStep();
+    test.gasKeepsItsLongPieces();
+    test.nnmOfManyRowsAllocatesNoRow();
+    System.out.println(Vectors.implementation());
+  }
 
   @Test
   void noRuleAllocatesARowPerStep() {
