@@ -20,17 +20,24 @@ record LooseSpelling(PluginRegistry registry) {
     for (Map.Entry<String, String> arg : given.args().entrySet()) {
       Optional<ArgDescription> own = argument(plugin, arg.getKey());
       if (own.isEmpty() && nested != null && takes(args.get(nested), arg.getKey())) {
-        args.put(
-            nested, PluginSpec.of(args.get(nested)).set(arg.getKey(), arg.getValue()).toString());
+        args.put(nested, with(args.get(nested), arg.getKey(), arg.getValue()));
         continue;
       }
       String key = own.map(ArgDescription::name).orElse(arg.getKey());
       if (args.put(key, arg.getValue()) != null) {
         throw new UserException(plugin.name() + ": argument \"" + key + "\" is given twice");
       }
-      nested = own.filter(one -> one.type().equals("plugin")).isPresent() ? key : null;
+      nested = own.filter(one -> one.type().equals("plugin")).isPresent() ? key : nested;
     }
     return new PluginSpec(given.name(), ImmutableMap.copyOf(args));
+  }
+
+  /** An option like --batch-size overrides the nested value. Otherwise the text stays as typed. */
+  private static String with(String spec, String key, String value) {
+    PluginSpec parsed = PluginSpec.parse(spec);
+    return (parsed.args().containsKey(key) ? parsed : PluginSpec.of(spec))
+        .set(key, value)
+        .toString();
   }
 
   private boolean takes(String spec, String key) {
