@@ -14,15 +14,37 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Takes over a minute: it starts four JVMs, and waits out a partition of 40 s. */
 @Tag("process")
-@Tag("long")
 class SiteOutageTest extends SiteCommands {
   private static final String OPTIONS =
       "--model jvm-logistic --aggregator median --f 1 --until-step 60 --checkpoint-delta 10";
 
+  /** The first process of site c never answers, so the run cannot end before the outage. */
+  @Test
+  @Tag("gate") // Starts two JVMs
+  @Timeout(600)
+  void aSiteThatIsKilledDuringAStepReturnsAndChangesNoBit() throws Exception {
+    List<Future<Integer>> sites = List.of(join("a", TABLE), join("b", TABLE));
+    String stuck = joining("c", TABLE + " --local-attack slow,delay:86400");
+    try (RunningProgram server =
+        new RunningProgram(
+            OwnJvm.brief(Main.class, words(training(OPTIONS + served() + " --step-timeout 1"))))) {
+      try (RunningProgram site = new RunningProgram(OwnJvm.brief(Site.class, words(stuck)))) {
+        server.await("proposals, 3 are needed");
+        site.signal("KILL");
+        assertEquals(137, site.status());
+      }
+      server.await("site c: disconnected");
+      assertComplete(List.of(join("c", TABLE)));
+      assertEquals(0, server.status(), server::text);
+    }
+    assertComplete(sites);
+    assertRehearsalIsTheSame(OPTIONS, TABLE);
+  }
+
   /** The slow site keeps the run from ending before the outages are over. */
   @Test
+  @Tag("long") // Starts four JVMs, and waits out a partition of 40 s
   @Timeout(600)
   void killsAndAPartitionChangeNoBit() throws Exception {
     ProcessBuilder serving =
