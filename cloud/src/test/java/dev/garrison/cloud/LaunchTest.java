@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -284,5 +286,19 @@ class LaunchTest {
         List.of(state, state, state, state),
         cloud.ec2.machines().stream().map(machine -> machine.state).toList());
     assertArrayEquals(new String[] {"cluster.json"}, folder.toFile().list());
+  }
+
+  @Test
+  void anOrderOfTheFirstFormatIsWaitedFor() throws IOException {
+    Files.writeString(
+        folder.resolve(".cluster.json.ordered"),
+        """
+        {"format":1,"cluster":"demo in us-west-2","time":%d,"earlier":[],"count":4}
+        """
+            .formatted(Instant.now().getEpochSecond()));
+    cloud.hurry();
+    Outcome outcome = cloud.run("shutdown", "--yes");
+    assertEquals(1, outcome.status());
+    assertTrue(outcome.err().contains("does not list all ordered machines yet"), outcome.err());
   }
 }

@@ -28,7 +28,7 @@ class StoredResultsTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"7340539/redteam", "977222c0/redteam"})
+  @ValueSource(strings = {"7340539/redteam", "977222c0/redteam", "92ac3638/redteam"})
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
     StoredFolder team = StoredFolder.copy(name, folder);
     Path earlier = team.dir().resolve("earlier-1");
@@ -77,9 +77,10 @@ class StoredResultsTest {
         .out();
   }
 
-  @Test
-  void aSweepIsQueriedAsItIs() throws IOException {
-    StoredFolder sweeps = StoredFolder.copy("977222c0/sweeps", folder);
+  @ParameterizedTest
+  @ValueSource(strings = {"977222c0/sweeps", "92ac3638/sweeps"})
+  void aSweepIsQueriedAsItIs(String name) throws IOException {
+    StoredFolder sweeps = StoredFolder.copy(name, folder);
     Path sweep = sweeps.dir().resolve("grid");
     String table = runs(sweep);
     assertEquals(3, table.lines().count(), table);
@@ -106,7 +107,7 @@ class StoredResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7340539/study", "977222c0/study"})
+  @ValueSource(strings = {"7340539/study", "977222c0/study", "92ac3638/study"})
   void aStudyKeepsItsResult(String name) throws IOException {
     StoredFolder study = StoredFolder.copy(name, folder);
     assertEquals(1, study.again(0).result("epoch"));

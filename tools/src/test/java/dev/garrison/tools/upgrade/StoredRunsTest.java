@@ -26,6 +26,7 @@ import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.RunningProgram;
 import dev.garrison.tools.evaluate.Evaluate;
 import dev.garrison.tools.plot.Plot;
+import dev.garrison.tools.predict.internal.Predict;
 import dev.garrison.tools.replay.Replay;
 import dev.garrison.tools.watch.Watch;
 import java.io.IOException;
@@ -85,7 +86,9 @@ class StoredRunsTest {
         "977222c0/peers",
         "977222c0/table",
         "977222c0/top-k",
-        "977222c0/local-steps"
+        "977222c0/local-steps",
+        "92ac3638/peers",
+        "92ac3638/table"
       })
   @Timeout(300)
   void isReadUnchangedAndResumesUnderItsCommand(String name) throws IOException {
@@ -106,6 +109,52 @@ class StoredRunsTest {
 
     run.again(0);
     assertResumedLikeItsRelease(run);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"92ac3638/server", "92ac3638/rehearsal"})
+  void aRunWithRecordedProposalsOrSitesHasAPageAndResumes(String name) throws IOException {
+    StoredFolder run = StoredFolder.copy(name, folder);
+    assertTrue(RunPage.of(run.dir()).orElseThrow().toString().contains("Ended at step 2"));
+    assertEquals(contents(run.original()), contents(run.dir()));
+    run.again(0);
+    assertResumedLikeItsRelease(run);
+  }
+
+  @Test
+  void aRunOfAKerasExportIsRepeatedAndResumes() throws IOException {
+    StoredFolder run = StoredFolder.copy("92ac3638/keras", folder);
+    // The result line has four decimals
+    assertEquals(
+        loss(run.dir().resolve("eval")),
+        run(0, Main.class, "--from", run.dir(), "--checkpoint-dir", "-").result("loss"),
+        1e-4);
+    run.again(0);
+    assertResumedLikeItsRelease(run);
+  }
+
+  @Test
+  void aStoredSchemaPredictsAsItsReleaseDid() throws IOException {
+    StoredFolder run = StoredFolder.copy("92ac3638/table", folder);
+    Path output = folder.resolve("predicted.csv");
+    run(
+        0,
+        Predict.class,
+        run.dir(),
+        "--input",
+        "src/test/resources/releases/units.csv",
+        "--output",
+        output);
+    List<String> expected = Files.readAllLines(Path.of(run.original() + ".predicted"));
+    List<String> actual = Files.readAllLines(output);
+    assertEquals(expected.size(), actual.size());
+    assertEquals(expected.get(0), actual.get(0));
+    for (int i = 1; i < expected.size(); i++) {
+      List<String> then = Splitter.on(',').splitToList(expected.get(i));
+      List<String> now = Splitter.on(',').splitToList(actual.get(i));
+      assertEquals(then.get(0), now.get(0));
+      assertEquals(Double.parseDouble(then.get(1)), Double.parseDouble(now.get(1)), LAST_BITS);
+    }
   }
 
   @Test
