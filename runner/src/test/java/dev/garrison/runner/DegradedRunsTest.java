@@ -70,6 +70,16 @@ class DegradedRunsTest {
   }
 
   @Test
+  void kardamMayRejectMostStepsOfAHealthyRun() {
+    Outcome outcome =
+        Runs.run(
+            RunFiles.words(
+                "--model jvm-logistic --trainer asynchronous --pre-aggregators kardam --aggregator average --nb-workers 12 --f 1 --buffer 3 --lr 0.1 --max-step 40 --evaluation-period -1 --checkpoint-dir - --no-progress"));
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(outcome.result("skipped") > 20, outcome.out());
+  }
+
+  @Test
   void aDivergenceIsRecorded() {
     assertEquals(
         3,

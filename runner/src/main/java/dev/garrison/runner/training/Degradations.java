@@ -42,14 +42,14 @@ final class Degradations {
                       : "give the command again")));
     }
     return (trainer instanceof Degradable own ? own.degradation() : Optional.<Degradation>empty())
-        .or(() -> ofSkips(skipped, made))
+        .or(() -> ofSkips(config, skipped, made))
         .or(
             () ->
                 config
                     .outputs()
                     .runDir()
                     .filter(dir -> made < trainer.step())
-                    .flatMap(dir -> ofRecords(dir, trainer.step())));
+                    .flatMap(dir -> ofRecords(config, dir, trainer.step())));
   }
 
   /** Describes the failure that ended a run. */
@@ -60,7 +60,7 @@ final class Degradations {
   }
 
   /** Judges a run that had all its steps before this command, also one of an earlier release. */
-  static Optional<Degradation> stored(Path dir, long step) {
+  static Optional<Degradation> stored(RunConfig config, Path dir, long step) {
     return SavedRun.findIntact(dir)
         // A longer run may have ended badly after this checkpoint, or for reasons outside its model
         .filter(
@@ -68,10 +68,10 @@ final class Degradations {
                 run.get(json -> json.has("last-step") && json.get("last-step").getAsLong() == step))
         .flatMap(Degradation::of)
         .filter(found -> found.kind() != Kind.FAILED && found.kind() != Kind.NEVER_STARTED)
-        .or(() -> ofRecords(dir, step));
+        .or(() -> ofRecords(config, dir, step));
   }
 
-  private static Optional<Degradation> ofRecords(Path dir, long step) {
+  private static Optional<Degradation> ofRecords(RunConfig config, Path dir, long step) {
     Path file = dir.resolve(RunRecorder.METRICS);
     LongSummaryStatistics skips = new LongSummaryStatistics();
     try {
@@ -81,11 +81,14 @@ final class Degradations {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return ofSkips(skips.getSum(), step);
+    return ofSkips(config, skips.getSum(), step);
   }
 
-  private static Optional<Degradation> ofSkips(long skipped, long steps) {
-    if (2 * skipped <= steps) {
+  private static Optional<Degradation> ofSkips(RunConfig config, long skipped, long steps) {
+    // Kardam's filter rejects many honest gradients by design, so only a stall counts there
+    boolean filters =
+        config.preAggregators().stream().anyMatch(spec -> spec.name().equals("kardam"));
+    if (filters ? 20 * skipped <= 19 * steps : 2 * skipped <= steps) {
       return Optional.empty();
     }
     String what =

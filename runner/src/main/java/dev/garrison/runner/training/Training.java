@@ -392,7 +392,7 @@ public final class Training implements AutoCloseable {
             + config
                 .outputs()
                 .runDir()
-                .flatMap(dir -> Degradations.stored(dir, firstStep))
+                .flatMap(dir -> Degradations.stored(config, dir, firstStep))
                 .map(Degradation::line)
                 .orElse(""),
         ImmutableList.of());
