@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * What the server asks each site to train.
@@ -70,7 +71,14 @@ record TaskOffer(Task task, ByteString files) {
         .setBatchSize(recipe.batchSize())
         .setEvalBatchSize(recipe.evalBatchSize())
         .setSchemaLength(schema.size())
-        .setGraphLength(graph.size());
+        .setGraphLength(graph.size())
+        .setDisplayedImages(experiment.annotations().displayedImages())
+        .putAllUnits(experiment.annotations().units());
+    if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+      LogManager.getLogger()
+          .warn("the schema's units exceed the limit of 252 KiB, so sites cannot compare theirs");
+      task.clearUnits();
+    }
     return new TaskOffer(task.build(), schema.concat(graph));
   }
 

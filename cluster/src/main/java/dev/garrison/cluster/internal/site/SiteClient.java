@@ -224,7 +224,7 @@ public final class SiteClient {
                     task,
                     files,
                     policy,
-                    recipe.on(policy.data().read(home.store(recipe.schema())), model)));
+                    recipe.on(policy.data().read(home.store(recipe.schema(), task)), model)));
         readingData = false;
         notices.accept(accepted.get().notice());
       }

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.cluster.internal.federation.Invitation;
 import dev.garrison.cluster.internal.federation.SiteFiles;
 import dev.garrison.cluster.internal.proto.EnrolRequest;
+import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.Enrolment;
 import dev.garrison.cluster.tls.PrivateFolder;
@@ -13,6 +14,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,9 +103,14 @@ final class SiteHome {
   }
 
   /** Stores the server's schema, where the administrator can read it. */
-  Path store(Schema schema) throws IOException {
+  Path store(Schema schema, Task task) throws IOException {
     String name = "server-schema.json";
-    folder.writeText(name, schema.toJson());
+    folder.writeText(
+        name,
+        SchemaAnnotations.NONE
+            .withUnits(task.getUnitsMap())
+            .withDisplayedImages(task.getDisplayedImages())
+            .toJson(schema));
     return folder.path().resolve(name);
   }
 }
