@@ -7,6 +7,7 @@ import dev.garrison.testing.OwnJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** A worker node in a process of its own, on a loopback port. */
@@ -34,12 +35,20 @@ public final class NodeProcess implements AutoCloseable {
    */
   public static NodeProcess start(int port, Optional<Credentials> credentials, Path folder)
       throws IOException {
-    Process process =
+    return start(port, credentials, folder, Map.of());
+  }
+
+  /** The same with more variables in its environment. */
+  public static NodeProcess start(
+      int port, Optional<Credentials> credentials, Path folder, Map<String, String> environment)
+      throws IOException {
+    ProcessBuilder builder =
         OwnJvm.brief(
                 WorkerNode.class, Integer.toString(port), credentials.isPresent() ? "tls" : "plain")
             .directory(folder.toAbsolutePath().toFile())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().putAll(environment);
+    Process process = builder.start();
     if (credentials.isPresent()) {
       credentials.get().write(process.getOutputStream());
       process.getOutputStream().flush();

@@ -14,6 +14,7 @@ import dev.garrison.cluster.wire.Outbox;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PieceSource;
 import dev.garrison.cluster.wire.proto.Evaluated;
+import dev.garrison.cluster.wire.proto.Ready;
 import dev.garrison.cluster.wire.proto.StateSent;
 import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToServer;
@@ -22,6 +23,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
@@ -49,6 +51,7 @@ final class NodeRun implements AutoCloseable {
   private final LoadedExperiment workshop;
   private final Outbox<ToServer> outbox;
   private final Codec codec;
+  private final Ready kernels;
   private final ParameterBuffers buffers;
   private final ComputeSlots slots;
   private final ExecutorService threads;
@@ -90,6 +93,7 @@ final class NodeRun implements AutoCloseable {
     this.buffers = new ParameterBuffers(run.dimension());
     try {
       checkDimension();
+      this.kernels = checkKernels();
       this.logical =
           LogicalWorkers.build(
               registry,
@@ -144,6 +148,22 @@ final class NodeRun implements AutoCloseable {
           "%s has %d running averages here, %d at the parameter server; are the plugins the same?"
               .formatted(run.experiment().name(), workshop.replica().stateSize(), run.stateSize()));
     }
+  }
+
+  private Ready checkKernels() {
+    Ready.Builder report = Ready.newBuilder();
+    int batchSize = workshop.experiment().batchSize();
+    try (GradientComputer lane = workshop.replica().lane(batchSize)) {
+      if (run.probe()) {
+        report.setProbeHash(workshop.replica().probeHash(lane, batchSize));
+      }
+    }
+    return report.setKernelFallback(!workshop.replica().kernelFallbacks().isEmpty()).build();
+  }
+
+  /** The part of this node's first answer that tells how it computes. */
+  Ready kernels() {
+    return kernels;
   }
 
   private int lanes(int hosted) {

@@ -203,7 +203,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
         LOG.warn("--use-gpu: this node sees no GPU; computing on the CPU");
       }
     }
-    Ready ready = Ready.newBuilder().setVersion(Version.read()).setHost(machine).build();
+    Ready ready = opening.kernels().toBuilder().setVersion(Version.read()).setHost(machine).build();
     outbox.send(ToServer.newBuilder().setReady(ready).build());
     call.request(1);
   }

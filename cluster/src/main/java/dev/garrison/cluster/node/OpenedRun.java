@@ -31,6 +31,7 @@ import java.util.Optional;
  * @param generation from 1 on
  * @param experiment to be built from this installation
  * @param replica how gradients are computed
+ * @param probe whether the server wants the hash of a fixed gradient
  * @param workers what all workers of the run have in common
  * @param hosted ids of the workers hosted here
  * @param dimension number of parameters d
@@ -46,6 +47,7 @@ record OpenedRun(
     PluginSpec experiment,
     ReplicaOptions replica,
     OneDnn oneDnn,
+    boolean probe,
     WorkerSettings workers,
     ImmutableSet<Integer> hosted,
     int dimension,
@@ -120,6 +122,7 @@ record OpenedRun(
           spec(open.getExperiment()),
           new ReplicaOptions(open.getWorkerThreads(), open.getUseGpu(), open.getL1(), open.getL2()),
           open.getOnednnAuto() ? OneDnn.AUTO : OneDnn.ALWAYS,
+          open.getProbe(),
           new WorkerSettings(
               open.getWorkerCount(),
               ids("silent", open.getSilentList(), open),

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -93,6 +94,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private State state = State.DOWN;
   private long readySince;
   private volatile boolean scoring;
+  private volatile OptionalLong probeHash = OptionalLong.empty();
 
   /**
    * @param opening opens the run there
@@ -130,6 +132,15 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
 
   ImmutableMap<Integer, ProposalReceiver> receptions() {
     return receptions;
+  }
+
+  /** As the node last claimed it. */
+  OptionalLong probeHash() {
+    return probeHash;
+  }
+
+  boolean hasFallenBack() {
+    return reports.hasFallenBack();
   }
 
   synchronized boolean isReady() {
@@ -452,6 +463,14 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     @Override
     public void ready(String version, String host) {
       NodeLink.this.ready(with, version, host);
+    }
+
+    @Override
+    public void kernels(OptionalLong hash, boolean fallback) {
+      probeHash = hash;
+      if (fallback) {
+        reports.fellBack();
+      }
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.cluster.wire.proto.Ready;
 import dev.garrison.cluster.wire.proto.ToServer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
@@ -31,6 +32,9 @@ final class NodeMessages {
   interface Listener {
     /** The node is ready. */
     void ready(String version, String host);
+
+    /** How the node says that it computes; called just before {@link #ready}. */
+    default void kernels(OptionalLong probeHash, boolean fallback) {}
 
     /** The node refuses to take part, or to continue. */
     void refused(String reason);
@@ -152,6 +156,9 @@ final class NodeMessages {
       return;
     }
     ready = true;
+    listener.kernels(
+        message.hasProbeHash() ? OptionalLong.of(message.getProbeHash()) : OptionalLong.empty(),
+        message.getKernelFallback());
     listener.ready(PeerText.clean(message.getVersion()), PeerText.clean(message.getHost()));
   }
 

@@ -22,6 +22,7 @@ final class NodeReports {
   private boolean everReady;
   private boolean malformed;
   private boolean drifted;
+  private boolean fellBack;
   private String refusal = "";
   private int refusals;
 
@@ -47,6 +48,18 @@ final class NodeReports {
     refusal = "";
     refusals = 0;
     failed.clear();
+  }
+
+  /** The node computes without oneDNN. */
+  synchronized void fellBack() {
+    if (!fellBack) {
+      LOG.warn("{}: oneDNN failed its check there, so it computes without, which is slower", node);
+    }
+    fellBack = true;
+  }
+
+  synchronized boolean hasFallenBack() {
+    return fellBack;
   }
 
   /** The node cannot be reached, or was lost. */

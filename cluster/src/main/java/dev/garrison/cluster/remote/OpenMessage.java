@@ -57,4 +57,9 @@ record OpenMessage(Open open, ByteSource modelFile) {
     workers.localAttack().ifPresent(attack -> open.setLocalAttack(PluginMessages.of(attack)));
     return new OpenMessage(open.buildPartial(), modelFile);
   }
+
+  /** The same, with or without the request for the hash of a fixed gradient. */
+  OpenMessage probing(boolean probe) {
+    return new OpenMessage(open.toBuilder().setProbe(probe).buildPartial(), modelFile);
+  }
 }

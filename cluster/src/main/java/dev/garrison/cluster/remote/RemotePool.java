@@ -42,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
@@ -164,6 +165,22 @@ public final class RemotePool implements WorkerPool {
       Optional<Duration> longestWait,
       Optional<ArrivalWindow> window,
       OneDnn oneDnn) {
+    this(nodes, run, timeout, needed, resync, udp, stopAsked, longestWait, window, oneDnn, false);
+  }
+
+  /** The same; with {@code probe}, each node tells its {@link #probeHash} when it connects. */
+  public RemotePool(
+      ImmutableList<Route> nodes,
+      RunSetup run,
+      StepTimeout timeout,
+      int needed,
+      int resync,
+      Optional<UdpOptions> udp,
+      BooleanSupplier stopAsked,
+      Optional<Duration> longestWait,
+      Optional<ArrivalWindow> window,
+      OneDnn oneDnn,
+      boolean probe) {
     this.run = run;
     this.window = window;
     this.board = new PendingAnswers(window.isPresent());
@@ -187,7 +204,7 @@ public final class RemotePool implements WorkerPool {
     ByteString session = Sessions.random();
     this.links =
         IntStream.range(0, Math.min(nodes.size(), count))
-            .mapToObj(i -> link(nodes, i, session, oneDnn))
+            .mapToObj(i -> link(nodes, i, session, oneDnn, probe))
             .filter(link -> !link.receptions().isEmpty())
             .collect(ImmutableList.toImmutableList());
     this.memories = new WorkerStates(run, links);
@@ -213,14 +230,15 @@ public final class RemotePool implements WorkerPool {
                         worker, some, udp.orElseThrow().fill(), codec, run.dimension())));
   }
 
-  private NodeLink link(ImmutableList<Route> nodes, int index, ByteString session, OneDnn oneDnn) {
+  private NodeLink link(
+      ImmutableList<Route> nodes, int index, ByteString session, OneDnn oneDnn, boolean probe) {
     ImmutableMap<Integer, ProposalReceiver> hosted =
         receptions.values().stream()
             .filter(reception -> reception.worker() % nodes.size() == index)
             .collect(ImmutableMap.toImmutableMap(ProposalReceiver::worker, reception -> reception));
     return new NodeLink(
         nodes.get(index),
-        OpenMessage.of(run, session, hosted.keySet(), oneDnn),
+        OpenMessage.of(run, session, hosted.keySet(), oneDnn).probing(probe),
         codec,
         hosted,
         tallies,
@@ -270,6 +288,22 @@ public final class RemotePool implements WorkerPool {
         .map(link -> link.node().toString())
         .findFirst()
         .orElse("nowhere");
+  }
+
+  @Override
+  public OptionalLong probeHash(int worker) {
+    return links.stream()
+        .filter(link -> link.receptions().containsKey(worker))
+        .flatMapToLong(link -> link.probeHash().stream())
+        .findFirst();
+  }
+
+  @Override
+  public ImmutableSet<String> kernelFallbacks() {
+    return links.stream()
+        .filter(NodeLink::hasFallenBack)
+        .map(link -> link.node().toString())
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   @Override

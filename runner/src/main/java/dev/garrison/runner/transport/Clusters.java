@@ -57,6 +57,9 @@ final class Clusters {
         config
             .arrivals()
             .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)),
-        OneDnnSetting.of(config.options()));
+        OneDnnSetting.of(config.options()),
+        config.audit().isOn()
+            || !run.setup().workers().batches().isEmpty()
+            || !run.setup().workers().code().isEmpty());
   }
 }

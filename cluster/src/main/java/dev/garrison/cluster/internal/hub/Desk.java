@@ -1,6 +1,7 @@
 package dev.garrison.cluster.internal.hub;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
@@ -29,7 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -74,6 +77,7 @@ final class Desk {
   private final Federation federation;
   private final TaskOffer offer;
   private final Seats seats;
+  private final Set<String> fallenBack = ConcurrentHashMap.newKeySet();
   private final InboundRoute.Link[] links;
   private final Traffic traffic = new Traffic(new LongAdder(), new LongAdder());
   private final Map<SiteCall, Visit> visits = new HashMap<>();
@@ -227,6 +231,12 @@ final class Desk {
           if (message.hasHello() && visit.seat.isEmpty()) {
             hello(call, visit, message.getHello());
           } else if (message.hasJoined() && visit.seat.isPresent() && call.hasTask()) {
+            if (message.getJoined().getKernelFallback()
+                && fallenBack.add("site " + visit.member.name())) {
+              LOG.warn(
+                  "site {}: oneDNN failed its check there, so it computes without, which is slower",
+                  visit.member.name());
+            }
             join(call, visit, message.getJoined().getExamples());
           } else if (message.hasRefused()) {
             end(
@@ -369,5 +379,10 @@ final class Desk {
 
   void close() {
     thread.shutdownNow();
+  }
+
+  /** The sites that have said that they compute without oneDNN. Any thread. */
+  ImmutableSet<String> fallenBack() {
+    return ImmutableSet.copyOf(fallenBack);
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.cluster.internal.hub;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.ArrivalWindow;
 import dev.garrison.cluster.RunSetup;
@@ -258,6 +259,11 @@ public final class SitePool implements SeatedPool {
   @Override
   public String place(int worker) {
     return seats.describe(worker);
+  }
+
+  @Override
+  public ImmutableSet<String> kernelFallbacks() {
+    return desk.fallenBack();
   }
 
   @Override

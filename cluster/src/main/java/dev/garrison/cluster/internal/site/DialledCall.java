@@ -127,7 +127,10 @@ final class DialledCall extends ServerCall<Frame<ToNode>, Frame<ToServer>> {
       return;
     }
     if (message.hasReady()) {
-      message.setJoined(Joined.newBuilder().setExamples(examples));
+      message.setJoined(
+          Joined.newBuilder()
+              .setExamples(examples)
+              .setKernelFallback(message.getReady().getKernelFallback()));
     } else if (!message.getAnswered().getProblem().isEmpty()) {
       message.getAnsweredBuilder().setProblem(FAILED);
     } else if (message.hasEvaluated()) {
