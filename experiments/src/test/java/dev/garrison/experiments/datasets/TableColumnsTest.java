@@ -111,6 +111,7 @@ class TableColumnsTest {
     2024-01-31 2024-02-29 |              | the cells of column c for words; reading:literal
     red blue NA           | missing:drop | "NA" in column c for a word; reading:literal
     yes yes. no           | label:c      | "yes" and "yes." are different classes
+    red ｒｅｄ blue        |              | are different categories
     1 2 5 9 -200          |              | -200 fills 12 of 60 rows
     1.5 2 5 9 9999        | label:c      | say missing-values:9999
     1 2 5 9 -1            |              |

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.base.CharMatcher;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.TableLimits;
+import java.text.Normalizer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,11 @@ final class ColumnAdvice {
             .sorted()
             .collect(
                 Collectors.groupingBy(
-                    word -> Words.alike(CharMatcher.is('.').trimTrailingFrom(word)),
+                    word ->
+                        Words.alike(
+                            CharMatcher.is('.')
+                                .trimTrailingFrom(
+                                    Normalizer.normalize(word, Normalizer.Form.NFKC))),
                     LinkedHashMap::new,
                     Collectors.mapping(Notes::quoted, Collectors.toList())))
             .values()
