@@ -111,4 +111,10 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
                         : Escape.csv(cell))
             .collect(Collectors.joining(","));
   }
+
+  /** A number that fits a heat map's cell: three digits, but whole numbers up to a million. */
+  public static String brief(double value) {
+    return String.format(
+        Locale.ROOT, Math.abs(value) >= 100 && Math.abs(value) < 1e6 ? "%.0f" : "%.3g", value);
+  }
 }

@@ -132,5 +132,8 @@ public final class Sweep {
     String title =
         format == TextTable.Format.MARKDOWN ? Escape.markdown(query.title()) : query.title();
     System.out.print(forPeople ? title + ":\n\n" + table.in(format) + "\n" : table.in(format));
+    if (forPeople) {
+      query.note().ifPresent(note -> System.out.println(note + "\n"));
+    }
   }
 }

@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.store.Engine;
@@ -21,6 +22,7 @@ final class SweepOptions {
   static Options run() {
     OptionSet set = shared();
     addRun(set);
+    set.one(Criterion.OPTION, "NAME", "as for a query");
     return set.options();
   }
 

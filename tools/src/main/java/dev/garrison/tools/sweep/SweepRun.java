@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.Failure;
@@ -20,6 +21,7 @@ import dev.garrison.runner.pages.PageServer;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.EarlierResults;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
@@ -107,7 +109,8 @@ final class SweepRun implements AutoCloseable {
     OutputPlace.checkFolder("dir", folder);
     store = RunStore.beside(folder);
     origin = GridOrigin.of(folder, file);
-    tables = grid.tables().stream().map(Query::parse).map(this::narrowed).toList();
+    tables =
+        grid.tables().stream().map(Query::parse).map(this::narrowed).map(this::scored).toList();
     plan = arguments.has("plan") ? System.out : System.err;
     ordered = sweep(List.of());
     manifests = new Manifests(GridLines.locating(file, grid.cells().get(0)::options));
@@ -134,6 +137,20 @@ final class SweepRun implements AutoCloseable {
     return limits;
   }
 
+  private OptionValues scored(OptionValues table) {
+    return table.has(Criterion.OPTION)
+        ? table
+        : arguments
+            .text(Criterion.OPTION)
+            .map(name -> table.with(Criterion.OPTION, name))
+            .orElse(table);
+  }
+
+  /** The query whose metric the report shows: the command's own, or else the first table's. */
+  private OptionValues mainQuery() {
+    return arguments.has(Criterion.OPTION) ? scored(OptionValues.none()) : tables.get(0);
+  }
+
   /** A table of a part says so in its title. */
   private OptionValues narrowed(OptionValues table) {
     return arguments.has("where")
@@ -153,10 +170,12 @@ final class SweepRun implements AutoCloseable {
     }
     SweepFile planned = sweep(Iterables.concat(tuning.entries(), last.entries()));
     // A mistake in a table shows now, and not after hours
-    for (OptionValues table : tables) {
+    for (OptionValues table :
+        Sets.newLinkedHashSet(Iterables.concat(tables, List.of(mainQuery())))) {
       if (manifests.areRegressions()) {
         Query.refuseAccuracies(table);
       }
+      Query.metric(table).ifPresent(manifests::checkMetric);
       new Query(planned, store, table);
     }
     describe(tuning, last, tuned);
@@ -220,7 +239,14 @@ final class SweepRun implements AutoCloseable {
   /** Seed by seed, so that an interrupted sweep has something of every cell. */
   private Stage finalStage(Stage tuning) {
     Tuning choices =
-        new Tuning(tuning.entries(), store, tables.stream().allMatch(Query::reportsBestStep));
+        arguments.has(Criterion.OPTION)
+            ? new Tuning(
+                tuning.entries(), store, Query.reportsBestStep(arguments), Query.metric(arguments))
+            : new Tuning(
+                tuning.entries(),
+                store,
+                tables.stream().allMatch(Query::reportsBestStep),
+                Query.chooser(mainQuery()));
     Stage stage = new Stage(manifests, store, false);
     for (long seed : seeds) {
       cells.stream()
@@ -336,7 +362,7 @@ final class SweepRun implements AutoCloseable {
   }
 
   private SweepReport report() {
-    return new SweepReport(folder, ordered, tables.get(0).text("metric"));
+    return new SweepReport(folder, ordered, mainQuery().text("metric"));
   }
 
   private Optional<Html> page(Path place) throws IOException {

@@ -2,16 +2,22 @@ package dev.garrison.tools.sweep.results;
 
 import com.google.common.collect.Multimaps;
 import com.google.common.primitives.Doubles;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +48,12 @@ record Answer(
   }
 
   static Answer of(
-      List<Cell> cells, List<String> axes, Score score, boolean bootstrap, boolean atBestStep) {
+      List<Cell> cells,
+      List<String> axes,
+      Score score,
+      boolean bootstrap,
+      boolean atBestStep,
+      Optional<Criterion> chooser) {
     Comparator<Cell> order = (one, other) -> 0;
     for (String axis : axes) {
       List<String> values =
@@ -57,7 +68,7 @@ record Answer(
         List.of(),
         cells.stream()
             .sorted(order)
-            .map(cell -> new Line(cell, score.of(cell), cell.validation(atBestStep)))
+            .map(cell -> new Line(cell, score.of(cell), cell.validation(atBestStep, chooser)))
             .toList());
   }
 
@@ -67,6 +78,25 @@ record Answer(
 
   Statistics.Interval interval(Line line) {
     return interval(Doubles.toArray(line.values().values()));
+  }
+
+  /** A sentence on the constant answer's score, after a space; empty if that is unknown. */
+  String constantNote() {
+    DoubleSummaryStatistics all =
+        lines.stream()
+            .mapToDouble(line -> score.constant(line.cell()))
+            .filter(Double::isFinite)
+            .summaryStatistics();
+    return all.getCount() == 0
+        ? ""
+        : DoubleStream.of(all.getMin(), all.getMax())
+            .mapToObj(
+                value ->
+                    score.share()
+                        ? String.format(Locale.ROOT, "%.1f%%", 100 * value)
+                        : TextTable.number(value))
+            .distinct()
+            .collect(Collectors.joining(" to ", " A constant answer scores ", "."));
   }
 
   Answer worst(String axis) {

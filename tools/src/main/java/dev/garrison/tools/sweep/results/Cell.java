@@ -1,13 +1,17 @@
 package dev.garrison.tools.sweep.results;
 
 import com.google.common.collect.Multimaps;
+import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.tools.internal.Assessments;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Setting;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -53,6 +57,35 @@ record Cell(List<SweepFile.Entry> entries, SortedMap<Long, FinishedRun> runs) {
     return runs.values().stream().anyMatch(run -> run.has(metric));
   }
 
+  /** Refuses a score that no cell has, once each has a result. The prefix is that of its key. */
+  static void require(List<Cell> cells, String prefix, Criterion metric) {
+    if (cells.stream()
+        .anyMatch(
+            cell ->
+                cell.has(prefix + metric.key()) || (cell.isPossible() && cell.runs.isEmpty()))) {
+      return;
+    }
+    List<String> keys =
+        cells.stream()
+            .flatMap(cell -> cell.runs.values().stream())
+            .flatMap(run -> run.result().scores().keySet().stream())
+            .filter(key -> key.startsWith(prefix))
+            .map(key -> key.substring(prefix.length()))
+            .toList();
+    if (!keys.isEmpty()) {
+      throw metric.absent(keys);
+    }
+  }
+
+  Assessments models(boolean validation) {
+    return new Assessments(runs.values().stream().map(run -> run.model(validation)).toList());
+  }
+
+  /** The number of runs whose final model is useless. */
+  long useless() {
+    return runs.values().stream().filter(FinishedRun::isUseless).count();
+  }
+
   SortedSet<Long> steps() {
     return runs.values().stream()
         .flatMap(run -> run.evaluations().keySet().stream())
@@ -78,18 +111,23 @@ record Cell(List<SweepFile.Entry> entries, SortedMap<Long, FinishedRun> runs) {
   }
 
   /**
-   * How good the cell is on its validation examples: greater is better. NaN without any.
+   * How good the cell is on its validation examples: greater is better. NaN without any, and least
+   * if a run skipped most steps.
    *
    * @param atBestStep whether its best step counts, or its last
+   * @param by empty for the accuracy, or a regression's loss
    */
-  double validation(boolean atBestStep) {
+  double validation(boolean atBestStep, Optional<Criterion> by) {
+    if (runs.values().stream().anyMatch(FinishedRun::skippedMostSteps)) {
+      return Double.NEGATIVE_INFINITY;
+    }
     String metric =
         EvaluationLine.VALIDATION
-            + (has(EvaluationLine.ACCURACY) ? EvaluationLine.ACCURACY : EvaluationLine.LOSS);
+            + by.orElse(has(EvaluationLine.ACCURACY) ? Criterion.ACCURACY : Criterion.LOSS).key();
     return merit(atBestStep ? bestStep(metric) : Long.MAX_VALUE, metric);
   }
 
   private double merit(long step, String metric) {
-    return (metric.endsWith(EvaluationLine.LOSS) ? -1 : 1) * Statistics.mean(at(step, metric));
+    return (Metric.isHigherBetter(metric) ? 1 : -1) * Statistics.mean(at(step, metric));
   }
 }

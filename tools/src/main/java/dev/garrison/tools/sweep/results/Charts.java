@@ -11,6 +11,7 @@ import dev.garrison.runner.figures.Panel;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Setting;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,12 +25,15 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.data.Range;
+import org.jfree.data.general.DatasetUtils;
 import org.jfree.data.xy.YIntervalSeries;
 import org.jfree.data.xy.YIntervalSeriesCollection;
 
 /** An answer as a figure. */
 final class Charts {
   private static final String BANDS = "Line: mean over the seeds. Band: 95% confidence interval.";
+
+  private static final double BELOW_THE_AXIS = -2;
 
   private Charts() {}
 
@@ -66,16 +70,17 @@ final class Charts {
         answer.title(),
         () ->
             share
-                ? map.figure(answer.title(), note + ", in percent.")
-                : map.plainFigure(answer.title(), note + "."),
+                ? map.figure(answer.title(), note + ", in percent." + answer.constantNote())
+                : map.plainFigure(answer.title(), note + "." + answer.constantNote()),
         Tables.list(answer));
   }
 
   private static HeatMap.Cell cell(double mean, boolean share) {
     double value = share ? 100 * mean : mean;
     return Double.isFinite(mean)
-        ? new HeatMap.Cell(String.format(Locale.ROOT, share ? "%.1f" : "%.3g", value), value)
-        : new HeatMap.Cell(Double.isNaN(mean) ? "–" : "inf", Double.NaN);
+        ? new HeatMap.Cell(
+            share ? String.format(Locale.ROOT, "%.1f", value) : TextTable.brief(value), value)
+        : new HeatMap.Cell(Double.isNaN(mean) ? "–" : TextTable.number(mean), Double.NaN);
   }
 
   /** The score against an axis of numbers, like f. */
@@ -86,7 +91,7 @@ final class Charts {
     }
     double[] places = answer.values(axis).stream().mapToDouble(Double::parseDouble).toArray();
     Range x = new Range(Doubles.min(places), Doubles.max(places));
-    boolean share = answer.score().share();
+    Score score = answer.score();
     return new Chart(
         answer.title(),
         () -> {
@@ -102,7 +107,7 @@ final class Charts {
                                 curve,
                                 Double.parseDouble(line.get(axis)),
                                 answer.interval(line),
-                                share));
+                                score));
                     curves.addSeries(curve);
                   });
           Panel panel =
@@ -112,9 +117,12 @@ final class Charts {
                       Setting.shortName(axis),
                       x,
                       Arrays.stream(places).allMatch(place -> place == Math.rint(place))),
-                  y(answer.score().title(), share, List.of(curves), x),
+                  y(score.title(), score, List.of(curves), x),
                   curves);
-          return Figure.of(answer.title(), ImmutableList.of(ImmutableList.of(panel)), BANDS);
+          return Figure.of(
+              answer.title(),
+              ImmutableList.of(ImmutableList.of(panel)),
+              BANDS + answer.constantNote());
         },
         Tables.list(answer));
   }
@@ -127,15 +135,17 @@ final class Charts {
   }
 
   /**
-   * Test accuracy or loss against steps: a line for each value of an axis, and a panel for each
-   * setting of the others.
+   * The test score against steps: a line for each value of an axis, and a panel for each setting of
+   * the others.
    */
   static Chart curves(Answer answer, String axis) {
     boolean share =
         answer.score().share()
             && answer.lines().stream().anyMatch(line -> line.cell().has(EvaluationLine.ACCURACY));
-    String metric = share ? EvaluationLine.ACCURACY : EvaluationLine.LOSS;
-    String title = share ? "Test accuracy" : "Test loss";
+    Criterion shown = answer.score().metric().orElse(share ? Criterion.ACCURACY : Criterion.LOSS);
+    Score score = Score.named(shown.label());
+    String metric = shown.key();
+    String title = "Test " + shown;
     Map<Setting, YIntervalSeriesCollection> panels = new LinkedHashMap<>();
     List<List<String>> rows = new ArrayList<>();
     answer
@@ -151,7 +161,7 @@ final class Charts {
                         cell -> {
                           for (long step : cell.steps()) {
                             Statistics.Interval interval = answer.interval(cell.at(step, metric));
-                            add(curve, (double) step, interval, share);
+                            add(curve, (double) step, interval, score);
                             rows.add(
                                 Tables.row(
                                     cell.setting().only(answer.axes()).values().values(),
@@ -185,10 +195,10 @@ final class Charts {
                                 new Panel(
                                     panel.getKey().toString(),
                                     Axes.counts("Step", x),
-                                    y(title, share, panels.values(), x),
+                                    y(title, score, panels.values(), x),
                                     panel.getValue()))
                         .toList()),
-                BANDS),
+                BANDS + (answer.score().validation() ? "" : answer.constantNote())),
         new TextTable(
             Tables.row(Answer.names(answer.axes()), Stream.of("step", "mean", "95% from", "to")),
             rows));
@@ -201,18 +211,33 @@ final class Charts {
   }
 
   private static ValueAxis y(
-      String label, boolean share, Collection<YIntervalSeriesCollection> panels, Range x) {
-    return share
+      String label, Score score, Collection<YIntervalSeriesCollection> panels, Range x) {
+    if (mayBeNegative(score)) {
+      Range values =
+          panels.stream()
+              .map(DatasetUtils::findRangeBounds)
+              .reduce(new Range(0, 1), Range::combineIgnoringNaN);
+      // A ruined model's R² is unbounded, and would flatten all other curves
+      return Axes.linear(label, new Range(Math.max(-1, values.getLowerBound()), 1), false);
+    }
+    return score.share()
         ? Axes.percent(label + " (%)", panels, x)
         : Axes.loss(label, panels, x, Double.POSITIVE_INFINITY, false);
   }
 
+  private static boolean mayBeNegative(Score score) {
+    return !score.share() && score.sign() > 0;
+  }
+
   private static void add(
-      YIntervalSeries curve, double x, Statistics.Interval interval, boolean share) {
+      YIntervalSeries curve, double x, Statistics.Interval interval, Score score) {
     DoubleUnaryOperator drawn =
         value -> {
-          double known = Math.max(0, Double.isFinite(value) ? value : interval.mean());
-          return share ? 100 * Math.min(1, known) : known;
+          double known =
+              Math.max(
+                  mayBeNegative(score) ? BELOW_THE_AXIS : 0,
+                  Double.isFinite(value) ? value : interval.mean());
+          return score.share() ? 100 * Math.min(1, known) : known;
         };
     if (Double.isFinite(interval.mean())) {
       curve.add(

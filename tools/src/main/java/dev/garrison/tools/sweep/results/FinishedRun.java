@@ -7,14 +7,18 @@ import com.google.gson.JsonObject;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.tools.internal.Assessment;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.RunRecords;
 import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -37,7 +41,11 @@ record FinishedRun(
       StoredRun.Result result = run.result();
       NavigableMap<Long, Map<String, Double>> evaluations =
           new RunRecords(run.folder()).evaluations(result.step());
-      evaluations.putIfAbsent(result.step(), result.scores());
+      // With --keep-best, the result is not the model of the last evaluation
+      Map<String, Double> last =
+          new LinkedHashMap<>(evaluations.getOrDefault(result.step(), Map.of()));
+      last.putAll(result.scores());
+      evaluations.put(result.step(), last);
       return new FinishedRun(run, result, evaluations);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -45,14 +53,19 @@ record FinishedRun(
   }
 
   /**
-   * A metric's latest value up to a step. A model that has diverged has accuracy 0 and an infinite
-   * loss.
+   * A metric's latest value up to a step. A model that has diverged has the worst value of each
+   * score of its task.
    */
   double at(long step, String metric) {
     if (result.diverged() && step >= result.step()) {
-      return metric.endsWith(EvaluationLine.LOSS)
-          ? Double.POSITIVE_INFINITY
-          : isRegression() ? Double.NaN : 0;
+      return Criterion.find(metric.replaceFirst("^" + EvaluationLine.VALIDATION, ""))
+          .filter(
+              score ->
+                  score.equals(Criterion.LOSS)
+                      || !has(EvaluationLine.LOSS)
+                      || score.isOfRegression() == isRegression())
+          .map(Criterion::worst)
+          .orElse(Double.NaN);
     }
     Map.Entry<Long, Map<String, Double>> latest = evaluations.floorEntry(step);
     return latest == null ? Double.NaN : latest.getValue().getOrDefault(metric, Double.NaN);
@@ -71,6 +84,18 @@ record FinishedRun(
         .flatMap(Degradation::of)
         .filter(found -> found.kind() == Degradation.Kind.SKIPPED)
         .isPresent();
+  }
+
+  Assessment model(boolean validation) {
+    try {
+      return Assessment.of(stored, validation);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  boolean isUseless() {
+    return result.scores().getOrDefault(Scores.USELESS, 0.0) > 0;
   }
 
   boolean isRegression() {

@@ -10,6 +10,7 @@ import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Setting;
 import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.store.RunStore;
@@ -17,6 +18,7 @@ import dev.garrison.tools.sweep.store.SweepFile;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -31,7 +33,11 @@ public final class Query {
 
   /** Adds the options of a query. */
   public static void addOptions(OptionSet set) {
-    set.one("metric", "NAME", Score.NAMES + "; default last");
+    set.one(
+        "metric",
+        "NAME",
+        Score.NAMES
+            + "; default last. When running: the score for tuning, the report, and tables that name none");
     set.many("worst", "AXIS", "keep the worst along an axis, like attack");
     set.many("select", "AXIS", "then keep the best on the validation examples");
     set.many("best", "AXIS", "then keep the best by the metric itself, which flatters");
@@ -86,7 +92,8 @@ public final class Query {
                 .toList(),
             score(),
             options.has("bootstrap"),
-            reportsBestStep(options));
+            reportsBestStep(options),
+            chooser(options));
     for (String axis : options.all("worst")) {
       all = all.worst(reducible("worst", axis, all));
     }
@@ -105,7 +112,26 @@ public final class Query {
 
   /** Whether a query is about each cell's best step, so that choices among cells must be too. */
   public static boolean reportsBestStep(OptionValues options) {
-    return options.text("metric").orElse("").matches("best|validated|validation");
+    return options.text("metric").orElse("").matches("(best|validated|validation)(:.+)?");
+  }
+
+  /** The model's score that a query names; empty for the default, or for a cost like a time. */
+  public static Optional<Criterion> metric(OptionValues options) {
+    return options.text("metric").map(Score::named).flatMap(Score::metric);
+  }
+
+  /**
+   * The score by which a query has cells chosen. It is empty for the released names, under which a
+   * classification is chosen by its accuracy and a regression by its loss.
+   */
+  public static Optional<Criterion> chooser(OptionValues options) {
+    return metric(options)
+        .filter(
+            metric ->
+                !options
+                    .text("metric")
+                    .orElseThrow()
+                    .matches("last|best|validated|validation|loss"));
   }
 
   /** Refuses a query about accuracies, for runs that are regressions. */
@@ -113,7 +139,7 @@ public final class Query {
     String name = options.text("metric").orElse("");
     if (name.matches("last|best|validated|validation|nodes|(steps|mb)-to:.*")) {
       throw UserException.option(
-          "metric", name, "a regression has no accuracy; use loss or train-loss");
+          "metric", name, "a regression has no accuracy; use rmse, r2, loss or train-loss");
     }
   }
 
@@ -141,6 +167,14 @@ public final class Query {
       throw UserException.option(
           "metric", name, "no run has it; add a targeted attack or \"measure-attack\" to the grid");
     }
+    chooser(options)
+        .ifPresent(
+            metric -> {
+              Cell.require(cells, "", metric);
+              if (name.startsWith("validat") || options.has("select")) {
+                Cell.require(cells, EvaluationLine.VALIDATION, metric);
+              }
+            });
     return Score.named(name);
   }
 
@@ -162,6 +196,14 @@ public final class Query {
         + (options.has("where") ? " (" + String.join(", ", options.all("where")) + ")" : "");
   }
 
+  /** A sentence on the constant answer, if the table has no column for it. */
+  public Optional<String> note() {
+    return Optional.of(answer)
+        .filter(all -> options.has("columns"))
+        .map(all -> all.constantNote().strip())
+        .filter(text -> !text.isEmpty());
+  }
+
   /** Ways in which the numbers may mislead. */
   public List<String> warnings() {
     int seeds = answer.lines().stream().mapToInt(line -> line.values().size()).max().orElse(0);
@@ -173,6 +215,14 @@ public final class Query {
       warnings.add(
           "with %d seeds the sign flips cannot reach p < 0.05, and the t-test assumes normal differences"
               .formatted(seeds));
+    }
+    long useless = answer.lines().stream().mapToLong(line -> line.cell().useless()).sum();
+    if (useless > 0) {
+      warnings.add(
+          "%d of these %d runs ended with a useless model, which does not beat a constant answer or never predicts a class"
+              .formatted(
+                  useless,
+                  answer.lines().stream().mapToInt(line -> line.cell().runs().size()).sum()));
     }
     return warnings;
   }

@@ -4,24 +4,44 @@ import com.google.common.collect.Maps;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.tools.internal.Criterion;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A number for each run of a cell.
  *
  * @param share whether it lies in [0, 1]
  * @param sign 1 if more is better, else -1
+ * @param metric the model's score that it shows, if it is one
+ * @param validation whether that is taken on the validation examples
  */
 record Score(
-    String title, boolean share, int sign, Function<Cell, ToDoubleFunction<FinishedRun>> measure) {
+    String title,
+    boolean share,
+    int sign,
+    Function<Cell, ToDoubleFunction<FinishedRun>> measure,
+    Optional<Criterion> metric,
+    boolean validation) {
   static final String NAMES =
-      "last, best, validated, validation, nodes, attack-success, loss, train-loss, taken, step-ms, rule-ms, steps-to:0.9 or mb-to:0.9";
-  private static final String TEST = EvaluationLine.ACCURACY;
-  private static final String HELD_OUT = EvaluationLine.VALIDATION + TEST;
+      "last, best, validated, validation, nodes, attack-success, train-loss, taken, step-ms, rule-ms, steps-to:0.9, mb-to:0.9; or a score, alone or after best:, validated: or validation:, namely "
+          + Criterion.NAMES;
+  private static final Pattern AT_STEP =
+      Pattern.compile("(last|best|validated|validation)(?::(.+))?");
+
+  Score(
+      String title,
+      boolean share,
+      int sign,
+      Function<Cell, ToDoubleFunction<FinishedRun>> measure) {
+    this(title, share, sign, measure, Optional.empty(), false);
+  }
 
   static Score named(String name) {
     if (name.matches("(steps|mb)-to:(1|0?\\.\\d+)")) {
@@ -31,15 +51,16 @@ record Score(
           : cost(
               "MB of proposals to a test accuracy of " + goal, run -> run.sent(run.stepsTo(goal)));
     }
+    Matcher timed = AT_STEP.matcher(name);
+    Optional<Score> ofModel =
+        timed.matches()
+            ? Criterion.find(Objects.toString(timed.group(2), Criterion.ACCURACY.label()))
+                .map(metric -> at(timed.group(1), metric))
+            : Criterion.find(name).map(metric -> at("last", metric));
+    if (ofModel.isPresent()) {
+      return ofModel.get();
+    }
     return switch (name) {
-      case "last" -> accuracy("Final test accuracy", TEST, cell -> Long.MAX_VALUE);
-      case "best" ->
-          accuracy("Test accuracy at its own best step", TEST, cell -> cell.bestStep(TEST));
-      case "validated" ->
-          accuracy(
-              "Test accuracy at the validation's best step", TEST, cell -> cell.bestStep(HELD_OUT));
-      case "validation" ->
-          accuracy("Best validation accuracy", HELD_OUT, cell -> cell.bestStep(HELD_OUT));
       case "nodes" ->
           new Score(
               "Mean final test accuracy of the nodes' own models",
@@ -52,7 +73,7 @@ record Score(
               true,
               -1,
               cell -> run -> run.result().scores().getOrDefault(name, Double.NaN));
-      case "loss" -> cost("Final test loss", run -> run.at(Long.MAX_VALUE, EvaluationLine.LOSS));
+
       case "train-loss" ->
           cost(
               "Minimum training loss",
@@ -74,15 +95,34 @@ record Score(
     };
   }
 
-  private static Score accuracy(String title, String metric, ToLongFunction<Cell> when) {
+  private static Score at(String when, Criterion metric) {
+    String title =
+        switch (when) {
+          case "last" -> "Final test " + metric;
+          case "best" -> "Test " + metric + " at its own best step";
+          case "validated" -> "Test " + metric + " at the validation's best step";
+          default -> "Best validation " + metric;
+        };
+    String heldOut = EvaluationLine.VALIDATION + metric.key();
+    boolean validation = when.equals("validation");
     return new Score(
         title,
-        true,
-        1,
+        metric.isShare(),
+        metric.sign(),
         cell -> {
-          long step = when.applyAsLong(cell);
-          return run -> run.at(step, metric);
-        });
+          long step =
+              when.equals("last")
+                  ? Long.MAX_VALUE
+                  : cell.bestStep(when.equals("best") ? metric.key() : heldOut);
+          return run -> run.at(step, validation ? heldOut : metric.key());
+        },
+        Optional.of(metric),
+        validation);
+  }
+
+  /** The constant answer's mean score; NaN if the runs have not recorded it. */
+  double constant(Cell cell) {
+    return metric.map(one -> cell.models(validation).constant(one)).orElse(Double.NaN);
   }
 
   private static Score cost(String title, ToDoubleFunction<FinishedRun> measure) {

@@ -11,6 +11,7 @@ import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.StoredRun;
 import dev.garrison.tools.sweep.store.SweepFile;
@@ -35,6 +36,7 @@ public final class SweepReport {
   private final SweepFile sweep;
   private final RunStore store;
   private final Answer answer;
+  private final List<String> warnings;
 
   /**
    * Reads the runs.
@@ -47,14 +49,15 @@ public final class SweepReport {
     this.store = RunStore.beside(folder);
     OptionValues options =
         metric.map(name -> OptionValues.none().with("metric", name)).orElse(OptionValues.none());
-    this.answer =
+    Query query =
         new Query(
-                sweep,
-                store,
-                sweep.entries().stream().allMatch(SweepFile.Entry::tuning)
-                    ? options.with("tuning", List.of())
-                    : options)
-            .answer();
+            sweep,
+            store,
+            sweep.entries().stream().allMatch(SweepFile.Entry::tuning)
+                ? options.with("tuning", List.of())
+                : options);
+    this.answer = query.answer();
+    this.warnings = query.warnings();
   }
 
   /** The page with only its first figure, which is quick to make. */
@@ -155,7 +158,11 @@ public final class SweepReport {
   private Html head() {
     Html page = new Html(sweep.title());
     page.paragraph(
-        Html.text(progress() + ". A run that diverged counts as accuracy 0 from then on."));
+        Html.text(
+            progress()
+                + ". A run that diverged has the worst possible score from then on, such as accuracy 0."
+                + answer.constantNote()));
+    warnings.forEach(warning -> page.paragraph(Html.text("Warning: " + warning + ".")));
     page.paragraph(Html.command(sweep.command()));
     sweep.notes().forEach(note -> page.paragraph(Html.text(note)));
     return page;
@@ -164,15 +171,21 @@ public final class SweepReport {
   private void cells(Html page) {
     TextTable table = Tables.list(answer).withoutEmpty(Tables.INTERVAL);
     List<List<Html.Part>> rows = new ArrayList<>();
+    Criterion metric =
+        answer
+            .score()
+            .metric()
+            .filter(one -> !one.equals(Criterion.LOSS))
+            .orElse(Criterion.ACCURACY);
     Map<String, Score> beside =
         Maps.filterValues(
             ImmutableMap.of(
                 "last",
-                Score.named("last"),
+                Score.named("last:" + metric),
                 "best step",
-                Score.named("best"),
+                Score.named("best:" + metric),
                 "validation's step",
-                Score.named("validated")),
+                Score.named("validated:" + metric)),
             score ->
                 !score.title().equals(answer.title())
                     && answer.lines().stream()

@@ -65,6 +65,13 @@ final class Tables {
     }
     columns.put(Setting.PUBLISHED, line -> line.get(Setting.PUBLISHED));
     columns.put("remark", line -> remark(line.cell()));
+    columns.put("constant answer", line -> TextTable.number(answer.score().constant(line.cell())));
+    columns.put(
+        "useless",
+        line ->
+            line.cell().useless() > 0
+                ? line.cell().useless() + " of " + line.cell().runs().size()
+                : "");
     columns
         .entrySet()
         .removeIf(

@@ -3,6 +3,8 @@ package dev.garrison.tools.sweep.results;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Setting;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Chooses among the candidates of a sweep's first stage. It never looks at the test examples. */
 public final class Tuning {
@@ -24,8 +27,21 @@ public final class Tuning {
 
   /** With {@code atBestStep}, scores each candidate's best step, for tables that report that. */
   public Tuning(List<SweepFile.Entry> entries, RunStore store, boolean atBestStep) {
-    for (Cell cell : Cell.of(entries.stream(), store)) {
-      double merit = cell.validation(atBestStep);
+    this(entries, store, atBestStep, Optional.empty());
+  }
+
+  /**
+   * Chooses by a score, and refuses one that the runs lack. The default is accuracy, or else loss.
+   */
+  public Tuning(
+      List<SweepFile.Entry> entries,
+      RunStore store,
+      boolean atBestStep,
+      Optional<Criterion> metric) {
+    List<Cell> cells = Cell.of(entries.stream(), store);
+    metric.ifPresent(one -> Cell.require(cells, EvaluationLine.VALIDATION, one));
+    for (Cell cell : cells) {
+      double merit = cell.validation(atBestStep, metric);
       double least = cell.isPossible() ? -Double.MAX_VALUE : Double.NEGATIVE_INFINITY;
       merits
           .computeIfAbsent(defence(cell.entries().get(0).cell()), first -> new LinkedHashMap<>())

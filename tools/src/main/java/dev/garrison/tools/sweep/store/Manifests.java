@@ -45,6 +45,7 @@ import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.Training;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.tools.common.Defences;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.HeldOut;
 import dev.garrison.tools.sweep.grid.Setting;
 import java.nio.file.Path;
@@ -103,6 +104,14 @@ public final class Manifests implements AutoCloseable {
   /** Whether all runs so far are regressions, and so have no accuracy. */
   public boolean areRegressions() {
     return sources.values().stream().noneMatch(source -> source.shape().isClassification());
+  }
+
+  /** Refuses a score that the data of no run so far can have. */
+  public void checkMetric(Criterion metric) {
+    if (absentData.isEmpty()
+        && sources.values().stream().noneMatch(source -> metric.fits(source.shape()))) {
+      sources.values().forEach(source -> metric.check(source.shape()));
+    }
   }
 
   PluginRegistry registry() {

@@ -50,8 +50,14 @@ public record StoredRun(Path folder) {
     /** A score of runs without files: the greatest accuracy of all evaluations. */
     public static final String BEST = "best-accuracy";
 
+    /** In runs without files, begins the key of any other score's best value of all evaluations. */
+    public static final String BEST_OF = "best-";
+
     /** A score of runs without files: the number of steps without an update. */
     public static final String SKIPPED = "skipped";
+
+    /** A score of runs without files: 1 if most steps were skipped, and otherwise absent. */
+    public static final String SKIPPED_MOST = "skipped-most";
 
     /** A score of runs without files: the mean time of the defence in a step. */
     public static final String DEFENCE_MS = "defence-ms";

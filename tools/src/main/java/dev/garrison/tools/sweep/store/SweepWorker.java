@@ -165,6 +165,9 @@ public final class SweepWorker {
     try (Training training = Training.prepare(registry, config, current, 0)) {
       StoredRun.Result result = score(training);
       new AttackNotes(training.attackRemarks(), List.of(), "").write(run.folder());
+      if (!result.diverged()) {
+        training.scorecard().write(run.folder());
+      }
       finish(run, result);
     } catch (UserException e) {
       run.fail(e.getMessage());
@@ -178,10 +181,16 @@ public final class SweepWorker {
     try {
       RunResult result = training.run();
       Map<String, Double> scores = new TreeMap<>(training.scores(result));
+      training
+          .bestScores()
+          .forEach((key, best) -> scores.put(StoredRun.Result.BEST_OF + key, best));
       scores.put(StoredRun.Result.DEFENCE_MS, training.defenceMillis());
       scores.values().removeIf(value -> !Double.isFinite(value));
       result.bestAccuracy().ifPresent(best -> scores.put(StoredRun.Result.BEST, best));
       scores.put(StoredRun.Result.SKIPPED, (double) result.skipped());
+      if (2 * result.skipped() > result.step()) {
+        scores.put(StoredRun.Result.SKIPPED_MOST, 1.0);
+      }
       return StoredRun.Result.since(start, result.step(), scores);
     } catch (DivergedException e) {
       return StoredRun.Result.since(start, training.ending().orElseThrow().step(), Map.of());

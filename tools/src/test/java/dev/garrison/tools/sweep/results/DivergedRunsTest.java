@@ -2,10 +2,14 @@ package dev.garrison.tools.sweep.results;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.UnevenData;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Grid;
 import dev.garrison.tools.sweep.store.Manifests;
 import dev.garrison.tools.sweep.store.RunStore;
@@ -17,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,11 +74,21 @@ class DivergedRunsTest {
     assertEquals("0.002", choice(false));
     assertEquals("0.06", choice(true));
     assertEquals("0.002", first("--select lr"));
+    for (String metric : List.of("rmse", "r2")) {
+      assertEquals("0.002", first("--best lr --metric " + metric));
+      assertEquals("0.002", first("--select lr --metric " + metric));
+      assertEquals("10", first("--worst lr --metric " + metric));
+      assertEquals(
+          "0.06",
+          new Tuning(entries, store(), true, Criterion.find(metric))
+              .choice(entries.get(0).cell())
+              .get("lr"));
+    }
     assertEquals("diverged", store().run(entries.get(0).key()).state());
     for (String metric :
         List.of("last", "best", "validated", "validation", "nodes", "steps-to:0.5", "mb-to:0.5")) {
       assertEquals(
-          "--metric " + metric + ": a regression has no accuracy; use loss or train-loss",
+          "--metric " + metric + ": a regression has no accuracy; use rmse, r2, loss or train-loss",
           assertThrows(UserException.class, () -> first("--best lr --metric " + metric))
               .getMessage());
     }
@@ -90,5 +105,30 @@ class DivergedRunsTest {
     assertEquals("0.02", choice(false));
     entries.removeIf(entry -> entry.cell().get("attack").equals("nan"));
     assertEquals("0.02", choice(false));
+  }
+
+  @Test
+  void aRareClassIsTunedAndShownByTheNamedScore() throws IOException {
+    tune(
+        "experiment: '%s', model: 'jvm-logistic', aggregator: median, 'nb-workers': 5, 'batch-size': 4, lr: 0.1, tune: {validation: 0.3, 'class-weights': [none, balanced]}"
+            .formatted(UnevenData.rareClass(folder)));
+    Function<String, String> choice =
+        metric ->
+            new Tuning(entries, store(), false, Criterion.find(metric))
+                .choice(entries.get(0).cell())
+                .get("class-weights");
+    assertEquals("none", choice.apply("accuracy"));
+    assertEquals("balanced", choice.apply("balanced-accuracy"));
+    assertThrows(UserException.class, () -> choice.apply("recall-maybe"));
+    assertThrows(UserException.class, () -> first("--metric rmse"));
+    assertEquals("balanced", first("--metric recall-yes --select class-weights"));
+    Query query = new Query(sweep(), store(), Query.parse("--tuning --metric balanced-accuracy"));
+    assertEquals(
+        List.of(
+            "class-weights,seeds,mean,95% from,to,constant answer,useless",
+            "none,1,0.5000,,,0.5000,1 of 1"),
+        query.table().in(TextTable.Format.CSV).lines().limit(2).toList());
+    assertTrue(query.warnings().get(0).startsWith("1 of these 2 runs ended with a useless model"));
+    assertEquals("Test balanced-accuracy", query.chart("curves").title());
   }
 }

@@ -1,0 +1,142 @@
+package dev.garrison.tools.internal;
+
+import dev.garrison.core.DataShape;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.runner.internal.scores.Metric;
+import dev.garrison.runner.internal.scores.Scorecard;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The score that {@code --metric} names: a {@link Metric}, its value at the worst site, the pooled
+ * accuracy of all sites, or one class's recall or precision.
+ *
+ * @param label as users type it
+ */
+public record Criterion(String label) {
+  /** The name of the option. */
+  public static final String OPTION = "metric";
+
+  /** The possible values, for help and messages. */
+  public static final String NAMES =
+      String.join(", ", Metric.labels())
+          + ", recall-CLASS, precision-CLASS, pooled-accuracy or worst-site-SCORE";
+
+  /** The usual score of a classification. */
+  public static final Criterion ACCURACY = of(Metric.ACCURACY);
+
+  /** The score that every model has. */
+  public static final Criterion LOSS = of(Metric.LOSS);
+
+  /** The criterion of a metric on all examples. */
+  public static Criterion of(Metric metric) {
+    return new Criterion(metric.label());
+  }
+
+  /** The criterion with this label or key. */
+  public static Optional<Criterion> find(String name) {
+    return Metric.find(name)
+        .map(Criterion::of)
+        .or(
+            () ->
+                Optional.of(new Criterion(name))
+                    .filter(one -> one.metric().isPresent() || Metric.isOfClass(name)));
+  }
+
+  /** Reads the option, and refuses an unknown name. */
+  public static Optional<Criterion> given(OptionValues options) {
+    return options
+        .text(OPTION)
+        .map(name -> find(name).orElseThrow(() -> UserException.expected(OPTION, NAMES, name)));
+  }
+
+  /** The accuracy, or for a regression the error in the label's units if the model gives that. */
+  public static Criterion usual(Experiment experiment) {
+    if (experiment.train().shape().isClassification()) {
+      return ACCURACY;
+    }
+    return experiment.model() instanceof ModelWithGradient ? LOSS : of(Metric.RMSE);
+  }
+
+  private Optional<Metric> metric() {
+    return label.equals(Scorecard.POOLED_ACCURACY)
+        ? Optional.of(Metric.ACCURACY)
+        : Stream.of(Metric.values())
+            .filter(one -> label.equals(one.label()) || label.equals(one.worstSiteKey()))
+            .findFirst();
+  }
+
+  /** Its name in evaluations. */
+  public String key() {
+    return Metric.find(label).map(Metric::key).orElse(label);
+  }
+
+  /** The same score for a single site. */
+  public Criterion atSite() {
+    return metric().map(Criterion::of).orElse(this);
+  }
+
+  /** Returns 1 if more is better, and otherwise −1. */
+  public int sign() {
+    return Metric.isHigherBetter(key()) ? 1 : -1;
+  }
+
+  /** Whether all values lie in [0, 1]. */
+  public boolean isShare() {
+    return sign() > 0 && !metric().equals(Optional.of(Metric.R2));
+  }
+
+  /** Whether only a regression has it. */
+  public boolean isOfRegression() {
+    return !isShare() && !atSite().equals(LOSS);
+  }
+
+  /** The worst possible value, which a run that diverged gets. */
+  public double worst() {
+    return isShare() ? 0 : sign() * Double.NEGATIVE_INFINITY;
+  }
+
+  /** How far a value trails another: their difference, or for an error its share of the other. */
+  public double shortfall(double value, double other) {
+    if (value == other) {
+      return 0;
+    }
+    return sign() > 0 ? other - value : value / other - 1;
+  }
+
+  /** Whether examples of this shape can have the score. */
+  public boolean fits(DataShape shape) {
+    return metric().orElse(Metric.WORST_RECALL).fits(shape);
+  }
+
+  /** Refuses data that cannot have this score. */
+  public void check(DataShape shape) {
+    if (!fits(shape)) {
+      throw absent(
+          Stream.of(Metric.values()).filter(one -> one.fits(shape)).map(Metric::key).toList());
+    }
+  }
+
+  /** The refusal for runs that have only the given keys. */
+  public UserException absent(Collection<String> keys) {
+    return UserException.option(
+        OPTION,
+        label,
+        "these runs have no such score; take one of "
+            + keys.stream()
+                .flatMap(key -> find(key).stream())
+                .map(Criterion::label)
+                .distinct()
+                .collect(Collectors.joining(", ")));
+  }
+
+  @Override
+  public String toString() {
+    return label;
+  }
+}
