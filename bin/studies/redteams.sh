@@ -58,7 +58,7 @@ red_team() {
   # shellcheck disable=SC2046
   job "$1" redteam "${@:4}" --aggregator "$3" --nb-workers 11 --nb-decl-byz-workers 2 $(options "$3") \
     --max-step "$steps" --evaluation-delta "$steps" --seeds "$seeds" ${attacks:+"--attacks=$attacks"} \
-    --processes 1 --no-progress --report-dir "$results/$2"
+    --processes 1 --no-progress --no-control --report-dir "$results/$2"
 }
 
 # Runs $scratch/jobs, lists those that succeeded in $scratch/done, and sets status. Exits if there is nothing to report.

@@ -4,12 +4,14 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.HeatMap;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws final accuracies as a heat map with a row per attack. */
+/** Draws final scores as a heat map with a row per attack. */
 final class AccuracyMap {
-  private static final String SIGNS = "div.: the run diverged and counts as 0   –: not done";
+  private static final String SIGNS = "div.: the run diverged and counts as %s   –: not done";
   private static final int PERCENT = 100;
 
   private AccuracyMap() {}
@@ -28,7 +30,8 @@ final class AccuracyMap {
       columns.add("mean");
     }
     return figure(
-        "Final test accuracy (%)",
+        "Final test",
+        rows.get(0).metric(),
         defence,
         columns.build(),
         Lists.transform(
@@ -48,19 +51,33 @@ final class AccuracyMap {
    *
    * @param note what all runs have in common; may be empty
    */
-  static Figure figure(String title, String note, List<String> columns, List<HeatMap.Row> rows) {
-    return new HeatMap(ImmutableList.copyOf(columns), ImmutableList.copyOf(rows))
-        .figure(title, note.isEmpty() ? SIGNS : note + "\n" + SIGNS);
+  static Figure figure(
+      String title, Criterion metric, String note, List<String> columns, List<HeatMap.Row> rows) {
+    HeatMap map = new HeatMap(ImmutableList.copyOf(columns), ImmutableList.copyOf(rows));
+    String below = (note.isEmpty() ? "" : note + "\n") + SIGNS.formatted(worst(metric));
+    return metric.isShare()
+        ? map.figure(title + " " + metric + " (%)", below)
+        : map.plainFigure(title + " " + metric, below);
+  }
+
+  /** What a run that diverged counts as. */
+  static String worst(Criterion metric) {
+    return metric.isShare() ? "0" : TextTable.number(metric.worst());
   }
 
   /** The cell with the mean of runs, if there are any. */
   static HeatMap.Cell cell(Optional<Row> runs) {
-    return runs.map(
-            row ->
-                row.diverged() == row.trials().size()
-                    ? new HeatMap.Cell("div.", 0)
-                    : new HeatMap.Cell(
-                        Long.toString(Math.round(PERCENT * row.mean())), PERCENT * row.mean()))
-        .orElse(new HeatMap.Cell("–", Double.NaN));
+    return runs.map(AccuracyMap::cell).orElse(new HeatMap.Cell("–", Double.NaN));
+  }
+
+  private static HeatMap.Cell cell(Row row) {
+    if (!row.metric().isShare()) {
+      return row.diverged() > 0
+          ? new HeatMap.Cell("div.", Double.NaN)
+          : new HeatMap.Cell(TextTable.brief(row.mean()), row.mean());
+    }
+    return row.diverged() == row.trials().size()
+        ? new HeatMap.Cell("div.", 0)
+        : new HeatMap.Cell(Long.toString(Math.round(PERCENT * row.mean())), PERCENT * row.mean());
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.tools.redteam;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dev.garrison.runner.internal.console.Table;
+import dev.garrison.tools.common.TextTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
 final class AttackTable {
   private static final int MOST_NAME = 30;
   private static final int LEAST_NAME = 12;
+  private static final double MOST_PLAIN = 1e7;
 
   /**
    * @param rank columns with the greatest rank are omitted first
@@ -58,7 +60,12 @@ final class AttackTable {
               3,
               row -> row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "-"));
       columns.add(column(rows, "worst", 1, row -> decimals(row.worst().last())));
-      columns.add(column(rows, "greatest", 7, row -> decimals(row.greatest())));
+      columns.add(
+          column(
+              rows,
+              rows.get(0).metric().sign() > 0 ? "greatest" : "least",
+              7,
+              row -> decimals(row.top())));
     }
     columns.add(column(rows, "success", 1, row -> rate(row, Detail::success)));
     columns.add(column(rows, "baseline", 2, row -> rate(row, Detail::baseline)));
@@ -87,18 +94,20 @@ final class AttackTable {
   }
 
   /**
-   * The difference between a row's accuracy and the clean one, with its sign.
+   * The difference between a row's score and the clean one, with its sign.
    *
    * @param none the text if there is no difference to compute
    */
   static String difference(Row row, Optional<Row> clean, String none) {
     OptionalDouble difference = clean.map(row::difference).orElse(OptionalDouble.empty());
     return difference.isPresent()
-        ? String.format(Locale.ROOT, "%+.4f", difference.getAsDouble())
+        ? (difference.getAsDouble() < 0 ? "" : "+") + decimals(difference.getAsDouble())
         : none;
   }
 
-  /** Remarks on diverged runs, skipped steps and missing seeds; empty for most rows. */
+  /**
+   * Remarks on diverged runs, useless models, skipped steps and missing seeds; empty for most rows.
+   */
   static String remarks(Row row, int seeds) {
     List<String> remarks = new ArrayList<>();
     int done = row.trials().size();
@@ -107,6 +116,9 @@ final class AttackTable {
     }
     if (row.skipped() > 0) {
       remarks.add("skipped " + row.skipped());
+    }
+    if (!row.models().useless().isEmpty()) {
+      remarks.add("useless " + row.models().useless().size() + "/" + done);
     }
     if (done < seeds) {
       remarks.add(done + " of " + seeds + " seeds");
@@ -139,6 +151,8 @@ final class AttackTable {
   }
 
   static String decimals(double value) {
-    return String.format(Locale.ROOT, "%.4f", value);
+    return Math.abs(value) < MOST_PLAIN
+        ? String.format(Locale.ROOT, "%.4f", value)
+        : TextTable.number(value);
   }
 }

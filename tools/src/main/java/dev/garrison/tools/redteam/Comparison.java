@@ -1,18 +1,22 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Table;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.HeatMap;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +30,7 @@ import java.util.stream.IntStream;
  * are on the left.
  */
 public final class Comparison {
-  private static final String TITLE = "Mean final test accuracy (%)";
+  private static final String TITLE = "Mean final test";
 
   /** A defence and the results of the attacks on it. */
   private record Column(String name, ImmutableList<Row> rows) {
@@ -34,8 +38,8 @@ public final class Comparison {
       return rows.stream().filter(row -> row.attack().equals(attack)).findAny();
     }
 
-    double mean() {
-      return rows.stream().mapToDouble(Row::mean).average().orElse(0);
+    double merit() {
+      return rows.stream().mapToDouble(Row::merit).average().orElse(0);
     }
   }
 
@@ -51,9 +55,10 @@ public final class Comparison {
    */
   public static Figure draw(List<Path> folders, List<String> names, String note) {
     List<Column> columns = new ArrayList<>(read(folders, names));
-    columns.sort(Comparator.comparingDouble(Column::mean).reversed());
+    columns.sort(Comparator.comparingDouble(Column::merit).reversed());
     return AccuracyMap.figure(
         TITLE,
+        metric(folders),
         note,
         columns.stream().map(Column::name).toList(),
         attacks(columns).stream().map(attack -> row(columns, attack)).toList());
@@ -67,7 +72,7 @@ public final class Comparison {
    */
   public static Figure drawByParent(List<Path> folders, List<String> names, String note) {
     HeatMap map = byParent(folders, names);
-    return AccuracyMap.figure(TITLE, note, map.columns(), map.rows());
+    return AccuracyMap.figure(TITLE, metric(folders), note, map.columns(), map.rows());
   }
 
   static HeatMap byParent(List<Path> folders, List<String> names) {
@@ -111,9 +116,27 @@ public final class Comparison {
                         || Files.exists(folder.resolve(Setting.FILE)))
             .toList(),
         folder -> Optional.of(Setting.read(folder).map(Setting::build).orElse("not recorded")));
+    Criterion metric = metric(folders);
     return IntStream.range(0, folders.size())
-        .mapToObj(i -> new Column(names.get(i), rows(folders.get(i))))
+        .mapToObj(i -> new Column(names.get(i), rows(folders.get(i), metric)))
         .toList();
+  }
+
+  /** The score that all reports show, or else the usual one of their data. */
+  private static Criterion metric(List<Path> folders) {
+    Set<Criterion> shown = new HashSet<>();
+    Set<Criterion> usual = new LinkedHashSet<>();
+    for (Path folder : folders) {
+      Optional<ScoresFile> scores = ScoresFile.read(folder);
+      shown.add(scores.map(ScoresFile::metric).orElse(Criterion.ACCURACY));
+      usual.add(scores.map(ScoresFile::usual).orElse(Criterion.ACCURACY));
+    }
+    if (shown.size() > 1 && usual.size() > 1) {
+      throw new UserException(
+          "DIR: the red teams have different scores, %s; draw them apart"
+              .formatted(Joiner.on(" and ").join(usual)));
+    }
+    return Iterables.getFirst(shown.size() > 1 ? usual : shown, Criterion.ACCURACY);
   }
 
   private static List<String> attacks(List<Column> columns) {
@@ -121,17 +144,21 @@ public final class Comparison {
         .flatMap(column -> column.rows().stream())
         .map(Row::attack)
         .distinct()
-        .sorted(Row.cleanFirst(attack -> mean(columns, attack)))
+        .sorted(Row.cleanFirst(attack -> merit(columns, attack)))
         .toList();
   }
 
-  private static ImmutableList<Row> rows(Path folder) {
+  private static ImmutableList<Row> rows(Path folder, Criterion metric) {
     Path file = folder.resolve(Report.RUNS);
     if (!Files.isRegularFile(file)) {
       throw new UserException("DIR: %s: no red team's report is there".formatted(folder));
     }
     try {
-      ImmutableList<Trial> trials = CsvTables.readRuns(Files.readString(file));
+      Optional<ScoresFile> scores = ScoresFile.read(folder);
+      List<Trial> trials =
+          CsvTables.readRuns(Files.readString(file)).stream()
+              .map(trial -> scores.map(all -> all.complete(trial)).orElse(trial).judged(metric))
+              .toList();
       Set<String> attacks = new LinkedHashSet<>();
       trials.forEach(trial -> attacks.add(trial.key().attack()));
       return Row.of(List.copyOf(attacks), trials);
@@ -140,10 +167,10 @@ public final class Comparison {
     }
   }
 
-  private static double mean(List<Column> columns, String attack) {
+  private static double merit(List<Column> columns, String attack) {
     return columns.stream()
         .flatMap(column -> column.row(attack).stream())
-        .mapToDouble(Row::mean)
+        .mapToDouble(Row::merit)
         .average()
         .orElseThrow();
   }

@@ -1,9 +1,11 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import dev.garrison.tools.internal.Assessments;
+import dev.garrison.tools.internal.Criterion;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -15,14 +17,60 @@ import java.util.stream.Stream;
  * @param rows one per attack with trials
  * @param seeds the requested seeds
  * @param planned number of requested runs
- * @param require least final accuracy that is required
+ * @param require the worst final score that passes
+ * @param notes sentences on what was left out
  */
 record Findings(
     ImmutableList<Row> rows,
     ImmutableList<Long> seeds,
     int planned,
     double require,
-    Targets targets) {
+    Targets targets,
+    ScoresFile scores,
+    List<String> notes) {
+  Criterion metric() {
+    return scores.metric();
+  }
+
+  /** Whether {@code --require} can fail a run. */
+  boolean hasRequirement() {
+    return require != metric().worst();
+  }
+
+  /** The side of the requirement on which runs fail. */
+  String failingSide() {
+    return metric().sign() > 0 ? "below" : "above";
+  }
+
+  /** The constant answer's score; NaN if it is unknown. */
+  double constant() {
+    return new Assessments(Lists.transform(trials(), Trial::model)).constant(metric());
+  }
+
+  /** The rows that are compared with the plain average: the clean one, and the worst attack's. */
+  List<Row> compared() {
+    return Stream.concat(
+            Row.clean(rows).stream(),
+            judged()
+                .filter(row -> !row.attack().equals(RedTeamRequest.NONE))
+                .min(Comparator.comparingDouble(row -> row.worst().merit()))
+                .stream())
+        .toList();
+  }
+
+  /** The same runs by the score of the CSV files that do not name theirs. */
+  Findings byUsualScore() {
+    Criterion usual = scores.usual();
+    return new Findings(
+        Row.byDamage(Lists.transform(rows, row -> row.judged(usual))),
+        seeds,
+        planned,
+        usual.worst(),
+        targets,
+        scores.judged(usual),
+        notes);
+  }
+
   /** The rows that {@code --require} judges; all, while there are no others. */
   private Stream<Row> judged() {
     List<Row> judged =
@@ -50,32 +98,46 @@ record Findings(
     return done() == planned;
   }
 
-  /** The run with the least final accuracy. If several are equal, prefers one under attack. */
+  /** The run with the worst final score. If several are equal, prefers one under attack. */
   Trial worst() {
     return judged()
         .map(Row::worst)
         .min(
-            Comparator.comparingDouble(Trial::last)
+            Comparator.comparingDouble(Trial::merit)
                 .thenComparing(trial -> trial.key().attack().equals(RedTeamRequest.NONE)))
         .orElseThrow();
   }
 
   /**
-   * The attacks whose worst final accuracy is below {@code require}, the worst first; empty if
-   * there are none.
+   * The attacks with a run that misses {@code require} or skipped most steps, the worst first;
+   * empty if there are none.
    */
   Optional<String> below() {
     List<Trial> below =
         judged()
-            .map(Row::worst)
-            .filter(trial -> trial.last() < require)
-            .sorted(Comparator.comparingDouble(Trial::last))
+            .flatMap(
+                row ->
+                    row.trials().stream()
+                        .filter(this::fails)
+                        .min(Comparator.comparingDouble(Trial::merit))
+                        .stream())
+            .sorted(Comparator.comparingDouble(Trial::merit))
             .toList();
     return below.isEmpty()
         ? Optional.empty()
         : Optional.of(
             below.stream()
-                .map(t -> String.format(Locale.ROOT, "%s %.4f", t.key().attack(), t.last()))
+                .map(
+                    t ->
+                        t.key().attack()
+                            + " "
+                            + (t.skippedMost()
+                                ? "skipped most steps"
+                                : AttackTable.decimals(t.last())))
                 .collect(Collectors.joining("; ")));
+  }
+
+  private boolean fails(Trial trial) {
+    return trial.merit() < metric().sign() * require || (hasRequirement() && trial.skippedMost());
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -40,6 +41,7 @@ final class KeptTrials implements AutoCloseable {
   private Optional<FolderLock> lock;
   private final List<Trial> added = new ArrayList<>();
   private boolean open;
+  private Optional<ScoresFile> scores = Optional.empty();
   private Optional<Path> earlier = Optional.empty();
 
   /**
@@ -89,7 +91,12 @@ final class KeptTrials implements AutoCloseable {
               .formatted(dir, differences, REMEDY));
     }
     List<Trial> trials = read();
-    if (there.isEmpty() || !setting.get().isOfSameBuild(there.get())) {
+    Optional<ScoresFile> stored =
+        there
+            .filter(other -> setting.get().isOfSameBuild(other))
+            .flatMap(same -> ScoresFile.read(dir))
+            .filter(all -> trials.stream().allMatch(all::has));
+    if (stored.isEmpty()) {
       earlier = Optional.of(EarlierResults.freeFolder(dir.resolve("earlier")));
       return ImmutableList.of();
     }
@@ -104,7 +111,8 @@ final class KeptTrials implements AutoCloseable {
                   "--report-dir %s: holds runs that are not asked for now, like %s%s"
                       .formatted(dir, key, REMEDY));
             });
-    return DetailsFile.read(dir, trials);
+    scores = stored;
+    return DetailsFile.read(dir, Lists.transform(trials, stored.get()::complete));
   }
 
   private List<Trial> read() {
@@ -129,9 +137,11 @@ final class KeptTrials implements AutoCloseable {
   /**
    * Creates the folder if necessary and locks it, so that problems show before hours of work.
    *
+   * @param empty serves unless the folder has scores
    * @throws UserException if that is not possible
    */
-  void prepare() {
+  synchronized void prepare(ScoresFile empty) {
+    scores = scores.or(() -> Optional.of(empty));
     try {
       Files.createDirectories(dir);
     } catch (IOException e) {
@@ -140,6 +150,16 @@ final class KeptTrials implements AutoCloseable {
     if (lock.isEmpty()) {
       lock = Optional.of(lock());
     }
+  }
+
+  /** All scores so far, once runs were found or the folder is prepared. */
+  synchronized ScoresFile scores() {
+    return scores.orElseThrow();
+  }
+
+  synchronized void store(ScoresFile latest) throws IOException {
+    latest.write(dir);
+    scores = Optional.of(latest);
   }
 
   /** Adds a run. If no runs are kept, the first one replaces the files of an earlier red team. */
@@ -157,6 +177,7 @@ final class KeptTrials implements AutoCloseable {
         DurableFiles.write(file, CsvTables.runs(found));
         open = true;
       }
+      store(scores().with(trial, false));
       if (!trial.detail().equals(Detail.NONE)) {
         // First, since a run counts as done once it has its line below
         added.add(trial);

@@ -2,7 +2,11 @@ package dev.garrison.tools.redteam;
 
 import static dev.garrison.tools.redteam.AttackTable.decimals;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.garrison.runner.pages.Html;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,19 +26,31 @@ final class Page {
     Optional<Row> clean = Row.clean(findings.rows());
     Html page = new Html("Attacks against " + defence.rules());
     page.paragraph(Html.text(defence.setting()));
+    Iterables.concat(Warnings.of(findings), findings.scores().warnings())
+        .forEach(
+            warning ->
+                page.paragraph(
+                    new Html.Part(
+                        "<strong>%s</strong>"
+                            .formatted(Html.text("Warning: " + warning + ".").markup()))));
     page.paragraph(Html.text(verdict(findings)));
+    CostTables costs = new CostTables(findings);
+    costs.notes().forEach(note -> page.paragraph(Html.text(note)));
+    Criterion metric = findings.metric();
     page.paragraph(Html.command(command));
+    table(page, "Without an attack and under the worst one", costs.summary());
+    table(page, "Each site's " + metric.atSite(), costs.sites());
     Footnotes notes = Footnotes.of(findings.rows());
     targeted(page, findings, notes);
     page.table(
-        "Final accuracy",
+        "Final " + metric,
         List.of(
             "attack",
             "mean",
             "difference to clean",
             "deviation",
-            "minimum (seed)",
-            "maximum",
+            metric.sign() > 0 ? "minimum (seed)" : "maximum (seed)",
+            metric.sign() > 0 ? "maximum" : "minimum",
             "best on the way",
             "seconds",
             "remarks"),
@@ -44,12 +60,24 @@ final class Page {
     notes.lines().forEach(line -> page.paragraph(Html.text(line)));
     page.paragraph(
         Html.text(
-            "A run that diverged counts as accuracy 0. The runs took %s in all."
+            "A run that diverged counts as %s %s. The runs took %s in all."
                 .formatted(
+                    metric,
+                    AccuracyMap.worst(metric),
                     Html.duration(findings.trials().stream().mapToDouble(Trial::seconds).sum()))));
     picture.ifPresent(
-        svg -> page.figure("final accuracy by attack and seed, as in the table", svg));
+        svg -> page.figure("final " + metric + " by attack and seed, as in the table", svg));
+    table(page, "Whom each attack hurts most", costs.attacks());
     return page.toString();
+  }
+
+  private static void table(Html page, String heading, TextTable table) {
+    if (!table.rows().isEmpty()) {
+      page.table(
+          heading,
+          table.columns(),
+          Lists.transform(table.rows(), row -> Lists.transform(row, Html::text)));
+    }
   }
 
   private static void targeted(Html page, Findings findings, Footnotes notes) {
@@ -69,7 +97,7 @@ final class Page {
     if (!rows.isEmpty()) {
       page.table(
           "Targeted attacks",
-          List.of("attack", "mean success", "on the clean model", "mean accuracy"),
+          List.of("attack", "mean success", "on the clean model", "mean " + findings.metric()),
           rows);
     }
     findings.targets().notes().forEach(note -> page.paragraph(Html.text(note)));
@@ -82,7 +110,7 @@ final class Page {
             AttackTable.difference(row, clean, "–"),
             row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "–",
             decimals(row.worst().last()) + " (" + row.worst().key().seed() + ")",
-            decimals(row.greatest()),
+            decimals(row.top()),
             decimals(row.best()),
             String.format(Locale.ROOT, "%.1f", row.seconds()),
             AttackTable.remarks(row, seeds))
@@ -101,15 +129,18 @@ final class Page {
       text.append("%d of %d runs were done. ".formatted(findings.done(), findings.planned()));
     }
     text.append(
-        String.format(
-            Locale.ROOT, "Worst final accuracy: %.4f under %s.", worst.last(), worst.key()));
-    if (findings.require() > 0) {
+        "Worst final %s: %s under %s."
+            .formatted(findings.metric(), decimals(worst.last()), worst.key()));
+    if (findings.hasRequirement()) {
       text.append(
           String.format(
               Locale.ROOT,
               " Required: %.4f; %s.",
               findings.require(),
-              findings.below().map(list -> "below are " + list).orElse("all reach it")));
+              findings
+                  .below()
+                  .map(list -> findings.failingSide() + " are " + list)
+                  .orElse("all reach it")));
     }
     Targets targets = findings.targets();
     findings

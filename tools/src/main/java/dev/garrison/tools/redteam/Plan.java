@@ -1,5 +1,6 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
@@ -14,7 +15,9 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -29,6 +32,7 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targe
 
   private static final String NONE = RedTeamRequest.NONE;
   private static final int REHEARSAL_STEPS = 2;
+  private static final String AVERAGE = "average";
 
   /**
    * If every step waits for all workers, this attack only costs time and does not change the
@@ -118,6 +122,44 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targe
   /** The options of the clean run that gives a targeted attack its baseline. */
   OptionValues baseline(TrialKey key) {
     return options(new TrialKey(NONE, key.seed())).with(Flags.MEASURE_ATTACK.name(), key.attack());
+  }
+
+  /** The same run with the plain average in place of the defence. */
+  OptionValues control(TrialKey key) {
+    return options(key)
+        .without(Flags.names(Flags.AGGREGATOR, Flags.PRE_AGGREGATORS))
+        .with(Flags.AGGREGATOR.name(), AVERAGE);
+  }
+
+  /** A sentence on the sites that attack, since their own scores suffer under any defence. */
+  Optional<String> attackingSites() {
+    return attacks.stream()
+        .filter(attack -> !attack.equals(NONE))
+        .findFirst()
+        .filter(
+            attack ->
+                Flags.SITE_DATA.isGiven(request.shared())
+                    && !Flags.BYZANTINE_PLACEMENT.isGiven(request.attacked()))
+        .map(
+            attack ->
+                seeds().stream()
+                    .map(
+                        seed ->
+                            Joiner.on(" and ")
+                                    .join(
+                                        config(new TrialKey(attack, seed)).population().byzantine())
+                                + " with seed "
+                                + seed)
+                    .collect(
+                        Collectors.joining(
+                            ", ", "The attacking sites are ", "; --byzantine-ids chooses them.")));
+  }
+
+  /** Whether the runs have a server's defence other than the plain average. */
+  boolean hasDefence() {
+    RunConfig config = rehearsal();
+    return Flags.AGGREGATOR.isGiven(request.shared())
+        && !(config.aggregator().name().equals(AVERAGE) && config.preAggregators().isEmpty());
   }
 
   private OptionValues options(TrialKey key, long steps) {

@@ -8,13 +8,15 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
+import dev.garrison.tools.internal.Assessment;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.batch.LineStream;
 import java.io.PrintStream;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -24,8 +26,11 @@ final class Preflight {
   private final PluginRegistry registry;
   private final Plan plan;
   private final StopSignal stop;
+  private final Judging judging;
+  private Optional<ScoresFile> scores = Optional.empty();
 
-  Preflight(PluginRegistry registry, Plan plan, StopSignal stop) {
+  Preflight(PluginRegistry registry, Plan plan, Judging judging, StopSignal stop) {
+    this.judging = judging;
     this.registry = registry;
     this.plan = plan;
     this.stop = stop;
@@ -36,13 +41,15 @@ final class Preflight {
    * steps. The training also shows how much memory a run needs.
    *
    * @param said receives what the runs write to standard error
+   * @return the scores to record, without runs; empty after an early signal
    * @throws UserException with all problems, one per line
    */
-  void refuseWhatCannotRun(Consumer<String> said) {
+  Optional<ScoresFile> refuseWhatCannotRun(Consumer<String> said) {
     PrintStream err = System.err;
     try (PrintStream captured = new PrintStream(new LineStream(said), true, UTF_8)) {
       System.setErr(captured);
       checkAttacks();
+      return scores;
     } finally {
       System.setErr(err);
     }
@@ -85,23 +92,22 @@ final class Preflight {
 
   private void rehearse() {
     RunConfig config = plan.rehearsal();
+    Experiment experiment =
+        Experiment.create(registry, config.experiment(), config.numerics().seed());
+    Criterion usual = Criterion.usual(experiment);
+    Criterion metric = judging.metric(usual);
+    metric.check(experiment.train().shape());
     try (Training training = Training.prepare(registry, config, stop, 0)) {
-      if (training.run().evaluation().accuracy().isEmpty()) {
-        throw regression(config);
-      }
-    } catch (DivergedException e) {
-      if (!Experiment.create(registry, config.experiment(), config.numerics().seed())
-          .train()
-          .shape()
-          .isClassification()) {
-        throw regression(config).because(e);
-      }
+      scores = Optional.of(new ScoresFile(usual, metric, training.warnings(), Map.of(), Map.of()));
+      assess(training).required(metric);
     }
   }
 
-  private static UserException regression(RunConfig config) {
-    return Flags.EXPERIMENT.refusal(
-        "a red team compares accuracies, and a regression has none, got \"%s\""
-            .formatted(config.experiment()));
+  private static Assessment assess(Training training) {
+    try {
+      return Assessment.of(training.scores(training.run()));
+    } catch (DivergedException e) {
+      return Assessment.DIVERGED;
+    }
   }
 }

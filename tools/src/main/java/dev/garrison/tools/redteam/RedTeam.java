@@ -2,7 +2,7 @@ package dev.garrison.tools.redteam;
 
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.ShellWords;
-import dev.garrison.core.cli.Program;
+import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code bin/redteam}: every attack against one defence. Exit status 0; 1 if the worst final
- * accuracy is below {@code --require}, an attack exceeds {@code --max-attack-success}, or the
- * machine failed; 2 for a user error; 130 if a signal arrived before all runs were done.
+ * {@code bin/redteam}: every attack against one defence. Exit status 0; 1 if the worst final score
+ * misses {@code --require}, an attack exceeds {@code --max-attack-success}, or the machine failed;
+ * 2 for a user error; 130 if a signal arrived before all runs were done.
  */
 public final class RedTeam {
 
@@ -30,7 +30,8 @@ public final class RedTeam {
 
   /** Runs the whole program without ending the process; returns the exit status. */
   public static int run(StopSignal stop, String... words) {
-    return Program.run(
+    return TypedNames.run(
+        words,
         () -> {
           Optional<RedTeamRequest> request = RedTeamRequest.parse(words);
           if (request.isEmpty()) {
@@ -43,6 +44,7 @@ public final class RedTeam {
                       request.get(),
                       RedTeamOptions.engine(words),
                       RedTeamOptions.maxSuccess(words),
+                      RedTeamOptions.judging(words),
                       registry,
                       stop,
                       ShellWords.join(List.of(words)))) {

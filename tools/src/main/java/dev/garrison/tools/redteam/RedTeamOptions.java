@@ -10,6 +10,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.Shares;
 import dev.garrison.tools.sweep.store.Engine;
 import java.util.LinkedHashMap;
@@ -39,13 +40,13 @@ final class RedTeamOptions {
 
   private static final String HEADER =
       "Runs every attack, with its search where it has one, against one defence for --max-step"
-          + " steps and several seeds, and reports final and best accuracy.\n\nOptions of its own:";
+          + " steps and several seeds, and reports the final and the best score.\n\nOptions of its own:";
   private static final String FOOTER =
       "\nThe other options are the runner's, see garrison train --help; a red team sets"
           + " --attack itself and its runs write no files. Exit status: 0 done, 1 the worst"
-          + " final accuracy is below --require, an attack exceeds --max-attack-success or the machine failed, 2 a mistake in the"
+          + " final score misses --require, an attack exceeds --max-attack-success or the machine failed, 2 a mistake in the"
           + " command, 130 interrupted (the report has the runs that were done). A run that"
-          + " diverges counts as accuracy 0.";
+          + " diverges gets the worst possible score.";
 
   private RedTeamOptions() {}
 
@@ -124,6 +125,10 @@ final class RedTeamOptions {
     return Shares.read(Arguments.parse(all(), words), Targets.LIMIT, 0, 1);
   }
 
+  static Judging judging(String... words) {
+    return Judging.of(Arguments.parse(all(), words));
+  }
+
   static ImmutableSet<String> ownNames() {
     return own().getOptions().stream()
         .map(Option::getLongOpt)
@@ -143,7 +148,17 @@ final class RedTeamOptions {
     OptionSet own = new OptionSet();
     own.one("seeds", "K", "runs per attack, with seeds S to S + K - 1; default 1");
     own.one("seed", "S", "the first seed; default 1");
-    own.one("require", "ACCURACY", "minimum final accuracy of any run, in [0, 1]; default 0");
+    own.one(
+        Criterion.OPTION,
+        "NAME",
+        "the score to judge by: "
+            + Criterion.NAMES
+            + "; default accuracy, or rmse for a regression");
+    own.one(
+        "require",
+        "VALUE",
+        "the worst final score that any run may have: a minimum, or for rmse and loss a maximum");
+    own.flag(Judging.NO_CONTROL, "leave out the runs of the plain average, two for each seed");
     own.one(Targets.LIMIT, "SHARE", "greatest success of a targeted attack in any run, in [0, 1]");
     own.one(
         "attacks",

@@ -29,7 +29,7 @@ import java.util.OptionalInt;
  * @param seeds number of seeds, at least 1
  * @param steps number of steps of each run, at least 1
  * @param processes number of parallel runs, at least 1; empty for as many as the machine can run
- * @param require least final accuracy that is required, in [0, 1]
+ * @param require the value of {@code --require}; 0 if it is not given
  * @param reportDir where the report goes
  * @param overwrite whether to replace results that are already there
  * @param progress whether progress is shown
@@ -100,7 +100,7 @@ public record RedTeamRequest(
             seeds,
             steps,
             processes(arguments),
-            require(arguments),
+            Judging.of(arguments).require().orElse(0),
             reportDir,
             arguments.has("overwrite"),
             !arguments.has("no-progress")));
@@ -142,7 +142,7 @@ public record RedTeamRequest(
     }
     for (String option : Iterables.concat(List.of("nb-real-byz-workers"), WHERE)) {
       if (clean && arguments.has(option)) {
-        throw UserException.option(option, "nobody attacks with --attacks none; leave it out");
+        System.err.printf("warn: --%s: ignored; nobody attacks with --attacks none%n", option);
       }
     }
     int real = arguments.integer("nb-real-byz-workers", Math.max(1, declared), 1);
@@ -175,15 +175,5 @@ public record RedTeamRequest(
               "processes", "expected auto or an integer >= 1, got \"" + text.get() + "\"")
           .because(e);
     }
-  }
-
-  private static double require(Arguments arguments) {
-    double require = arguments.real("require", 0);
-    if (!(require >= 0 && require <= 1)) {
-      throw UserException.option(
-          "require",
-          "expected an accuracy in [0, 1], got \"" + arguments.text("require").orElse("") + "\"");
-    }
-    return require;
   }
 }

@@ -1,13 +1,16 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Program;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
 import dev.garrison.tools.sweep.store.Engine;
@@ -39,8 +42,26 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   /** The workers' folder within the report's, while runs are under way. */
   private static final String STORE = ".runs";
 
-  /** A run to make. The trial of a targeted attack has a second one, for its baseline. */
-  private record Job(TrialKey key, boolean baseline) {}
+  /** Runs that take fewer seconds in all are not worth starting processes for. */
+  private static final double BRIEF = 10;
+
+  /** What a run is for. */
+  private enum Role {
+    /** The defence under an attack. */
+    TRIAL(""),
+    /** The clean counterpart of a targeted attack's trial. */
+    BASELINE("baseline of "),
+    /** The plain average in place of the defence. */
+    CONTROL("plain average under ");
+
+    final String prefix;
+
+    Role(String prefix) {
+      this.prefix = prefix;
+    }
+  }
+
+  private record Job(TrialKey key, Role role) {}
 
   private final Engine engine;
   private final PluginRegistry registry;
@@ -49,6 +70,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
 
   private final Plan plan;
   private final Verdict conclusion;
+  private final Judging judging;
+  private final List<String> notes = new ArrayList<>();
   private final KeptTrials kept;
   private final List<Trial> trials;
   private final List<Job> open = new ArrayList<>();
@@ -73,21 +96,24 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       RedTeamRequest request,
       Engine engine,
       OptionalDouble maxSuccess,
+      Judging judging,
       PluginRegistry registry,
       StopSignal stop,
       String words) {
     this.registry = registry;
     this.stop = stop;
+    this.judging = judging;
     this.plan = Plan.of(request, registry, maxSuccess);
     this.conclusion = new Verdict(plan, "bin/redteam " + words);
     this.kept = new KeptTrials(plan, registry);
     this.engine = engine;
+    plan.attackingSites().ifPresent(notes::add);
     this.trials = new ArrayList<>(kept.found());
     Set<TrialKey> done = trials.stream().map(Trial::key).collect(Collectors.toSet());
     for (TrialKey key : Iterables.filter(plan.keys(), one -> !done.contains(one))) {
-      open.add(new Job(key, false));
+      open.add(new Job(key, Role.TRIAL));
       if (plan.targets().attacks().contains(key.attack())) {
-        open.add(new Job(key, true));
+        open.add(new Job(key, Role.BASELINE));
       }
     }
   }
@@ -103,45 +129,108 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     if (open.isEmpty()) {
       err.printf(
           "all %d runs are there already; --overwrite makes them again%n", plan.keys().size());
-      return conclusion.draw(trials, err);
+      kept.scores().warnings().forEach(warning -> say("warn: " + warning));
+      makeControls();
+      return conclude();
     }
     // Find mistakes that do not depend on the attack first
     RunConfig config = plan.config(plan.keys().get(0));
-    new Preflight(registry, plan, stop)
-        .refuseWhatCannotRun(
-            line -> {
-              if (said.add(line)) {
-                err.println(line);
-              }
-            });
+    Optional<ScoresFile> scores =
+        new Preflight(registry, plan, judging, stop).refuseWhatCannotRun(this::say);
     if (plan.leavesOutSlow()) {
       err.println(
           "slow is left out: without --step-timeout every step waits for everybody, and no number"
               + " changes");
     }
     if (!stop.isAsked()) {
-      kept.prepare();
+      kept.prepare(scores.orElseThrow());
       kept.earlier()
           .ifPresent(
               dir ->
                   err.println(
                       "another build of Garrison made the results there; running again, and keeping them in "
                           + dir));
-      makeRuns(processes(config));
+      makeRuns(processes(config), trials.size());
+      makeControls();
     }
-    return conclusion.draw(trials, err);
+    return conclude();
+  }
+
+  private void say(String line) {
+    if (said.add(line)) {
+      err.println(line);
+    }
+  }
+
+  private Criterion metric() {
+    return judging.metric(kept.scores().usual());
+  }
+
+  private Findings findings() {
+    Criterion metric = metric();
+    return new Findings(
+        Row.byDamage(
+            Row.of(plan.attacks(), Lists.transform(trials, trial -> trial.judged(metric)))),
+        plan.seeds(),
+        plan.keys().size(),
+        judging.require().orElse(metric.worst()),
+        plan.targets(),
+        kept.scores().judged(metric),
+        notes);
+  }
+
+  private int conclude() {
+    if (trials.isEmpty()) {
+      err.println("no run was done; nothing is written");
+      return Program.INTERRUPTED;
+    }
+    int status = conclusion.draw(findings(), err);
+    return made.keySet().containsAll(open) || !stop.isAsked() ? status : Program.INTERRUPTED;
+  }
+
+  /** Runs the plain average without an attack, and under the one that harmed the defence most. */
+  private void makeControls() throws IOException {
+    if (stop.isAsked() || !judging.control() || !plan.hasDefence()) {
+      return;
+    }
+    List<Trial> missing =
+        findings().compared().stream()
+            .flatMap(row -> row.trials().stream())
+            .filter(trial -> !kept.scores().controls().containsKey(trial.key().toString()))
+            .toList();
+    if (missing.isEmpty()) {
+      return;
+    }
+    RunConfig config;
+    try {
+      config = RunConfig.of(plan.control(missing.get(0).key()));
+    } catch (UserException e) {
+      leaveOutControl(e.getMessage());
+      return;
+    }
+    open.clear();
+    missing.forEach(trial -> open.add(new Job(trial.key(), Role.CONTROL)));
+    boolean here = engine.isLocal() && missing.stream().mapToDouble(Trial::seconds).sum() < BRIEF;
+    makeRuns(here ? 1 : fitting(config), 0);
+  }
+
+  private void leaveOutControl(String reason) {
+    notes.add("The plain average cannot run with these options (%s).".formatted(reason));
+  }
+
+  private int fitting(RunConfig config) {
+    return engine.isLocal()
+        ? Processes.count(plan.request(), config, open.size(), this::say)
+        : Math.min(open.size(), plan.request().processes().orElse(engine.usualProcesses()));
   }
 
   private int processes(RunConfig config) {
-    int processes =
-        engine.isLocal()
-            ? Processes.count(plan.request(), config, open.size(), err::println)
-            : Math.min(open.size(), plan.request().processes().orElse(engine.usualProcesses()));
+    int processes = fitting(config);
     if (plan.request().progress()) {
       err.printf(
           "attacks: %d, seeds: %d, runs: %d, processes: %d%n",
           plan.attacks().size(), plan.seeds().size(), plan.keys().size(), processes);
-      if (open.stream().anyMatch(Job::baseline)) {
+      if (open.stream().anyMatch(job -> job.role == Role.BASELINE)) {
         err.println("each run of a targeted attack adds a clean one, for its baseline");
       }
       if (trials.size() > 0) {
@@ -151,12 +240,11 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     return processes;
   }
 
-  private void makeRuns(int processes) throws IOException {
+  private void makeRuns(int processes, int done) throws IOException {
     Path store = plan.request().reportDir().resolve(STORE);
     delete(store);
     stop.whenAsked(end::ask);
-    progress =
-        new BatchProgress(trials.size() + open.size(), trials.size(), plan.request().progress());
+    progress = new BatchProgress(done + open.size(), done, plan.request().progress());
     Batch batch = Batch.of(store, manifests(), progress, this);
     if (engine.isLocal() && processes == 1) {
       batch.makeHere(SweepWorker::new, end);
@@ -185,7 +273,14 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   /** Only other machines can have other code or data, and hashing them takes a second or more. */
   private List<Manifest> manifests() {
     Stream<OptionValues> runs =
-        open.stream().map(job -> job.baseline ? plan.baseline(job.key) : plan.options(job.key));
+        open.stream()
+            .map(
+                job ->
+                    switch (job.role) {
+                      case TRIAL -> plan.options(job.key);
+                      case BASELINE -> plan.baseline(job.key);
+                      case CONTROL -> plan.control(job.key);
+                    });
     if (engine.isLocal()) {
       return runs.map(Manifest::unchecked).toList();
     }
@@ -196,20 +291,25 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
 
   @Override
   public String name(int index) {
-    return (open.get(index).baseline ? "baseline of " : "") + open.get(index).key;
+    return open.get(index).role.prefix + open.get(index).key;
   }
 
   @Override
   public void printed(int index, String line) {
-    if (said.add(line)) {
+    // Warnings about the average would read as if they were about the defence
+    if (open.get(index).role != Role.CONTROL && said.add(line)) {
       progress.println(name(index) + ": " + line);
     }
   }
 
   @Override
   public String ended(int index, StoredRun run) throws IOException {
+    boolean control = open.get(index).role == Role.CONTROL;
     if (!run.isDone()) {
-      if (!end.isAsked()) {
+      if (!end.isAsked() && control && run.trace().isEmpty()) {
+        leaveOutControl(run.failure().orElseThrow());
+        end.ask();
+      } else if (!end.isAsked()) {
         String reason = name(index) + ": " + run.failure().orElseThrow();
         Optional<String> trace = run.trace();
         failure =
@@ -223,26 +323,32 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     }
     TrialKey key = open.get(index).key;
     made.put(open.get(index), run);
-    StoredRun attacked = made.get(new Job(key, false));
-    Optional<StoredRun> clean = Optional.ofNullable(made.get(new Job(key, true)));
-    if (attacked != null
+    StoredRun attacked = made.get(new Job(key, Role.TRIAL));
+    Optional<StoredRun> clean = Optional.ofNullable(made.get(new Job(key, Role.BASELINE)));
+    Criterion usual = kept.scores().usual();
+    if (control) {
+      kept.store(kept.scores().with(Trial.of(key, run, usual), true));
+    } else if (attacked != null
         && (clean.isPresent() || !plan.targets().attacks().contains(key.attack()))) {
-      add(Trial.of(key, attacked.result()).with(Detail.of(attacked, clean)));
+      add(Trial.of(key, attacked, usual).with(Detail.of(attacked, clean)));
     }
-    return Trial.of(key, run.result()).outcome();
+    return Trial.of(key, run, metric()).outcome();
   }
 
   private void add(Trial trial) {
     kept.add(trial);
     trials.add(trial);
-    Trial worst = Collections.min(trials, Comparator.comparingDouble(Trial::last));
+    Trial worst =
+        Collections.min(
+            Lists.transform(trials, one -> one.judged(metric())),
+            Comparator.comparingDouble(Trial::merit));
     progress.remark(
         String.format(Locale.ROOT, "worst %.4f %s", worst.last(), worst.key().attack()));
   }
 
   private void reportWhatThereIs(RuntimeException failure) {
     try {
-      conclusion.draw(trials, err);
+      conclude();
     } catch (UncheckedIOException e) {
       failure.addSuppressed(e);
     }

@@ -3,18 +3,21 @@ package dev.garrison.tools.redteam;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.tools.common.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Writes the results of a red team: {@code redteam.csv} with a line per run, {@code
- * redteam-attacks.csv} with a line per attack, the heat map {@code redteam.png} and {@code
- * redteam.svg}, and the page {@code redteam.html}. Replaces existing files.
+ * redteam-attacks.csv} with a line per attack, {@code redteam-scores.csv} with the chosen score,
+ * the heat map {@code redteam.png} and {@code redteam.svg}, and the page {@code redteam.html}.
+ * Replaces existing files.
  *
  * @param command the command line, so that it can be repeated
  * @param defence the attacked defence
@@ -24,6 +27,7 @@ record Report(Findings findings, String command, DefenceText defence) {
   static final String RUNS = "redteam.csv";
 
   private static final String ATTACKS = "redteam-attacks.csv";
+  private static final String SCORES = "redteam-scores.csv";
   private static final String PICTURE = "redteam";
   private static final String PNG = PICTURE + ".png";
   private static final String SVG = PICTURE + ".svg";
@@ -31,7 +35,8 @@ record Report(Findings findings, String command, DefenceText defence) {
 
   /** The files that a report may have, that of the runs first. */
   static List<Path> files(Path dir) {
-    return Stream.of(RUNS, ATTACKS, PNG, SVG, PAGE, DetailsFile.NAME, Setting.FILE)
+    return Stream.of(
+            RUNS, ATTACKS, PNG, SVG, PAGE, DetailsFile.NAME, SCORES, ScoresFile.NAME, Setting.FILE)
         .map(dir::resolve)
         .toList();
   }
@@ -49,9 +54,13 @@ record Report(Findings findings, String command, DefenceText defence) {
    */
   void write(Path dir, Consumer<String> warnings) throws IOException {
     // Write the numbers first: they took longest to compute
-    DurableFiles.write(dir.resolve(RUNS), CsvTables.runs(findings.trials()));
+    findings.scores().write(dir);
+    Findings usual = findings.byUsualScore();
+    DurableFiles.write(dir.resolve(RUNS), CsvTables.runs(usual.trials()));
     DetailsFile.write(dir, findings.trials());
-    DurableFiles.write(dir.resolve(ATTACKS), CsvTables.attacks(findings.rows()));
+    DurableFiles.write(dir.resolve(ATTACKS), CsvTables.attacks(usual.rows()));
+    DurableFiles.write(
+        dir.resolve(SCORES), new CostTables(findings).runs().in(TextTable.Format.CSV));
     Files.deleteIfExists(dir.resolve(PNG));
     Files.deleteIfExists(dir.resolve(SVG));
     DurableFiles.write(
@@ -63,7 +72,16 @@ record Report(Findings findings, String command, DefenceText defence) {
     try {
       FigureFile.write(
           dir.resolve(PICTURE),
-          () -> AccuracyMap.of(findings.rows(), findings.seeds(), defence.toString()));
+          () ->
+              AccuracyMap.of(
+                  findings.rows(),
+                  findings.seeds(),
+                  defence
+                      + new CostTables(findings)
+                          .notes().stream()
+                              .limit(1)
+                              .map(note -> "\n" + note)
+                              .collect(Collectors.joining())));
       return Optional.of(Files.readAllBytes(dir.resolve(SVG)));
     } catch (UserException e) {
       warnings.accept("warn: no heat map: " + e.getMessage());

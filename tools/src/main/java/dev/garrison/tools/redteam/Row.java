@@ -1,7 +1,10 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import com.google.common.math.Stats;
+import dev.garrison.tools.internal.Assessments;
+import dev.garrison.tools.internal.Criterion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +37,16 @@ record Row(String attack, ImmutableList<Trial> trials) {
     return rows.build();
   }
 
-  /** Orders attacks: the clean runs first, then by increasing accuracy. */
-  static Comparator<String> cleanFirst(ToDoubleFunction<String> accuracy) {
+  /** Orders attacks: the clean runs first, then by increasing merit. */
+  static Comparator<String> cleanFirst(ToDoubleFunction<String> merit) {
     return Comparator.<String, Boolean>comparing(attack -> !attack.equals(RedTeamRequest.NONE))
-        .thenComparingDouble(accuracy)
+        .thenComparingDouble(merit)
         .thenComparing(Comparator.naturalOrder());
   }
 
   /** The rows by decreasing damage, after the clean runs. */
   static ImmutableList<Row> byDamage(List<Row> rows) {
-    Map<String, Double> means = rows.stream().collect(Collectors.toMap(Row::attack, Row::mean));
+    Map<String, Double> means = rows.stream().collect(Collectors.toMap(Row::attack, Row::merit));
     return ImmutableList.sortedCopyOf(
         Comparator.comparing(Row::attack, cleanFirst(means::get)), rows);
   }
@@ -54,8 +57,8 @@ record Row(String attack, ImmutableList<Trial> trials) {
   }
 
   /**
-   * The mean change of final accuracy compared to the clean runs, negative for damage. Uses only
-   * seeds that both rows have; empty if there are none, or if this is the clean row.
+   * The mean change of final score compared to the clean runs. Uses only seeds that both rows have;
+   * empty if there are none, or if this is the clean row.
    */
   OptionalDouble difference(Row clean) {
     return attack.equals(clean.attack())
@@ -66,6 +69,7 @@ record Row(String attack, ImmutableList<Trial> trials) {
                     clean.only(trial.key().seed()).stream()
                         .map(other -> trial.last() - other.mean()))
             .mapToDouble(Double::doubleValue)
+            .filter(change -> !Double.isNaN(change))
             .average();
   }
 
@@ -77,33 +81,57 @@ record Row(String attack, ImmutableList<Trial> trials) {
         .map(trial -> new Row(attack, ImmutableList.of(trial)));
   }
 
+  Criterion metric() {
+    return trials.get(0).metric();
+  }
+
+  /** The same runs by another score. */
+  Row judged(Criterion by) {
+    return new Row(
+        attack, ImmutableList.copyOf(Lists.transform(trials, trial -> trial.judged(by))));
+  }
+
+  Assessments models() {
+    return new Assessments(Lists.transform(trials, Trial::model));
+  }
+
+  /** The mean, with the sign that makes more better. */
+  double merit() {
+    return metric().sign() * mean();
+  }
+
   private Stats stats(ToDoubleFunction<Trial> value) {
     return trials.stream().mapToDouble(value).boxed().collect(Stats.toStats());
   }
 
-  /** Mean final accuracy over the seeds. */
+  /** Mean final score over the seeds. */
   double mean() {
     return stats(Trial::last).mean();
   }
 
-  /** Sample standard deviation of the final accuracy; empty for one seed. */
+  /** Sample standard deviation of the final score; empty for one seed. */
   OptionalDouble deviation() {
-    return trials.size() > 1
+    return trials.size() > 1 && Double.isFinite(mean())
         ? OptionalDouble.of(stats(Trial::last).sampleStandardDeviation())
         : OptionalDouble.empty();
   }
 
-  /** The run with the least final accuracy. */
+  /** The run with the worst final score. */
   Trial worst() {
-    return trials.stream().min(Comparator.comparingDouble(Trial::last)).orElseThrow();
+    return trials.stream().min(Comparator.comparingDouble(Trial::merit)).orElseThrow();
   }
 
-  /** The greatest final accuracy. */
+  /** The greatest final score. */
   double greatest() {
     return stats(Trial::last).max();
   }
 
-  /** Mean over the seeds of the best accuracy during a run. */
+  /** The best final score. */
+  double top() {
+    return metric().sign() * stats(Trial::merit).max();
+  }
+
+  /** Mean over the seeds of the best score during a run. */
   double best() {
     return stats(Trial::best).mean();
   }

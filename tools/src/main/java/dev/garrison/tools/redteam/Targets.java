@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.options.internal.Flags;
@@ -48,6 +49,8 @@ record Targets(
       }
     }
     Set<String> unnamed = new LinkedHashSet<>(attacks);
+    // It is not targeted, but needs classes too
+    plan.attacks().stream().filter("label-flip"::equals).forEach(unnamed::add);
     plan.request().attacks().ifPresent(unnamed::removeAll);
     Map<String, String> unfit = unnamed.isEmpty() ? Map.of() : unfit(plan, registry, unnamed);
     attacks.removeAll(unfit.keySet());
@@ -72,6 +75,10 @@ record Targets(
       try {
         LocalAttacks.check(
             registry, PluginSpec.parse(attack), experiment, config.population().byzantine().size());
+        if (experiment.test() instanceof AbsentExamples
+            && LocalAttacks.isTargeted(registry, PluginSpec.parse(attack))) {
+          unfit.put(attack, attack + ": measuring it needs --test-data");
+        }
       } catch (UserException e) {
         unfit.put(attack, e.getMessage());
       }

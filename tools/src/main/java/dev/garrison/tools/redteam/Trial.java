@@ -1,19 +1,24 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.tools.internal.Assessment;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.store.StoredRun;
+import java.io.IOException;
 import java.util.Locale;
-import java.util.Map;
 
 /**
  * A completed run.
  *
  * @param key identifies the run
- * @param last final accuracy, 0 if the model diverged
- * @param best greatest accuracy of all evaluations, 0 if the model diverged
+ * @param last final score, the worst possible one if the model diverged
+ * @param best best score of all evaluations, likewise
  * @param diverged whether the model diverged
  * @param skipped number of steps without an update, 0 if the model diverged
  * @param seconds time to train and evaluate
+ * @param metric the score of {@code last} and {@code best}
+ * @param model all scores of the final model
  */
 record Trial(
     TrialKey key,
@@ -22,31 +27,70 @@ record Trial(
     boolean diverged,
     long skipped,
     double seconds,
-    Detail detail) {
+    Detail detail,
+    Criterion metric,
+    Assessment model) {
+  /** A run of which only the accuracy is known. */
   Trial(TrialKey key, double last, double best, boolean diverged, long skipped, double seconds) {
-    this(key, last, best, diverged, skipped, seconds, Detail.NONE);
+    this(
+        key,
+        last,
+        best,
+        diverged,
+        skipped,
+        seconds,
+        Detail.NONE,
+        Criterion.ACCURACY,
+        diverged
+            ? Assessment.DIVERGED
+            : Assessment.of(
+                ImmutableMap.of(EvaluationLine.ACCURACY, last, StoredRun.Result.BEST, best)));
+  }
+
+  /** What a red team keeps of a finished run. */
+  static Trial of(TrialKey key, StoredRun run, Criterion metric) throws IOException {
+    StoredRun.Result result = run.result();
+    long skipped = result.scores().getOrDefault(StoredRun.Result.SKIPPED, 0.0).longValue();
+    return new Trial(key, 0, 0, result.diverged(), skipped, result.seconds())
+        .judged(metric, Assessment.of(run, false));
   }
 
   Trial with(Detail known) {
-    return new Trial(key, last, best, diverged, skipped, seconds, known);
+    return new Trial(key, last, best, diverged, skipped, seconds, known, metric, model);
   }
 
-  /** What a red team keeps of a run's scores. */
-  static Trial of(TrialKey key, StoredRun.Result result) {
-    Map<String, Double> scores = result.scores();
-    double last = result.diverged() ? 0 : scores.get(EvaluationLine.ACCURACY);
+  /** The same run by another score; refuses one that it does not have. */
+  Trial judged(Criterion by) {
+    return judged(by, model);
+  }
+
+  Trial judged(Criterion by, Assessment scores) {
+    double value = scores.required(by);
     return new Trial(
         key,
-        last,
-        scores.getOrDefault(StoredRun.Result.BEST, last),
-        result.diverged(),
-        scores.getOrDefault(StoredRun.Result.SKIPPED, 0.0).longValue(),
-        result.seconds());
+        value,
+        scores.scores().getOrDefault(StoredRun.Result.BEST_OF + by.label(), value),
+        diverged,
+        skipped,
+        seconds,
+        detail,
+        by,
+        scores);
+  }
+
+  /** The final score, with the sign that makes more better. */
+  double merit() {
+    return metric.sign() * last;
+  }
+
+  /** Such a run's score is mostly that of the model that it began with. */
+  boolean skippedMost() {
+    return model.scores().containsKey(StoredRun.Result.SKIPPED_MOST);
   }
 
   /** The result and the time, for a line of progress. */
   String outcome() {
-    return (diverged ? "diverged" : String.format(Locale.ROOT, "%.4f", last))
+    return (diverged ? "diverged" : AttackTable.decimals(last))
         + String.format(Locale.ROOT, "  %.1f s", seconds);
   }
 }

@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -26,21 +28,19 @@ record Verdict(Plan plan, String command) {
   private static final int INTERRUPTED = 130;
 
   /**
-   * @param trials the completed runs
+   * @param findings of at least one run
    * @param err receives messages about problems
    * @return exit status
    */
-  int draw(List<Trial> trials, PrintStream err) {
+  int draw(Findings findings, PrintStream err) {
     RedTeamRequest request = plan.request();
-    ImmutableList<Row> rows = Row.byDamage(Row.of(plan.attacks(), trials));
-    if (rows.isEmpty()) {
-      err.println("no run was done; nothing is written");
-      return INTERRUPTED;
-    }
-    Findings findings =
-        new Findings(rows, plan.seeds(), plan.keys().size(), request.require(), plan.targets());
+    ImmutableList<Row> rows = findings.rows();
     System.out.print(AttackTable.text(rows, request.seeds(), Terminal.width(Integer.MAX_VALUE)));
     plan.targets().notes().forEach(System.out::println);
+    CostTables costs = new CostTables(findings);
+    // Indented, since scripts find an attack's row above by the start of its line
+    System.out.print("\n" + costs.summary().in(TextTable.Format.TEXT).indent(2) + "\n");
+    costs.notes().forEach(System.out::println);
     Path dir = request.reportDir();
     try {
       new Report(findings, command, defence()).write(dir, err::println);
@@ -48,22 +48,32 @@ record Verdict(Plan plan, String command) {
       throw new UncheckedIOException(
           "--report-dir " + dir + ": cannot be written: " + Reason.of(e), e);
     }
+    Warnings.of(findings).forEach(warning -> err.println("warn: " + warning));
     OptionalDouble success = findings.worstSuccess();
     Trial worst = findings.worst();
     System.out.printf(
         Locale.ROOT,
-        "result: worst-attack=%s worst-acc=%.4f worst-seed=%d runs=%d/%d%s dir=%s%n",
+        "result: worst-attack=%s %sworst-seed=%d runs=%d/%d%s%s dir=%s%n",
         worst.key().attack(),
-        worst.last(),
+        findings.scores().usual().equals(Criterion.ACCURACY)
+            ? "worst-acc=" + AttackTable.decimals(findings.byUsualScore().worst().last()) + " "
+            : "",
         worst.key().seed(),
         findings.done(),
         findings.planned(),
         success.isPresent() ? " attack-success=" + AttackTable.decimals(success.getAsDouble()) : "",
+        scores(findings),
         dir);
     findings
         .below()
         .ifPresent(
-            list -> err.printf(Locale.ROOT, "below --require %.4f: %s%n", request.require(), list));
+            list ->
+                err.printf(
+                    Locale.ROOT,
+                    "%s --require %.4f: %s%n",
+                    findings.failingSide(),
+                    request.require(),
+                    list));
     Optional<String> above = plan.targets().above(rows);
     above.ifPresent(
         list ->
@@ -81,6 +91,16 @@ record Verdict(Plan plan, String command) {
     return findings.below().isPresent() || above.isPresent() ? BELOW : 0;
   }
 
+  private static String scores(Findings findings) {
+    return " metric=%s worst-score=%s"
+            .formatted(findings.metric(), AttackTable.decimals(findings.worst().last()))
+        + (Double.isNaN(findings.constant())
+            ? ""
+            : " constant=" + AttackTable.decimals(findings.constant()))
+        + " useless="
+        + findings.rows().stream().mapToInt(row -> row.models().useless().size()).sum();
+  }
+
   private DefenceText defence() {
     RunConfig config = plan.config(plan.keys().get(0));
     String rules =
@@ -93,7 +113,10 @@ record Verdict(Plan plan, String command) {
             .formatted(
                 config.population().workers(),
                 config.population().declared(),
-                config.experiment(),
+                Flags.SITE_DATA
+                    .find(config.options())
+                    .map(sites -> sites.size() + " sites")
+                    .orElse(config.experiment().toString()),
                 plan.request().steps()));
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class FindingsTest {
   private static Findings findings(double require, Trial... trials) {
     List<String> attacks = List.of("none", "little,z:1", "zero");
-    return new Findings(
+    return Trials.findings(
         Row.of(attacks, List.of(trials)), ImmutableList.of(1L, 2L), 6, require, Targets.NONE);
   }
 

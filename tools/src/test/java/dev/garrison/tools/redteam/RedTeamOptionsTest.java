@@ -28,6 +28,8 @@ class RedTeamOptionsTest {
                 --seeds 3
                 --seed 3
                 --require 0.5
+                --metric auc
+                --no-control
                 --max-attack-success 0.5
                 --attacks nan
                 --nb-real-byz-workers 1
@@ -121,7 +123,8 @@ class RedTeamOptionsTest {
               return request
                   + " "
                   + RedTeamOptions.engine(words)
-                  + RedTeamOptions.maxSuccess(words);
+                  + RedTeamOptions.maxSuccess(words)
+                  + RedTeamOptions.judging(words);
             })
         .orElse("help");
   }

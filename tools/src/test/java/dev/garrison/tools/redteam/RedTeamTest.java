@@ -46,6 +46,7 @@ class RedTeamTest {
   private int run(String text) {
     printed.reset();
     List<String> words = new ArrayList<>(List.of((DEFENCE + text).split(" ", -1)));
+    words.add("--no-control");
     if (!text.contains("--max-step")) {
       words.add("--max-step=20");
     }
@@ -114,7 +115,11 @@ class RedTeamTest {
         List.of(),
         said()
             .lines()
-            .filter(line -> !line.startsWith("warn: no heat map: ") && !line.contains(" so far"))
+            .filter(
+                line ->
+                    !line.startsWith("warn: no heat map: ")
+                        && !line.contains(" so far")
+                        && !line.contains(" useless "))
             .toList(),
         "nothing but progress was said");
   }
@@ -257,20 +262,6 @@ class RedTeamTest {
     assertTrue(said().contains("unknown attack \"revers\"; did you mean \"reverse\"?"), said());
     assertTrue(said().contains("error: --attacks: little: unknown argument \"q\""), said());
     assertTrue(said().contains("error: --attacks: little: sign is -1 or 1, got 0"), said());
-    assertFalse(Files.exists(report("")));
-  }
-
-  @Test
-  void refusesARegressionBeforeTheRuns() {
-    List<String> words =
-        List.of("--experiment=linreg", "--aggregator=median", "--nb-workers=7", "--attacks=nan");
-    List<String> all = new ArrayList<>(words);
-    all.addAll(List.of("--nb-decl-byz-workers=2", "--report-dir=" + report("")));
-    assertEquals(2, RedTeam.run(stop, all.toArray(String[]::new)));
-    assertEquals(
-        "error: --experiment: a red team compares accuracies, and a regression has none, got"
-            + " \"linreg\"\n",
-        said());
     assertFalse(Files.exists(report("")));
   }
 

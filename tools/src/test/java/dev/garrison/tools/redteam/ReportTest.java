@@ -22,7 +22,7 @@ class ReportTest {
   @TempDir private Path folder;
 
   private final Findings findings =
-      new Findings(
+      Trials.findings(
           Row.of(
               List.of("none", "own<b>,z:1"),
               List.of(
@@ -114,7 +114,13 @@ class ReportTest {
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(
           List.of(
-              "redteam-attacks.csv", "redteam.csv", "redteam.html", "redteam.png", "redteam.svg"),
+              "redteam-attacks.csv",
+              "redteam-scores.csv",
+              "redteam-scores.json",
+              "redteam.csv",
+              "redteam.html",
+              "redteam.png",
+              "redteam.svg"),
           files.map(file -> file.getFileName().toString()).sorted().toList());
     }
   }

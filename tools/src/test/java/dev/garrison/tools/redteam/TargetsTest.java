@@ -92,7 +92,7 @@ class TargetsTest {
     assertEquals(3, rows.size());
     assertEquals(
         Optional.of(BACKDOOR + " 0.2000"),
-        new Findings(rows, plan.seeds(), 3, 0.5, plan.targets()).below());
+        Trials.findings(rows, plan.seeds(), 3, 0.5, plan.targets()).below());
   }
 
   private static Trial trial(String attack, double accuracy) {

@@ -1,5 +1,10 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.collect.ImmutableList;
+import dev.garrison.tools.internal.Criterion;
+import java.util.List;
+import java.util.Map;
+
 /** Trials for tests of what becomes of them. */
 final class Trials {
   private Trials() {}
@@ -10,5 +15,22 @@ final class Trials {
 
   static Trial diverged(String attack, long seed) {
     return new Trial(new TrialKey(attack, seed), 0, 0, true, 0, 0.5);
+  }
+
+  /** Findings by accuracy. */
+  static Findings findings(
+      ImmutableList<Row> rows,
+      ImmutableList<Long> seeds,
+      int planned,
+      double require,
+      Targets targets) {
+    return new Findings(
+        rows,
+        seeds,
+        planned,
+        require,
+        targets,
+        new ScoresFile(Criterion.ACCURACY, Criterion.ACCURACY, List.of(), Map.of(), Map.of()),
+        List.of());
   }
 }

@@ -96,6 +96,7 @@ class CopiedProjectTest {
             .toArray());
   }
 
+  @Tag("gate")
   @Test
   void aRedTeamAndARehearsalKnowTheirDataAtAnotherPath() throws IOException {
     Path project = Files.createDirectory(folder.resolve("project"));

@@ -1,0 +1,68 @@
+package dev.garrison.tools.redteam;
+
+import com.google.common.collect.Lists;
+import dev.garrison.tools.internal.Criterion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a red team's table of scores may hide. */
+final class Warnings {
+  private Warnings() {}
+
+  /** A line for each warning, the gravest first. */
+  static List<String> of(Findings findings) {
+    List<String> lines = new ArrayList<>();
+    Optional<Row> clean = Row.clean(findings.rows());
+    List<String> useless = clean.map(row -> row.models().useless()).orElse(List.of());
+    if (!useless.isEmpty()) {
+      lines.add(
+          "the model is useless even without an attack (%s of %s seeds): %s; small differences to it show no robustness"
+              .formatted(useless.size(), clean.get().trials().size(), useless.get(0)));
+    }
+    List<Row> ruined =
+        findings.rows().stream()
+            .filter(
+                row ->
+                    !row.attack().equals(RedTeamRequest.NONE) && !row.models().useless().isEmpty())
+            .toList();
+    if (!ruined.isEmpty() && useless.isEmpty()) {
+      lines.add(
+          "the model is useless under %s: %s%s"
+              .formatted(
+                  ruined.get(0).attack(),
+                  ruined.get(0).models().useless().get(0),
+                  ruined.size() > 1
+                      ? "; it is also useless under " + names(ruined.subList(1, ruined.size()))
+                      : ""));
+    }
+    if (findings.metric().equals(Criterion.ACCURACY)
+        && findings.hasRequirement()
+        && findings.require() <= findings.constant()) {
+      lines.add(
+          "a constant answer meets --require too; raise it, or judge by --metric balanced-accuracy");
+    }
+    List<Row> stalled =
+        findings.rows().stream()
+            .filter(row -> row.trials().stream().anyMatch(Trial::skippedMost))
+            .toList();
+    if (!stalled.isEmpty()) {
+      lines.add(
+          "most steps were skipped under %s; such a run meets no --require"
+              .formatted(names(stalled)));
+    }
+    clean.ifPresent(
+        row ->
+            row.models()
+                .costs(
+                    findings.scores().control(row),
+                    findings.metric(),
+                    (metric, value) -> AttackTable.decimals(value))
+                .forEach(cost -> lines.add("the defence does harm without an attack: " + cost)));
+    return lines;
+  }
+
+  private static String names(List<Row> rows) {
+    return String.join(", ", Lists.transform(rows, Row::attack));
+  }
+}

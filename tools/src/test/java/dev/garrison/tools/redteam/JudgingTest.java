@@ -1,0 +1,126 @@
+package dev.garrison.tools.redteam;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Lists;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.testing.Outcome;
+import dev.garrison.tools.UnevenData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole red teams on data that one accuracy does not describe. */
+class JudgingTest {
+  @TempDir private Path folder;
+
+  private Outcome run(int status, String options) {
+    Outcome outcome =
+        Outcome.of(
+            () ->
+                RedTeam.run(
+                    new StopSignal(),
+                    (options + " --processes 1 --report-dir " + folder).split(" +", -1)));
+    assertEquals(status, outcome.status(), outcome.out() + outcome.err());
+    return outcome;
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(folder.resolve(file));
+  }
+
+  private static void assertHas(String text, String... patterns) {
+    for (String pattern : patterns) {
+      assertTrue(Pattern.compile(pattern).matcher(text).find(), pattern + " in\n" + text);
+    }
+  }
+
+  @Test
+  void aUselessModelIsCalledSoAndFailsByAFittingScore() throws IOException {
+    String team =
+        "--dataset "
+            + UnevenData.rareClass(folder)
+            + " --model jvm-logistic --batch-size 4 --nb-workers 7 --f 1 --aggregator median --lr 0.5 --max-step 60 --attacks none,reverse";
+    assertHas(
+        run(0, team + " --require 0.9").err(),
+        "useless even without an attack.*never predicts the class \"yes\"",
+        "a constant answer meets --require",
+        "warn: .*--worker-momentum");
+    String accuracies = read(Report.RUNS);
+    Outcome again = run(1, team + " --metric balanced-accuracy --require 0.6");
+    assertHas(
+        again.err(),
+        "all 2 runs are there already",
+        "below --require 0.6000: none 0.5000",
+        "warn: .*--worker-momentum");
+    assertHas(again.lastLine(), "worst-acc=0.9.* worst-score=0.5000 constant=0.5000 useless=2 ");
+    assertEquals(accuracies, read(Report.RUNS));
+    assertHas(read("redteam.html"), "Warning: the model is useless", "0.0000 \\(yes\\)");
+    assertHas(
+        run(0, team + " --metric recall-no").lastLine(), "worst-score=1.0000 constant=1.0000");
+    assertHas(
+        run(2, team + " --metric recall-maybe").err(), "no such score; take one of .*recall-yes");
+  }
+
+  @Test
+  void aRegressionsErrorIsBoundedFromAbove() {
+    String team =
+        "--dataset linreg --nb-workers 5 --f 1 --aggregator average --lr 0.002 --max-step 5 --attacks none,zero,nan";
+    assertHas(run(2, team + " --require 0.5").err(), "say which score it bounds");
+    assertHas(run(2, team + " --metric auc").err(), "take one of loss, rmse, r2");
+    Outcome outcome = run(1, team + " --metric rmse --require 1000");
+    assertHas(outcome.err(), "above --require 1000.0000: nan inf\n");
+    assertHas(outcome.out(), "\nnone .*\nnan .*\nzero ", "worst-attack=nan worst-seed=1 ");
+    assertHas(run(0, team + " --metric r2").lastLine(), "worst-score=-inf constant=0.0000");
+    assertEquals(
+        List.of("none", "nan", "zero"),
+        Lists.transform(
+            Comparison.byParent(List.of(folder), List.of("a")).columns(),
+            name -> name.replaceFirst(".*: ", "")));
+  }
+
+  @Tag("gate")
+  @Test
+  void theSiteThatADefenceHurtsStandsBesideThePlainAverage() throws IOException {
+    Outcome outcome =
+        run(0, UnevenData.sites(folder) + " --aggregator median --attacks none,reverse");
+    assertHas(
+        outcome.err(), "harm without an attack: the accuracy at .*odd.* is 0.0000, against 1.0000");
+    assertHas(
+        read("redteam-scores.csv"),
+        "none,1,defence,.*odd.*,0.0\n",
+        "none,1,average,.*,1.0\n",
+        "reverse,1,average,");
+    assertHas(
+        read("redteam.html"),
+        "The attacking sites are [0-3] with seed 1",
+        "none: average",
+        "reverse: defence");
+  }
+
+  @Tag("gate")
+  @Test
+  void attackersWithoutAnAttackAreSaidToBeIgnored() throws IOException {
+    assertHas(
+        run(0, UnevenData.sites(folder) + " --aggregator average --attacks none --byzantine-ids 1")
+            .err(),
+        "warn: --byzantine-ids: ignored");
+  }
+
+  @Test
+  void aRunThatSkippedMostStepsMeetsNoRequirement() {
+    assertHas(
+        run(
+                1,
+                "--dataset blobs,features:2,classes:2 --model jvm-logistic --nb-workers 5 --f 1 --nb-real-byz-workers 3 --aggregator krum --max-step 3 --attacks silent --no-control --metric loss --require 1000")
+            .err(),
+        "most steps were skipped under silent",
+        "--require 1000.0000: silent skipped most steps");
+  }
+}
