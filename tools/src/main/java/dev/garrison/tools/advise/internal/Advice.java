@@ -1,12 +1,18 @@
 package dev.garrison.tools.advise.internal;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.Sets;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
 import dev.garrison.runner.internal.console.Table;
+import dev.garrison.runner.internal.scores.Metric;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Assessments;
+import dev.garrison.tools.internal.Criterion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,9 +21,8 @@ import java.util.Set;
  * @param ranking the best first
  * @param cutShort whether the time ended before the race did
  */
-record Advice(Preset preset, List<Standing> ranking, boolean cutShort, boolean interrupted) {
-  /** A loss of accuracy from which the best defence gets a warning. */
-  private static final double HARM = 0.1;
+record Advice(
+    Preset preset, List<Standing> ranking, Control control, boolean cutShort, boolean interrupted) {
 
   String text() {
     Standing best = ranking.get(0);
@@ -37,12 +42,25 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort, boolean i
                 "seeds"),
             ranking.stream().map(Advice::row).toList(),
             column -> column != 0 && column != 3));
+    Criterion metric = best.metric();
+    double constant = best.models(Heat.NONE).constant(metric);
     lines.add(
-        "Percent on validation examples, as means over seeds. worst: accuracy under the worst attack, with its");
+        "Ranked by %s%s%s."
+            .formatted(
+                metric,
+                metric.sign() < 0 ? ", where less is better" : "",
+                Double.isNaN(constant)
+                    ? ""
+                    : "; a constant answer scores " + score(metric, constant)));
+    lines.add(
+        (metric.isShare() ? "Percent" : "Scores")
+            + " on validation examples, as means over seeds. worst: the score under the worst attack, with its");
     lines.add(
         "standard deviation; clean: without attack. backdoor: its success; baseline: that on the clean model.");
     lines.add(
         "ms: the defence's time per step. A defence with fewer attacks or seeds was dropped early.");
+    lines.add("");
+    lines.add(CostTable.text(ranking, control.beside(best)));
     lines.addAll(preset.notes());
     best.scores().entries().stream()
         .flatMap(
@@ -56,7 +74,10 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort, boolean i
     lines.add("");
     lines.addAll(warnings(best));
     lines.add("This ranking is evidence, not proof: other attacks, seeds and data may change it.");
-    if (best.passes(preset.options().maxSuccess())) {
+    if (best.learnsNothing()) {
+      lines.add(
+          "No finalist beats a constant answer, so there is no advice. Try more steps, another --lr or another --model.");
+    } else if (best.passes(preset.options().maxSuccess())) {
       lines.add("Check the choice with garrison redteam and the same options. To train with it:\n");
       lines.add("garrison train " + ShellWords.join(preset.command(best.defence()).words()));
     } else {
@@ -73,10 +94,20 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort, boolean i
       warnings.add(
           "Time ran out before all attacks and seeds were tried; a larger --budget gives more.");
     }
-    if (best.accuracy(Heat.NONE) - best.worst() > HARM) {
+    Criterion metric = best.metric();
+    Assessments clean = best.models(Heat.NONE);
+    if (metric.shortfall(best.worst(), clean.value(metric)) > Assessments.HARM) {
       warnings.add(
-          "Even the best defence loses %s points to %s."
-              .formatted(percent(best.accuracy(Heat.NONE) - best.worst()), best.worstAttack()));
+          "Even the best defence loses %s %s to %s."
+              .formatted(
+                  score(metric, Math.abs(clean.value(metric) - best.worst())),
+                  metric.isShare() ? "points" : "in " + metric,
+                  best.worstAttack()));
+    }
+    ranking.forEach(one -> useless(one, Heat.NONE).ifPresent(warnings::add));
+    warnings.addAll(harm(best));
+    if (clean.useless().isEmpty()) {
+      useless(best, best.worstAttack()).ifPresent(warnings::add);
     }
     if (best.success() - best.baseline() > Backdoors.WORKS
         && preset.options().maxSuccess().isEmpty()) {
@@ -86,18 +117,81 @@ record Advice(Preset preset, List<Standing> ranking, boolean cutShort, boolean i
     return warnings;
   }
 
+  private List<String> harm(Standing best) {
+    List<String> lines = new ArrayList<>();
+    if (!costs(best).isEmpty()) {
+      lines.add(
+          "Warning: the best defence does harm without an attack: %s."
+              .formatted(String.join("; ", costs(best))));
+      boolean sites = !best.models(Heat.NONE).sites().isEmpty();
+      String fairer =
+          sites
+              ? Metric.find(best.metric().atSite().label())
+                  .filter(one -> one != Metric.LOSS)
+                  .map(Metric::worstSiteKey)
+                  .orElse(best.metric().label())
+              : Assessments.RECALL.label();
+      if (!fairer.equals(best.metric().label())) {
+        lines.add(
+            "To rank by the worst %s instead, give --metric %s."
+                .formatted(sites ? "site" : "class", fairer));
+      }
+    }
+    List<Candidate> others =
+        ranking.stream()
+            .skip(1)
+            .filter(one -> !costs(one).isEmpty())
+            .map(Standing::defence)
+            .toList();
+    if (!others.isEmpty()) {
+      lines.add(
+          "Other defences that harm a class or a site without an attack: %s."
+              .formatted(Joiner.on("; ").join(others)));
+    }
+    return lines;
+  }
+
+  private List<String> costs(Standing one) {
+    return control
+        .beside(one)
+        .map(
+            average ->
+                one.models(Heat.NONE).costs(average.models(Heat.NONE), one.metric(), Advice::score))
+        .orElse(List.of());
+  }
+
   private static List<String> row(Standing one) {
     return List.of(
         one.defence().toString(),
-        percent(one.worst()),
-        percent(one.spread()),
+        score(one.metric(), one.worst()),
+        score(one.metric(), one.spread()),
         PluginSpec.parse(one.worstAttack()).name(),
-        percent(one.accuracy(Heat.NONE)),
+        score(one.metric(), one.value(Heat.NONE)),
         percent(one.success()),
         percent(one.baseline()),
         number("%.3f", one.defenceMillis()),
         Integer.toString(Sets.difference(one.scores().keySet(), Set.of(Heat.NONE)).size()),
         Integer.toString(one.scores().get(one.worstAttack()).size()));
+  }
+
+  private static Optional<String> useless(Standing one, String attack) {
+    List<String> reasons = one.models(attack).useless();
+    return reasons.stream()
+        .findFirst()
+        .map(
+            reason ->
+                "Warning: the model of %s is useless %s (%s of %s seeds): %s."
+                    .formatted(
+                        one.defence(),
+                        attack.equals(Heat.NONE) ? "even without an attack" : "under " + attack,
+                        reasons.size(),
+                        one.scores().get(attack).size(),
+                        reason));
+  }
+
+  /** A share in percent, and any other score as it is. */
+  static String score(Criterion metric, double value) {
+    return metric.isShare() || Double.isNaN(value) ? percent(value) : TextTable.number(value);
   }
 
   private static String percent(double share) {

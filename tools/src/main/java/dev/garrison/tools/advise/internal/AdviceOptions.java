@@ -15,6 +15,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.Parsers;
 import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.Shares;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import org.apache.commons.cli.Options;
  * The command line of {@code garrison advise}.
  *
  * @param training the options of {@code garrison train} that all runs share
+ * @param metric empty for the score that fits the data
  * @param budget in seconds
  * @param defences as typed; empty for the short list
  * @param maxSuccess the greatest backdoor success of a defence that may be advised
@@ -36,6 +38,7 @@ import org.apache.commons.cli.Options;
  */
 record AdviceOptions(
     OptionValues training,
+    Optional<Criterion> metric,
     double budget,
     List<String> defences,
     Optional<PluginSpec> backdoor,
@@ -51,10 +54,16 @@ record AdviceOptions(
   private static Options own() {
     OptionSet own = OptionSet.withHelp();
     own.one("budget", "TIME", "wall time for everything: seconds, or like 5m or 2h; default 5m");
+    own.one(
+        Criterion.OPTION,
+        "NAME",
+        "the score to rank by: "
+            + Criterion.NAMES
+            + "; default accuracy, balanced-accuracy for imbalanced classes, or rmse");
     own.many(
         "defences",
         "CHAIN",
-        "your own list, each as pre-aggregators and a rule, like 'nnm median' multi-krum");
+        "your own list, each as pre-aggregators and a rule, like 'nnm median' multi-krum 'weighted clipped-average'");
     own.one(
         "backdoor",
         "ARGS",
@@ -85,7 +94,7 @@ record AdviceOptions(
         "garrison advise --dataset SPEC --nb-workers N --f F [options]",
         "Tries a short list of defences against strong attacks on your data, drops the losers early, and prints a ranking and the command to train with the best.\n\nOptions of its own:",
         own(),
-        "\nThe other options are those of garrison train. Without --lr it chooses a rate, and without --max-step or --epochs a run has %d steps. Exit status: 0 done, 1 no defence met --max-attack-success, 2 a mistake or too small a budget, 130 interrupted."
+        "\nThe other options are those of garrison train. --schema and --site-data can replace --dataset. Without --lr it chooses a rate, and without --max-step or --epochs a run has %d steps. Exit status: 0 done, 1 no defence met --max-attack-success or beat a constant answer, 2 a mistake or too small a budget, 130 interrupted."
             .formatted(STEPS));
   }
 
@@ -110,6 +119,7 @@ record AdviceOptions(
     }
     return new AdviceOptions(
         training,
+        Criterion.given(given),
         given.has("budget") ? Parsers.duration(given, "budget").toMillis() / 1e3 : 300,
         given.all("defences"),
         given
@@ -149,11 +159,14 @@ record AdviceOptions(
         throw UserException.option(
             name,
             "advise has f workers run its own attacks; leave it out, or use garrison redteam");
-      } else if (Flags.names(Flags.SCHEMA, Flags.SITE_DATA, Flags.TEST_DATA).contains(name)) {
-        throw UserException.option(
-            name,
-            "advise needs one data set; give a sample as --dataset, with a --partition like the sites'");
-      } else if (!usable.contains(name) || name.equals(Flags.UNTIL_STEP.name())) {
+      } else if (name.equals(Flags.SCHEMA.name()) && !Flags.SITE_DATA.isGiven(training)) {
+        throw UserException.option(name, "advise needs the sites' examples; give --site-data");
+      } else if (name.equals(Flags.VALIDATION_SHARE.name())) {
+        throw UserException.option(name, "advise holds examples out itself; give --validation");
+      } else if (!usable.contains(name)
+          || Flags.names(
+                  Flags.UNTIL_STEP, Flags.EARLY_STOPPING, Flags.KEEP_BEST, Flags.VALIDATION_DELTA)
+              .contains(name)) {
         throw UserException.option(
             name,
             "advise trains on this machine, scores final models and keeps no files; leave it out");

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
@@ -36,7 +37,8 @@ public final class Advise {
   }
 
   private static int runBy(StopSignal stop, DoubleSupplier seconds, String[] words) {
-    return Program.run(
+    return TypedNames.run(
+        words,
         () -> {
           Arguments given = Arguments.parse(AdviceOptions.all(), words);
           if (given.has("help")) {
@@ -57,9 +59,16 @@ public final class Advise {
   private static int advise(Preset preset, BudgetedRuns runs, StopSignal stop) throws IOException {
     preset.calibrate(runs);
     preset.chooseBackdoor(runs);
-    Race race = new Race(preset.candidates(), preset.backdoor(), preset.options());
-    race.run(
-        (title, heats) -> runs.make(title, Maps.toMap(heats, preset::trial), 1), runs::affordable);
+    Race race =
+        new Race(
+            preset.candidates(),
+            preset.backdoor(),
+            preset.metric(),
+            preset.hasClasses(),
+            preset.options());
+    Control control =
+        new Control((title, heats) -> runs.make(title, Maps.toMap(heats, preset::trial), 1));
+    race.run(control, runs::affordable);
     List<Standing> ranking = race.ranking();
     if (ranking.isEmpty() && !stop.isAsked()) {
       throw AdviceOptions.tooShort("it ended before each defence had met an attack");
@@ -67,10 +76,12 @@ public final class Advise {
     System.out.print(
         ranking.isEmpty()
             ? "interrupted before there was a ranking\n"
-            : new Advice(preset, ranking, race.isCutShort(), stop.isAsked()).text());
+            : new Advice(preset, ranking, control, race.isCutShort(), stop.isAsked()).text());
     if (stop.isAsked()) {
       return Program.INTERRUPTED;
     }
-    return ranking.get(0).passes(preset.options().maxSuccess()) ? 0 : 1;
+    return ranking.get(0).passes(preset.options().maxSuccess()) && !ranking.get(0).learnsNothing()
+        ? 0
+        : 1;
   }
 }

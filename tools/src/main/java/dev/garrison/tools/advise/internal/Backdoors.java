@@ -5,9 +5,11 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +44,13 @@ final class Backdoors {
    */
   Backdoors(AdviceOptions options, Experiment data, Consumer<PluginSpec> check) {
     this.options = options;
-    if (options.backdoor().isPresent()) {
+    if (data.test() instanceof AbsentExamples) {
+      verdict = "measuring it needs --test-data";
+      if (options.backdoor().isPresent() || options.maxSuccess().isPresent()) {
+        throw Flags.TEST_DATA.refusal(
+            "missing; a backdoor's success is measured on the server's examples");
+      }
+    } else if (options.backdoor().isPresent()) {
       try {
         check.accept(options.backdoor().get());
       } catch (UserException e) {

@@ -12,6 +12,7 @@ import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.ProgressLines;
 import dev.garrison.tools.common.ScratchFolder;
+import dev.garrison.tools.internal.Assessment;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
 import dev.garrison.tools.redteam.Processes;
@@ -154,6 +155,11 @@ final class BudgetedRuns {
     public String ended(int index, StoredRun run) throws IOException {
       if (run.isDone()) {
         scores.put(keys.get(index), score(run));
+      } else if (keys.get(index) instanceof Heat heat && isExcused(heat, run)) {
+        scores.put(
+            keys.get(index),
+            new Heat.Score(
+                Assessment.DIVERGED, Double.NaN, Double.NaN, List.of(run.failure().orElseThrow())));
       } else if (!end.isAsked()) {
         String reason = name(index) + ": " + run.failure().orElseThrow();
         if (run.trace().isEmpty()) {
@@ -166,17 +172,30 @@ final class BudgetedRuns {
     }
   }
 
+  /** Another seed or attack may shift the weights past what a rule takes, which is a lost run. */
+  private static boolean isExcused(Heat heat, StoredRun run) throws IOException {
+    return heat.defence().weighted()
+        && run.failure().filter(reason -> reason.contains("half of the weight")).isPresent();
+  }
+
   private static Heat.Score score(StoredRun run) throws IOException {
     StoredRun.Result result = run.result();
     Map<String, Double> all = result.scores();
-    String accuracy = EvaluationLine.VALIDATION + EvaluationLine.ACCURACY;
-    if (!result.diverged() && !all.containsKey(accuracy)) {
+
+    if (!result.diverged() && !all.containsKey(EvaluationLine.VALIDATION + EvaluationLine.LOSS)) {
       throw UserException.option(
           "validation",
           "holds out no example, since workers have few or share them; raise it, or take another --partition");
     }
+    if (all.containsKey(StoredRun.Result.SKIPPED_MOST)) {
+      return new Heat.Score(
+          Assessment.DIVERGED,
+          Double.NaN,
+          Double.NaN,
+          List.of("most steps were skipped, which counts as a divergence"));
+    }
     return new Heat.Score(
-        all.getOrDefault(accuracy, 0.0),
+        Assessment.of(run, true),
         all.getOrDefault(EvaluationLine.VALIDATION + EvaluationLine.ATTACK_SUCCESS, Double.NaN),
         all.getOrDefault(StoredRun.Result.DEFENCE_MS, Double.NaN),
         AttackNotes.read(run.folder()).remarks());

@@ -1,5 +1,6 @@
 package dev.garrison.tools.advise.internal;
 
+import dev.garrison.tools.internal.Assessment;
 import java.util.List;
 
 /** One run of the race. */
@@ -10,12 +11,12 @@ record Heat(Candidate defence, String attack, long seed) {
   /**
    * How it ended, on the validation examples.
    *
-   * @param accuracy 0 if the model diverged
+   * @param model that of a diverged run also if most steps were skipped
    * @param success of the backdoor; NaN if it was not measured
    * @param defenceMillis mean time of the defence in a step; NaN if the model diverged
    * @param remarks on the limits of the attack
    */
-  record Score(double accuracy, double success, double defenceMillis, List<String> remarks) {}
+  record Score(Assessment model, double success, double defenceMillis, List<String> remarks) {}
 
   @Override
   public String toString() {

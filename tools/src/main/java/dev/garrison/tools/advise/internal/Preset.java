@@ -11,20 +11,30 @@ import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.scores.ClassShares;
+import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.tools.common.Defences;
+import dev.garrison.tools.internal.Assessments;
+import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.HeldOut;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The defences, the backdoor and the training options of a race, checked against the data. */
@@ -39,12 +49,16 @@ final class Preset {
   private static final double RATE_TOLERANCE = 0.005;
 
   private static final double CALIBRATION_SHARE = 0.25;
-  private static final Candidate AVERAGE = Candidate.parse("average");
+  private static final Criterion BALANCED = Criterion.of(Metric.BALANCED_ACCURACY);
 
   private final AdviceOptions options;
   private final PluginRegistry registry;
   private final StopSignal stop;
   private final int f;
+  private final Criterion metric;
+  private final boolean classes;
+  private final boolean stratified;
+  private final WorkerSizes sizes;
   private final List<Candidate> candidates = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final Backdoors backdoors;
@@ -58,22 +72,50 @@ final class Preset {
     this.stop = stop;
     shared = options.training();
     f = Flags.NB_DECL_BYZ_WORKERS.get(shared);
-    RunConfig plain = config(AVERAGE);
+    RunConfig plain = config(Candidate.AVERAGE);
     if (takesMomentum(plain)) {
       shared = shared.with(Flags.WORKER_MOMENTUM.name(), 0.9);
     }
-    admit();
     Experiment experiment =
         RunRules.inOption(
             Flags.EXPERIMENT.name(),
             () -> Experiment.create(registry, plain.experiment(), plain.numerics().seed()));
-    if (!experiment.train().shape().isClassification()) {
-      throw Flags.EXPERIMENT.refusal(
-          "advise compares accuracies, and a regression has none; compare losses with garrison sweep");
+    classes = experiment.train().shape().isClassification();
+    stratified = experiment.train().shape().targets() == 1 && !Flags.SITE_DATA.isGiven(shared);
+    sizes = WorkerSizes.of(experiment, plain);
+    admit();
+    boolean imbalanced = ClassShares.of(experiment.train()).isImbalanced();
+    boolean scoresClasses = !(experiment.model() instanceof ModelWithGradient);
+    metric =
+        options
+            .metric()
+            .orElse(imbalanced && scoresClasses ? BALANCED : Criterion.usual(experiment));
+    metric.check(experiment.train().shape());
+    if (imbalanced) {
+      allowForImbalance(experiment);
     }
     backdoors =
         new Backdoors(
             options, experiment, spec -> LocalAttacks.check(registry, spec, experiment, f));
+  }
+
+  /** If the score counts all classes the same, so should the training. */
+  private void allowForImbalance(Experiment experiment) {
+    ClassShares shares = ClassShares.of(experiment.train());
+    System.err.printf(
+        Locale.ROOT,
+        "warn: the classes are imbalanced: the rarest has %.2g%% of the examples, and a constant answer is %.1f%% accurate; ranking by %s%n",
+        100 * shares.share(shares.rarest().orElseThrow()),
+        100 * shares.share(shares.commonest().orElseThrow()),
+        metric);
+    if (Set.of(BALANCED, Assessments.RECALL).contains(metric)
+        && !Flags.CLASS_WEIGHTS.isGiven(shared)
+        && !Flags.SITE_DATA.isGiven(shared)
+        && experiment.partition().order() == BatchOrder.SHUFFLED) {
+      shared = shared.with(Flags.CLASS_WEIGHTS.name(), "balanced");
+      notes.add(
+          "All runs have --class-weights balanced, which finds more rare examples and raises more false alarms; --class-weights none turns it off.");
+    }
   }
 
   private boolean takesMomentum(RunConfig config) {
@@ -93,8 +135,12 @@ final class Preset {
     Map<Candidate, UserException> refused = new LinkedHashMap<>();
     for (Candidate defence :
         own
-            ? options.defences().stream().map(Candidate::parse).distinct().toList()
-            : Candidate.shortList(f)) {
+            ? options.defences().stream()
+                .map(text -> Candidate.parse(text, registry))
+                .distinct()
+                .toList()
+            : Candidate.shortList(
+                sizes.sizes().size(), f, sizes.areUnequal() && !Flags.WEIGHTS.isGiven(shared))) {
       try {
         RunConfig config = config(defence);
         Defences.of(registry, config, ParameterRanges.whole()).check(registry, config);
@@ -118,10 +164,12 @@ final class Preset {
   void chooseBackdoor(BudgetedRuns runs) throws IOException {
     ImmutableMap.Builder<String, OptionValues> trials = ImmutableMap.builder();
     for (PluginSpec spec : backdoors.choices()) {
-      trials.put(spec.toString(), trial(new Heat(AVERAGE, spec.toString(), options.firstSeed())));
+      trials.put(
+          spec.toString(),
+          trial(new Heat(Candidate.AVERAGE, spec.toString(), options.firstSeed())));
       trials.put(
           "baseline of " + spec,
-          trial(new Heat(AVERAGE, Heat.NONE, options.firstSeed()))
+          trial(new Heat(Candidate.AVERAGE, Heat.NONE, options.firstSeed()))
               .with(Flags.MEASURE_ATTACK.name(), spec));
     }
     Map<String, Double> rates =
@@ -159,13 +207,17 @@ final class Preset {
     } else if (scores.isEmpty()) {
       throw AdviceOptions.tooShort("one run takes more than a quarter of it");
     }
+    Map<String, Double> values =
+        ImmutableMap.copyOf(Maps.transformValues(scores, score -> score.model().required(metric)));
     if (!given) {
-      double best = scores.values().stream().mapToDouble(Heat.Score::accuracy).max().orElseThrow();
+      double best =
+          Collections.max(
+              values.values(), Comparator.comparingDouble(value -> metric.sign() * value));
       List<Double> tried =
           RATES.stream().filter(value -> scores.containsKey(name(value))).sorted().toList();
       double chosen =
           tried.stream()
-              .filter(value -> scores.get(name(value)).accuracy() >= best - RATE_TOLERANCE)
+              .filter(value -> metric.shortfall(values.get(name(value)), best) <= RATE_TOLERANCE)
               .findFirst()
               .orElseThrow();
       shared = shared.with(rate, chosen);
@@ -186,13 +238,23 @@ final class Preset {
 
   /** The options to train with a defence, on all training examples. */
   OptionValues command(Candidate defence) {
-    return shared.with(defence.options());
+    return command(defence, 1);
+  }
+
+  /** The cap on the weights shrinks with the share of the examples that is trained on. */
+  private OptionValues command(Candidate defence, double share) {
+    OptionValues command = shared.with(defence.options());
+    return defence.weighted() && !Flags.WEIGHT_CAP.isGiven(shared)
+        ? command
+            .with(Flags.WEIGHTS.name(), "examples")
+            .with(Flags.WEIGHT_CAP.name(), Math.max(1, (int) (share * sizes.cap(f))))
+        : command;
   }
 
   /** The options of a run of the race. */
   OptionValues trial(Heat heat) {
     OptionValues run =
-        HeldOut.of(registry, command(heat.defence()), Double.toString(options.validation()))
+        heldOut(command(heat.defence(), 1 - options.validation()))
             .with(Flags.SEED.name(), heat.seed())
             .with(Flags.EVALUATION_DELTA.name(), -1)
             .with(HostFlags.CHECKPOINT_DIR.name(), "-")
@@ -200,6 +262,21 @@ final class Preset {
     return heat.attack().equals(Heat.NONE)
         ? backdoor.map(spec -> run.with(Flags.MEASURE_ATTACK.name(), spec)).orElse(run)
         : run.with(Flags.ATTACK.name(), heat.attack()).with(Flags.NB_REAL_BYZ_WORKERS.name(), f);
+  }
+
+  /** A stratified share has the rare classes, and is the same with and without attackers. */
+  private OptionValues heldOut(OptionValues run) {
+    return stratified
+        ? run.with(Flags.VALIDATION_SHARE.name(), options.validation())
+        : HeldOut.of(registry, run, Double.toString(options.validation()));
+  }
+
+  Criterion metric() {
+    return metric;
+  }
+
+  boolean hasClasses() {
+    return classes;
   }
 
   AdviceOptions options() {

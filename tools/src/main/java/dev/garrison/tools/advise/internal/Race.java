@@ -6,6 +6,7 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.tools.internal.Criterion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,8 +22,8 @@ import java.util.function.IntSupplier;
  */
 final class Race {
   /** These break most weak defences, so they come first. */
-  private static final ImmutableList<String> SCREENING =
-      ImmutableList.of("min-max", "optimal-little", "optimal-empire");
+  static final ImmutableList<String> SCREENING =
+      ImmutableList.of("min-max", "optimal-little", "optimal-empire", "constant");
 
   private static final ImmutableList<String> FURTHER =
       ImmutableList.of(
@@ -35,7 +36,6 @@ final class Race {
           "sign-flip",
           "label-flip",
           "bulyan-attack",
-          "constant",
           "random",
           "silent");
 
@@ -60,16 +60,24 @@ final class Race {
   private final List<Standing> dropped = new ArrayList<>();
   private boolean cutShort;
 
-  Race(List<Candidate> candidates, Optional<PluginSpec> backdoor, AdviceOptions options) {
+  Race(
+      List<Candidate> candidates,
+      Optional<PluginSpec> backdoor,
+      Criterion metric,
+      boolean classes,
+      AdviceOptions options) {
     this.options = options;
-    candidates.forEach(defence -> field.add(new Standing(defence, LinkedListMultimap.create())));
+    candidates.forEach(
+        defence -> field.add(new Standing(defence, metric, LinkedListMultimap.create())));
     List<String> first = new ArrayList<>(SCREENING);
     first.add(0, Heat.NONE);
     backdoor.ifPresent(spec -> first.add(spec.toString()));
     rounds.add(new Round(first, 0));
-    rounds.add(new Round(FURTHER, 0));
+    List<String> further =
+        FURTHER.stream().filter(attack -> classes || !attack.equals("label-flip")).toList();
+    rounds.add(new Round(further, 0));
     for (int k = 1; k < options.seeds(); k++) {
-      rounds.add(new Round(ImmutableList.copyOf(Iterables.concat(first, FURTHER)), k));
+      rounds.add(new Round(ImmutableList.copyOf(Iterables.concat(first, further)), k));
     }
   }
 
@@ -120,7 +128,9 @@ final class Race {
     Standing leader = field.get(0);
     for (int k = field.size() - 1; k >= FINALISTS; k--) {
       Standing one = field.get(k);
-      if (k >= room || one.worst() < leader.worst() - margin || (passes(leader) && !passes(one))) {
+      if (k >= room
+          || one.metric().shortfall(one.worst(), leader.worst()) > margin
+          || (passes(leader) && !passes(one))) {
         dropped.add(0, field.remove(k));
       }
     }
@@ -131,7 +141,12 @@ final class Race {
   }
 
   private void sort() {
-    field.sort(Comparator.comparing(this::passes).thenComparingDouble(Standing::worst).reversed());
+    field.sort(
+        Comparator.comparing(this::passes)
+            .thenComparing(one -> !one.learnsNothing())
+            .thenComparingDouble(one -> one.metric().sign() * one.worst())
+            .thenComparingDouble(one -> one.metric().sign() * one.value(Heat.NONE))
+            .reversed());
   }
 
   /** The finalists, then the others by how long they lasted; empty unless all met an attack. */

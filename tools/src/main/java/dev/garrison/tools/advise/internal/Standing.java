@@ -2,8 +2,12 @@ package dev.garrison.tools.advise.internal;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.math.Stats;
+import dev.garrison.tools.internal.Assessment;
+import dev.garrison.tools.internal.Assessments;
+import dev.garrison.tools.internal.Criterion;
 import java.util.Comparator;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.stream.DoubleStream;
 
 /**
@@ -11,28 +15,59 @@ import java.util.stream.DoubleStream;
  *
  * @param scores with at least one run under attack
  */
-record Standing(Candidate defence, ListMultimap<String, Heat.Score> scores) {
-  /** The attack with the least mean accuracy. */
+record Standing(Candidate defence, Criterion metric, ListMultimap<String, Heat.Score> scores) {
+  /** The attack with the worst mean score. */
   String worstAttack() {
     return scores.keySet().stream()
         .filter(attack -> !attack.equals(Heat.NONE))
-        .min(Comparator.comparingDouble(this::accuracy))
+        .min(Comparator.comparingDouble(attack -> metric.sign() * value(attack)))
         .orElseThrow();
   }
 
   double worst() {
-    return accuracy(worstAttack());
+    return value(worstAttack());
   }
 
-  double accuracy(String attack) {
-    return mean(scores.get(attack).stream().mapToDouble(Heat.Score::accuracy));
+  double value(String attack) {
+    return models(attack).value(metric);
+  }
+
+  Assessments models(String attack) {
+    return new Assessments(scores.get(attack).stream().map(Heat.Score::model).toList());
+  }
+
+  /** The worst class or site under any attack. */
+  Assessments.Part attacked(Function<Assessments, Assessments.Part> part, Criterion by) {
+    return scores.keySet().stream()
+        .filter(attack -> !attack.equals(Heat.NONE))
+        .map(this::models)
+        .map(
+            models ->
+                models.models().stream().allMatch(Assessment.DIVERGED::equals)
+                    ? new Assessments.Part("all", by.worst())
+                    : part.apply(models))
+        .min(Comparator.comparingDouble(one -> by.sign() * one.value()))
+        .orElseThrow();
+  }
+
+  /**
+   * Whether its models are useless even without an attack, and no better than a constant answer.
+   */
+  boolean learnsNothing() {
+    Assessments clean = models(Heat.NONE);
+    return clean.models().stream()
+            .allMatch(model -> model.equals(Assessment.DIVERGED) || !model.useless().isEmpty())
+        && !(metric.shortfall(clean.value(metric), clean.constant(metric)) < 0);
   }
 
   /** The sample standard deviation under the worst attack. */
   double spread() {
-    Stats accuracies =
-        Stats.of(scores.get(worstAttack()).stream().mapToDouble(Heat.Score::accuracy));
-    return accuracies.count() > 1 ? accuracies.sampleStandardDeviation() : Double.NaN;
+    Stats values =
+        Stats.of(
+            scores.get(worstAttack()).stream()
+                .mapToDouble(run -> run.model().value(metric))
+                .filter(value -> !Double.isNaN(value)));
+    return values.count() > 1 ? values.sampleStandardDeviation() : Double.NaN;
   }
 
   /** Of the backdoor, which is the only attack that has one. */

@@ -8,8 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
+import dev.garrison.tools.UnevenData;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,8 +47,86 @@ class AdviseTest {
             "garrison train .*--aggregator median.*"),
         advice.out().lines().toList());
     String command = advice.lastLine().replace("garrison train ", "") + " --checkpoint-dir -";
-    assertFalse(command.contains("holdout"), command);
+    assertFalse(command.contains("validation"), command);
     assertEquals(0, Outcome.of(() -> Main.run(new StopSignal(), command.split(" +"))).status());
+  }
+
+  private static String rare(Path folder) throws IOException {
+    return "--dataset "
+        + UnevenData.rareClass(folder)
+        + " --model jvm-logistic --nb-workers 7 --f 1 --lr 0.5 --max-step 40 --seeds 1 --budget 1h --defences median";
+  }
+
+  @Test
+  void imbalancedDataGetACommandThatFindsTheRareClass(@TempDir Path folder) throws IOException {
+    Outcome advice = advise(0, rare(folder));
+    assertTrue(advice.err().contains("warn: the classes are imbalanced"), advice.err());
+    assertTrue(
+        advice.out().contains("Ranked by balanced-accuracy; a constant answer scores 50.0."),
+        advice.out());
+    String command = advice.lastLine().replace("garrison train ", "") + " --checkpoint-dir -";
+    assertTrue(
+        Outcome.of(() -> Main.run(new StopSignal(), command.split(" +", -1)))
+                .result("balanced-accuracy")
+            > 0.9);
+  }
+
+  @Test
+  @Tag("gate")
+  void aUselessModelIsNotAdvised(@TempDir Path folder) throws IOException {
+    Outcome advice =
+        advise(1, rare(folder) + " --class-weights none --worker-momentum 0 --batch-size 4");
+    assertTrue(advice.out().contains("median is useless even without an attack"), advice.out());
+    assertTrue(advice.err().contains("--worker-momentum"), advice.err());
+    assertFalse(advice.out().contains("garrison train"), advice.out());
+  }
+
+  @Test
+  @Tag("gate")
+  void sitesGetWeightedDefencesAndTheirCosts(@TempDir Path folder) throws IOException {
+    String out =
+        advise(0, UnevenData.sites(folder) + " --seeds 1 --budget 1h --metric worst-site-accuracy")
+            .out();
+    assertLinesMatch(
+        List.of(
+            ">>>>",
+            "weighted clipped-average .*",
+            ">>>>",
+            "what it costs .* worst class .* worst site .*",
+            "  plain average +100.0 .*",
+            ">>>>",
+            ".* harm .*without an attack: .*",
+            ">>>>"),
+        out.lines().toList());
+    assertTrue(
+        out.lines().anyMatch(line -> line.matches("  median .* 0.0 \\(3: odd.csv\\) .*")), out);
+    assertFalse(out.contains("validation:"), out);
+  }
+
+  @Test
+  @Tag("gate")
+  void aRegressionIsRankedByItsLeastError() {
+    String out =
+        advise(
+                0,
+                "--dataset linreg --nb-workers 5 --f 1 --lr 0.002 --max-step 20 --seeds 1 --budget 1h --defences average median")
+            .out();
+    assertLinesMatch(
+        List.of(
+            "defence .*",
+            "median .* 14 +1",
+            "average .*",
+            ">>>>",
+            "Ranked by rmse, where less is better; a constant answer scores .*",
+            ">>>>"),
+        out.lines().toList());
+  }
+
+  @Test
+  void theCapKeepsTheLargestWorkersBelowHalfOfTheWeight() {
+    assertEquals(200, new WorkerSizes(List.of(200, 190, 130, 80)).cap(1));
+    assertEquals(130, new WorkerSizes(List.of(9000, 400, 130, 80)).cap(1));
+    assertEquals(80, new WorkerSizes(List.of(9000, 400, 80)).cap(1));
   }
 
   @ParameterizedTest
@@ -59,6 +142,9 @@ class AdviseTest {
       --f 1 --trainer peer-to-peer | the rules of servers
       --f 1 --defences nothing | --defences
       --f 1 --backdoor columns:9,target:0 | there is no column "9"
+      --f 1 --metric rmse | no such score
+      --f 1 --metric f1 | balanced-accuracy
+      --f 1 --schema s.json | give --site-data
       --f 1 --validation 2 | a share from
       --f 1 --budget 1 | --budget: too small
       --f 1 --batch-size 2 --max-attack-success 0.1 | needs a --backdoor that works

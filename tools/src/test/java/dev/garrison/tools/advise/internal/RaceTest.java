@@ -8,8 +8,12 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.tools.internal.Assessment;
+import dev.garrison.tools.internal.Criterion;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +30,12 @@ class RaceTest {
     double accuracy = heat.attack().equals(Heat.NONE) ? 0.95 : UNDER_ATTACK.get(name);
     double success = name.equals("fair") ? 0.01 : 0.9;
     return new Heat.Score(
-        name.equals("lucky") && heat.attack().equals("mimic")
-            ? 0.5
-            : accuracy + 0.001 * heat.seed(),
+        Assessment.of(
+            Map.of(
+                EvaluationLine.ACCURACY,
+                name.equals("lucky") && heat.attack().equals("mimic")
+                    ? 0.5
+                    : accuracy + 0.001 * heat.seed())),
         heat.attack().equals("backdoor") ? success : Double.NaN,
         1,
         List.of());
@@ -40,6 +47,8 @@ class RaceTest {
         new Race(
             UNDER_ATTACK.keySet().stream().map(Candidate::parse).toList(),
             Optional.of(PluginSpec.of("backdoor")),
+            Criterion.ACCURACY,
+            true,
             AdviceOptions.of(
                 Arguments.parse(AdviceOptions.all(), ("--f 1 --seeds 3 " + options).split(" +"))));
     race.run(
@@ -60,7 +69,7 @@ class RaceTest {
   @Test
   void losersAreDroppedEarly() throws IOException {
     Race race = race(1000, "");
-    assertEquals(List.of("good 51", "fair 51", "lucky 17", "broken 5"), runs(race));
+    assertEquals(List.of("good 51", "fair 51", "lucky 17", "broken 6"), runs(race));
     assertFalse(race.isCutShort());
     // Exact but for rounding
     assertEquals(0.892, race.ranking().get(0).worst(), 1e-12);
@@ -77,7 +86,7 @@ class RaceTest {
     assertEquals(List.of(), runs(race(7, "")));
     assertEquals(List.of("lucky 2", "good 2", "fair 2", "broken 2"), runs(race(11, "")));
     Race race = race(50, "");
-    assertEquals(List.of("good 17", "lucky 17", "fair 5", "broken 5"), runs(race));
+    assertEquals(List.of("good 17", "lucky 17", "fair 6", "broken 6"), runs(race));
     assertTrue(race.isCutShort());
   }
 }
