@@ -33,6 +33,12 @@ final class ProposalEvidence {
    */
   private static final double TIMES_THE_PEAK = 5;
 
+  /** Momentum lowers the peak by up to its memory, usually ten steps. This exceeds that too. */
+  private static final double FAR_ABOVE_THE_PEAK = 10 * TIMES_THE_PEAK;
+
+  /** Noise and learning change a norm by less from one window to the next. */
+  private static final double JUMP = 4;
+
   /** While the median norm has this share of its peak, the majority is still learning. */
   private static final double LEARNING = 0.6;
 
@@ -42,8 +48,8 @@ final class ProposalEvidence {
   /** Three standard deviations of a normal distribution, in median absolute deviations. */
   private static final double OUTLYING = 4.5;
 
-  /** By so much may the relative length of a mirrored gradient grow. */
-  private static final double GROWTH = 1.5;
+  /** A length that rises by less counts as steady. */
+  private static final double GROWTH = 1.25;
 
   private static final double TIMES_FARTHER = 3;
   private static final double AGAINST = -0.25;
@@ -120,7 +126,7 @@ final class ProposalEvidence {
                         && timesLonger(row) >= TIMES_LONGER
                         && row.greatestNorm() >= TIMES_THE_PEAK * usual(row).peakNorm())
             .toList();
-    return found.isEmpty()
+    return found.isEmpty() || grewGradually(rows, found)
         ? Optional.empty()
         : finding(
             Concern.OPPOSED_OR_OVERSIZED,
@@ -130,6 +136,24 @@ final class ProposalEvidence {
                     number(found.stream().mapToDouble(this::timesLonger).max().orElseThrow())));
   }
 
+  /**
+   * Neglected data fall behind little by little. A scaled proposal is long from the start, or at
+   * once.
+   */
+  private boolean grewGradually(List<ProposalStats> all, List<ProposalStats> found) {
+    List<ProposalStats> rows = all.stream().filter(row -> !Double.isNaN(timesLonger(row))).toList();
+    for (ProposalStats row : found) {
+      ProposalStats before = rows.get(Math.max(0, rows.indexOf(row) - 1));
+      if (row.greatestNorm()
+          >= Math.min(JUMP * before.greatestNorm(), FAR_ABOVE_THE_PEAK * usual(row).peakNorm())) {
+        return false;
+      }
+    }
+    double longest = found.stream().mapToDouble(ProposalStats::greatestNorm).max().orElseThrow();
+    return longest > GROWTH * rows.get(0).greatestNorm()
+        && timesLonger(Iterables.getLast(rows)) > JUMP * timesLonger(rows.get(0));
+  }
+
   /** Sampled workers meet different models, so the others of the same step count too. */
   private double timesLonger(ProposalStats row) {
     return row.greatestNorm()
@@ -137,19 +161,18 @@ final class ProposalEvidence {
   }
 
   private Optional<Finding> opposed(List<ProposalStats> rows) {
-    List<ProposalStats> telling =
+    // Only from its first window on: later, honest camps pull a model back and forth between them
+    List<ProposalStats> found =
         rows.stream()
-            .filter(
+            .takeWhile(
                 row ->
                     usual(row).cosine() >= AGREEMENT
-                        && usual(row).greatestNorm() >= LEARNING * usual(row).peakNorm())
+                        && usual(row).greatestNorm() >= LEARNING * usual(row).peakNorm()
+                        && row.cosine() <= -usual(row).cosine() / 2)
             .toList();
-    List<ProposalStats> found =
-        telling.stream().filter(row -> row.cosine() <= -usual(row).cosine() / 2).toList();
     double cosine = mean(found, ProposalStats::cosine);
     double others = mean(found, row -> usual(row).cosine());
     if (count(found) < LEAST_PROPOSALS
-        || 2 * count(found) < count(telling)
         || others - cosine < OUTLYING * mean(found, row -> usual(row).cosineSpread())
         // A mirrored gradient shrinks with the others. That of data which the model neglects does
         // not.

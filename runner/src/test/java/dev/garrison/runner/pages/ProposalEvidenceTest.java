@@ -107,4 +107,14 @@ class ProposalEvidenceTest {
     rows.removeIf(row -> row.worker() > 1);
     assertEquals(Set.of(), MeasuredRun.findings(rows).keySet());
   }
+
+  @Test
+  void aNormThatCreepsUpIsOnlyUnusual() {
+    windows(1, 1, 2, 0, 1);
+    windows(1, 0.5f, 6, 0, 1);
+    windows(2, 0.25f, 10, 0, 1);
+    assertFinds(
+        Concern.UNUSUAL,
+        "14.0 times as far from the aggregate as the median worker within steps 1 to 32");
+  }
 }
