@@ -1,30 +1,29 @@
 package dev.garrison.runner.records.internal;
 
+import com.google.common.math.LongMath;
 import dev.garrison.core.Seed;
 import java.util.SplittableRandom;
 
 /**
- * Chooses the steps whose proposals are measured, since that reads each of them once more. The
- * steps are drawn from the seed, because a fixed period would miss an attack with another phase.
- * One thread.
+ * Chooses the steps whose proposals are measured, since that reads each of them once more. One step
+ * of each block is drawn from the seed: a fixed place would miss a periodic attack, and independent
+ * draws would leave long gaps. No block is wider than its {@link StepWindow}. One thread.
  */
 public final class MeasuredSteps {
   /** Measuring so many values takes about a hundredth of the shortest step. */
-  private static final double VALUES_PER_STEP = 1024;
+  private static final int VALUES_PER_STEP = 1024;
 
-  private static final double LEAST_SHARE = 1.0 / 32;
-
-  /** So many steps are all measured, and then ever fewer: a short run needs evidence too. */
-  private static final double FIRST_STEPS = 8;
+  private static final int WIDEST_BLOCK = 32;
 
   private final long seed;
-  private final double share;
+  private final long block;
   private double greatestNorm;
 
   /** For steps whose proposals have so many values in all. */
   public MeasuredSteps(Seed seed, long values) {
     this.seed = seed.derive("measured steps").value();
-    this.share = Math.max(LEAST_SHARE, VALUES_PER_STEP / values);
+    this.block =
+        Math.min(WIDEST_BLOCK, LongMath.ceilingPowerOfTwo((values - 1) / VALUES_PER_STEP + 1));
   }
 
   /**
@@ -38,7 +37,15 @@ public final class MeasuredSteps {
     if (norm > greatestNorm) {
       greatestNorm = norm;
     }
-    return alarming
-        || new SplittableRandom(seed + step).nextDouble() < Math.max(share, FIRST_STEPS / step);
+    return alarming || isDrawn(step);
+  }
+
+  /** The first window is measured whole, since directions tell most there. */
+  private boolean isDrawn(long step) {
+    StepWindow window = StepWindow.of(step);
+    long width = Math.min(block, window.last() - window.first() + 1);
+    long place = (step - 1) % width;
+    return window.first() == 1
+        || place == new SplittableRandom(seed + step - place).nextLong(width);
   }
 }

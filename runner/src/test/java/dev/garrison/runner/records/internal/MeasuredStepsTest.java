@@ -14,9 +14,8 @@ class MeasuredStepsTest {
   @Test
   void fewStepsAreDrawnAndNoPeriodEscapes() {
     long[] drawn =
-        LongStream.rangeClosed(1_001, 33_000).filter(step -> steps.next(step, 0)).toArray();
-    // Four standard deviations of the binomial count
-    assertEquals(1000, drawn.length, 125);
+        LongStream.rangeClosed(1_025, 33_024).filter(step -> steps.next(step, 0)).toArray();
+    assertEquals(1000, drawn.length);
     LongStream.rangeClosed(2, 64)
         .forEach(
             period ->
@@ -34,5 +33,16 @@ class MeasuredStepsTest {
     assertTrue(steps.next(skipped, 3));
     assertFalse(steps.next(skipped, 3));
     assertTrue(steps.next(skipped, Double.NaN));
+  }
+
+  @Test
+  void everyWindowIsMeasured() {
+    assertEquals(
+        LongStream.rangeClosed(1, 2048).mapToObj(StepWindow::of).distinct().toList(),
+        LongStream.rangeClosed(1, 2048)
+            .filter(step -> steps.next(step, 0))
+            .mapToObj(StepWindow::of)
+            .distinct()
+            .toList());
   }
 }
