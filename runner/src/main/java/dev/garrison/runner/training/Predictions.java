@@ -8,6 +8,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.internal.scores.Softmax;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,8 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /**
  * What a model says of each test example, as CSV: its number, what is right, and the class with the
@@ -104,13 +103,10 @@ final class Predictions {
   private void addClasses(int target, float[] logits, int from) throws IOException {
     int best = greatest(logits, from, names.size());
     out.write("," + Escape.csvRow(List.of(names.get(target), names.get(best))));
-    double[] weights =
-        IntStream.range(0, probable.size())
-            .mapToDouble(k -> StrictMath.exp((double) logits[from + k] - logits[from + best]))
-            .toArray();
-    double sum = DoubleStream.of(weights).sum();
-    for (double weight : weights) {
-      out.write("," + (float) (weight / sum));
+    float[] probabilities = new float[probable.size()];
+    Softmax.of(logits, from, probabilities);
+    for (float probability : probabilities) {
+      out.write("," + probability);
     }
   }
 

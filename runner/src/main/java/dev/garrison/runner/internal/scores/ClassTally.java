@@ -29,7 +29,7 @@ final class ClassTally implements Tally {
 
   private final float[][] probabilities;
   private final int[] labels;
-  private final float[] exponentials;
+  private final float[] row;
   private int rows;
   private boolean finite = true;
 
@@ -42,7 +42,7 @@ final class ClassTally implements Tally {
     examples = new long[classes];
     predicted = new long[classes];
     correct = new long[classes];
-    exponentials = new float[classes];
+    row = new float[classes];
     boolean fits = (long) size * classes <= MOST_PROBABILITIES;
     ranked =
         IntStream.range(0, classes).filter(k -> fits && (classes > 2 || k == positive)).toArray();
@@ -71,21 +71,16 @@ final class ClassTally implements Tally {
       }
       if (ranked.length > 0) {
         labels[rows] = actual;
-        keepSoftmax(outputs, from, outputs[from + best]);
+        keepSoftmax(outputs, from);
       }
       rows++;
     }
   }
 
-  /** In single precision, so that what ties in the model's predictions also ties here. */
-  private void keepSoftmax(float[] outputs, int from, float largest) {
-    double sum = 0;
-    for (int k = 0; k < exponentials.length; k++) {
-      exponentials[k] = (float) StrictMath.exp(outputs[from + k] - largest);
-      sum += exponentials[k];
-    }
+  private void keepSoftmax(float[] outputs, int from) {
+    Softmax.of(outputs, from, row);
     for (int j = 0; j < ranked.length; j++) {
-      probabilities[j][rows] = exponentials[ranked[j]] / (float) sum;
+      probabilities[j][rows] = row[ranked[j]];
     }
   }
 
