@@ -83,7 +83,7 @@ final class ChosenOptions {
       return "char-gru";
     } else if (!shape.isClassification()) {
       // With fewer rows, a hidden layer does worse than none where the truth is linear
-      return data.examples() >= 100L * Math.max(10, shape.features())
+      return data.examples() >= 1000L * Math.max(10, shape.features())
           ? "linregnet"
           : "linear-regression";
     } else if (data.isFlat()) {
@@ -155,10 +155,12 @@ final class ChosenOptions {
    * whose outputs each carry half of a coefficient, and for a squared error that is not halved.
    */
   private double weightDecay(boolean linear) {
-    if (!linear && !data.isFlat()) {
-      return 1e-4;
+    if (!linear) {
+      return data.isFlat()
+          ? (data.shape().isClassification() ? 5.0 : 20.0) / data.examples()
+          : 1e-4;
     }
-    return (!linear ? 5.0 : data.shape().classes() <= 2 ? 2.0 : 1.0) / data.examples();
+    return (data.shape().classes() <= 2 ? 2.0 : 1.0) / data.examples();
   }
 
   private void chooseLength() {
