@@ -140,7 +140,9 @@ class ClusterRunTest {
             + " --local-steps 3 --local-learning-rate fixed,initial-rate:0.05 --participation 0.6"
             + " --weights examples --worker-momentum 0.5 --nb-real-byz-workers 1 --attack little",
         "--experiment digits,model:cnn-norm --aggregator multi-krum"
-            + " --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --attack false-averages"
+            + " --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --attack false-averages",
+        "--experiment blobs --aggregator median --class-weights balanced --validation-share 0.1"
+            + " --l1-regularize 100 --early-stopping 2 --validation-delta 1 --keep-best"
       })
   @QuickCases({1, 3, 5})
   void hasTheBitsOfOneProcess(String defence) throws IOException {

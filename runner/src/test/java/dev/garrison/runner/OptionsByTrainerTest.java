@@ -45,9 +45,9 @@ class OptionsByTrainerTest {
       --partition sorted
       --class-weights balanced
       --validation-share 0.2
-      --early-stopping 1 | --validation-share 0.2 --lr 0.5 --l1-regularize 9 --max-step 12 --validation-delta 1 --early-stopping 99
-      --keep-best | --validation-share 0.2 --lr 0.5 --l1-regularize 9 --max-step 12 --validation-delta 1 --early-stopping 99
-      --validation-delta 1 | --validation-share 0.2 --lr 0.5 --l1-regularize 9 --max-step 12 --keep-best
+      --early-stopping 1 | --validation-share 0.2 --lr 0.5 --l1-regularize 9 --max-step 5 --validation-delta 1 --early-stopping 99
+      --keep-best | --validation-share 0.2 --lr 0.5 --l1-regularize 9 --max-step 5 --validation-delta 1 --early-stopping 99
+      --validation-delta 1 | --validation-share 0.2 --lr 0.5 --l1-regularize 9 --max-step 5 --keep-best
       --aggregator krum
       --assignment groups,size:3
       --state-aggregator average | --dataset digits --model cnn-norm --batch-size 2 --max-step 1
