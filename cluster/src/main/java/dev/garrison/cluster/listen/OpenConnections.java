@@ -83,7 +83,7 @@ final class OpenConnections {
     byAge.add(caller);
     addresses.add(from.getAddress());
     if (evicts) {
-      channel.pipeline().addFirst(caller);
+      channel.pipeline().addFirst(caller, new UploadPings(() -> caller.holds.get() > 0));
     }
     var unused = channel.closeFuture().addListener(closed -> release(caller));
     return true;

@@ -1,5 +1,8 @@
 package dev.garrison.cluster.internal;
 
+import static io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes.PING;
+import static io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
+import static io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -15,6 +18,7 @@ import dev.garrison.cluster.listen.Listener;
 import dev.garrison.experiments.Parameters;
 import io.grpc.Server;
 import java.io.DataInputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -24,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +94,37 @@ class ProxiedPortTest {
         StepResults results = pool.step(step, zero)) {
       return results.answers().get(0).row()[0];
     }
+  }
+
+  @Test
+  void aHeldConnectionIsPingedWhenItsBytesArrive() throws Exception {
+    InetAddress here = InetAddress.getLoopbackAddress();
+    try (Listener listener =
+            Listener.evicting("test", new ConnectionLimits(1, 1, Duration.ofDays(1)));
+        Closer closer = Closer.create()) {
+      Server server =
+          listener
+              .at(new InetSocketAddress(here, 0))
+              .keepAliveTime(1, TimeUnit.DAYS)
+              .build()
+              .start();
+      closer.register(server::shutdownNow);
+      Socket site = closer.register(new Socket(here, server.getPort()));
+      site.setSoTimeout((int) TestFederation.LONG.toMillis());
+      DataInputStream in = new DataInputStream(site.getInputStream());
+      assertEquals(SETTINGS, nextFrameType(in));
+      closer.register(listener.hold(site.getLocalSocketAddress())::run);
+      site.getOutputStream().write("PRI * HTTP/2.0".getBytes(ISO_8859_1));
+      int type = nextFrameType(in);
+      assertEquals(PING, type == WINDOW_UPDATE ? nextFrameType(in) : type);
+    }
+  }
+
+  private static int nextFrameType(DataInputStream in) throws IOException {
+    int lengthAndType = in.readInt();
+    // The flags and the stream come before the payload
+    in.skipNBytes(5L + (lengthAndType >>> 8));
+    return lengthAndType & 0xff;
   }
 
   @Test

@@ -51,12 +51,6 @@ final class OpenPort implements AutoCloseable {
 
   private static final Duration PING_WITHIN = Duration.ofSeconds(10);
 
-  /**
-   * A site's ping queues behind its upload, and it gives up after 20 s without any frame. The
-   * server acknowledges each half of this window, which takes a {@link SlowLink} about 10 s.
-   */
-  private static final int UPLOAD_WINDOW = 1 << 20;
-
   private final Federation federation;
   private final Desk desk;
   private final ConnectionLimits limits;
@@ -96,7 +90,7 @@ final class OpenPort implements AutoCloseable {
             .maxInboundMessageSize(FrameMarshaller.LONGEST)
             .addStreamTracerFactory(new OversizeTracer.PerCall())
             .maxConcurrentCallsPerConnection(1)
-            .flowControlWindow(UPLOAD_WINDOW)
+            .flowControlWindow(SiteMethods.WINDOW)
             // A ping queues behind as much of a download as the site's window holds
             .keepAliveTimeout(
                 PING_WITHIN.plus(SlowLink.time(Math.min(download, SiteMethods.WINDOW))).toMillis(),
