@@ -9,7 +9,7 @@ import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
-import dev.garrison.experiments.internal.HeldOut;
+import dev.garrison.experiments.internal.splits.HeldOut;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.HeldOut;
+import dev.garrison.experiments.internal.splits.HeldOut;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.internal.HeldOut;
+import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;

@@ -1,4 +1,4 @@
-package dev.garrison.core.internal;
+package dev.garrison.experiments.internal;
 
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;

@@ -1,8 +1,9 @@
-package dev.garrison.experiments.internal;
+package dev.garrison.experiments.internal.splits;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.Draws;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
