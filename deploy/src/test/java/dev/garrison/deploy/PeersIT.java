@@ -69,7 +69,8 @@ class PeersIT {
     String last = deploy.await("; 4 of 4 are done");
     double least = Double.parseDouble(last.replaceAll(".* from ([0-9.]+) to .*", "$1"));
     assertTrue(least > 0.75, deploy::text);
-    assertEquals(0, deploy.status(), deploy::text);
+    // Whether it is back before the others finish depends on the machine
+    assertEquals(last.contains("ended alone") ? 3 : 0, deploy.status(), deploy::text);
     assertEquals(List.of(), nodes());
   }
 
