@@ -1,8 +1,9 @@
 import re
+import sys
 
 import numpy as np
 import pytest
-from conftest import HOME
+from conftest import HOME, finish
 
 from garrison import GarrisonError
 from garrison import _wire as wire
@@ -39,14 +40,12 @@ def test_answers_the_recorded_server_with_the_recorded_frames():
         round.send(round.tensors, 0)
 
 
-def test_every_field_is_that_of_the_proto_files():
-    folder = HOME / "cluster/src/main/protobuf"
-    protos = (folder / "sites.proto").read_text() + (folder / "wire.proto").read_text()
-    protos = protos.replace("dev.garrison.cluster.sites.", "")
-    for name, fields in wire.FIELDS.items():
-        body = re.search(rf"message {name} {{([^}}]*)}}", protos)[1]
-        declared = {" ".join(found) for found in re.findall(r"(?m)^ +(\w.*) = (\d+);", body)}
-        assert set(fields.split(", ")) - {""} <= declared
+def test_the_descriptor_is_that_of_the_proto_files(start, tmp_path):
+    compiled, folder = tmp_path / "protocol.binpb", "-Icluster/src/main/protobuf"
+    protoc = ["-m", "grpc_tools.protoc", folder, "sites.proto", "wire.proto", "-o"]
+    finish(start(sys.executable, *protoc, compiled, cwd=HOME))
+    remedy = f"run: {sys.executable} {' '.join(protoc)} python/src/garrison/protocol.binpb"
+    assert type(wire.SCHEMA).FromString(compiled.read_bytes()) == wire.SCHEMA, remedy
 
 
 @pytest.mark.parametrize(
