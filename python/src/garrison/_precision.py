@@ -80,7 +80,8 @@ def to_bfloat16(values: NDArray[Any]) -> NDArray[np.uint16]:
     flat = np.asarray(values, np.float32).reshape(-1)
     bits = flat.view(np.uint32)
     halves = ((bits + 0x7FFF + (bits >> 16 & 1)) >> 16).astype(np.uint16)
-    halves[np.isnan(flat)] = 0x7FC0
+    nan = np.isnan(flat)
+    halves[nan] = bits[nan] >> 16 | 0x40
     return halves
 
 

@@ -2,19 +2,20 @@
 
 import math
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any, TypeAlias
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from garrison import _wire as wire
+from garrison._codecs import CODECS, Vector
+from garrison._downloads import Downloads
 from garrison._errors import GarrisonError
 from garrison._precision import as_loaded
 
 Tensors = dict[str, NDArray[np.float32]]
 Shapes = dict[str, tuple[int, ...]]
 Evaluate = Callable[[Tensors], tuple[float, float | None]]
-_Vector: TypeAlias = NDArray[np.float32]
 
 # For a site that does not say which tensors it expects
 _MOST_VALUES = 2**28
@@ -91,13 +92,14 @@ class Session:
         self._shapes = {tensor.name: tuple(tensor.shape) for tensor in task.tensors}
         self._weights = [tensor.name for tensor in task.tensors if not tensor.state]
         self._state = [tensor.name for tensor in task.tensors if tensor.state]
-        self._momentum: _Vector | None = None
+        self._momentum: Vector | None = None
         self.latest: Tensors = {}
         try:
             self._check(expected)
         except GarrisonError as error:
             send(wire.control("refused", reason=str(error)))
             raise
+        self._codec = CODECS[task.codec]
         send(wire.control("joined", examples=examples))
 
     def _check(self, expected: Shapes | None) -> None:
@@ -108,7 +110,7 @@ class Session:
                 " with --experiment tensors"
             )
         for option, given in {
-            f"--codec {wire.printable(task.codec)}": task.codec != "float32",
+            f"--codec {wire.printable(task.codec)}": task.codec not in CODECS,
             "--l1-regularize": task.l1,
             "--l2-regularize": task.l2,
         }.items():
@@ -129,20 +131,23 @@ class Session:
             raise wire.violation("an inconsistent task")
 
     def rounds(self, frames: Iterator[bytes], evaluate: Evaluate | None) -> Iterator[Round]:
-        task, averages = self._task, bytearray()
+        task, downloads = self._task, Downloads(self._task, self._codec)
         for kind, message in map(wire.read_control, frames):
-            if kind == "averages" and len(averages) < 4 * task.state_size:
-                averages += message.values
-            elif kind in ("step", "evaluation_asked") and len(averages) == 4 * task.state_size:
-                parameters = wire.read_vector(frames, 0, task.dimension)
+            if kind == "averages":
+                downloads.add_averages(message.values)
+            elif kind in ("step", "changed", "evaluation_asked"):
+                if (model := downloads.read(kind, message, frames)) is None:
+                    self._send(wire.control("drifted", step=message.step))
+                    continue
+                parameters, state = model
                 self.latest = self._split(self._weights, parameters)
-                self.latest |= self._split(self._state, np.frombuffer(averages, "<f4"))
-                averages = bytearray()
+                self.latest |= self._split(self._state, state)
                 tensors = {name: tensor.copy() for name, tensor in self.latest.items()}
-                if kind == "step":
-                    yield from self._step(message, tensors)
-                else:
+                if kind == "evaluation_asked":
                     self._score(message.step, tensors, evaluate)
+                # A request that names no worker only keeps the parameters current
+                elif message.workers or not downloads.follows_votes:
+                    yield from self._step(message, tensors)
             elif kind == "state_asked":
                 self._checkpoint(message.request)
             elif kind == "state_vector" and message.name == "momentum":
@@ -158,7 +163,7 @@ class Session:
             update, state = self._changes(trained)
             proposal = self._proposal(update)
             for frame in (
-                *wire.vector(1 + seat, step, proposal),
+                *wire.vector(1 + seat, step, proposal, self._codec),
                 *wire.averages(seat, step, state),
             ):
                 self._send(frame)
@@ -170,7 +175,7 @@ class Session:
             current._open = False
             self._send(wire.control("answered", worker=seat, step=step))
 
-    def _changes(self, trained: Mapping[str, Any]) -> tuple[_Vector, _Vector]:
+    def _changes(self, trained: Mapping[str, Any]) -> tuple[Vector, Vector]:
         """The weights' decrease and the new state, both without the rounding error of loading."""
         loaded = as_loaded(self.latest, trained)
         update = _join(self._weights, self.latest | loaded)
@@ -182,7 +187,7 @@ class Session:
                 np.copyto(part, self.latest[name], where=part == loaded[name])
         return update, state
 
-    def _proposal(self, update: _Vector) -> _Vector:
+    def _proposal(self, update: Vector) -> Vector:
         clip, beta = self._task.worker_clip, self._task.worker_momentum
         if clip > 0 and (norm := float(np.linalg.norm(update.astype(float)))) > clip:
             update *= clip / norm
@@ -213,11 +218,11 @@ class Session:
     def _size(self, name: str) -> int:
         return math.prod(self._shapes[name])
 
-    def _split(self, names: list[str], values: _Vector) -> Tensors:
+    def _split(self, names: list[str], values: Vector) -> Tensors:
         parts = np.split(values, np.cumsum([self._size(name) for name in names], dtype=int))[:-1]
         return {k: part.reshape(self._shapes[k]) for k, part in zip(names, parts, strict=True)}
 
 
-def _join(names: list[str], tensors: Mapping[str, Any]) -> _Vector:
+def _join(names: list[str], tensors: Mapping[str, Any]) -> Vector:
     parts = (np.asarray(tensors[name], np.float32).ravel() for name in names)
     return np.concatenate([np.empty(0, np.float32), *parts])

@@ -9,14 +9,14 @@ import numpy as np
 from google.protobuf.descriptor_pb2 import FileDescriptorSet
 from google.protobuf.message import DecodeError
 from google.protobuf.message_factory import GetMessages
-from numpy.typing import NDArray
 
+from garrison._codecs import FLOAT32, Codec, Vector
 from garrison._errors import GarrisonError
 
 PROTOCOL = 1
 _HEADER = struct.Struct("<IIQQI")
-_FLOATS, _PER_FRAME, _PER_AVERAGES = 1, 65_536, 32_768
-LONGEST_FRAME = _HEADER.size + 4 * _PER_FRAME
+_FLOATS, _CODED, _PER_AVERAGES = 1, 2, 32_768
+LONGEST_FRAME = _HEADER.size + 4 * FLOAT32.per_frame
 
 # sites.proto and wire.proto, compiled; test_session.py has the command. Generated code would demand
 # a version of protobuf, on which TensorFlow and Flower disagree.
@@ -43,13 +43,17 @@ def control(kind: str, **fields: Any) -> bytes:
     return b"\0" + bytes(MESSAGES["ToServer"](**{kind: fields}).SerializeToString())
 
 
-def vector(channel: int, step: int, values: NDArray[np.float32]) -> Iterator[bytes]:
-    for start in range(0, values.size, _PER_FRAME):
-        part = values[start : start + _PER_FRAME].astype("<f4", copy=False)
-        yield _HEADER.pack(_FLOATS, channel, step, start, part.size) + part.tobytes()
+def _kind(codec: Codec) -> int:
+    return _FLOATS if codec is FLOAT32 else _CODED
 
 
-def averages(worker: int, step: int, values: NDArray[np.float32]) -> Iterator[bytes]:
+def vector(channel: int, step: int, values: Vector, codec: Codec = FLOAT32) -> Iterator[bytes]:
+    for start in range(0, values.size, codec.per_frame):
+        part = values[start : start + codec.per_frame]
+        yield _HEADER.pack(_kind(codec), channel, step, start, part.size) + codec.encode(part)
+
+
+def averages(worker: int, step: int, values: Vector) -> Iterator[bytes]:
     for start in range(0, values.size, _PER_AVERAGES):
         part = values[start : start + _PER_AVERAGES].astype("<f4", copy=False)
         yield control("averages", worker=worker, step=step, values=part.tobytes())
@@ -65,16 +69,18 @@ def read_control(frame: bytes) -> tuple[str, Any]:
     return fields[0][0].name, fields[0][1]
 
 
-def read_vector(frames: Iterator[bytes], channel: int, size: int) -> NDArray[np.float32]:
+def read_vector(frames: Iterator[bytes], channel: int, size: int, codec: Codec = FLOAT32) -> Vector:
     values, filled = np.empty(size, np.float32), 0
     for frame in frames:
-        count, odd = divmod(len(frame) - _HEADER.size, 4)
-        if odd or not 0 < count <= size - filled:
+        if len(frame) < _HEADER.size:
+            raise violation("an unexpected frame")
+        kind, theirs, _, start, count = _HEADER.unpack_from(frame)
+        data = memoryview(frame)[_HEADER.size :]
+        if not 0 < count <= size - filled or len(data) != codec.size(count):
             raise violation("a vector of the wrong length")
-        kind, theirs, _, start, claimed = _HEADER.unpack_from(frame)
-        if (kind, theirs, start, claimed) != (_FLOATS, channel, filled, count):
+        if (kind, theirs, start) != (_kind(codec), channel, filled):
             raise violation("values out of order")
-        values[filled : filled + count] = np.frombuffer(frame, "<f4", offset=_HEADER.size)
+        values[filled : filled + count] = codec.decode(data, count)
         filled += count
         if filled == size:
             return values
