@@ -12,7 +12,9 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -114,10 +116,15 @@ public final class CertificateAuthority {
 
   /** Issues a new key and certificate for a slot, valid for a given time. */
   public Credentials issue(TaskId slot, Instant from, Instant until) {
+    return issue(slot, from, until, List.of());
+  }
+
+  /** The same with further DNS names, for clients that verify the name that they dial. */
+  public Credentials issue(TaskId slot, Instant from, Instant until, List<String> hosts) {
     KeyPair keys = newKeys(random);
     return new Credentials(
         certificate(),
-        certificateOf(slot, keys.getPublic(), from, until, true),
+        certificateOf(slot, keys.getPublic(), from, until, true, hosts),
         Pem.privateKey(keys.getPrivate()));
   }
 
@@ -132,7 +139,7 @@ public final class CertificateAuthority {
     Instant from = Instant.now().minus(EARLIER);
     return Enrolment.answer(
         certificate(),
-        certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY), true));
+        certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY), true, List.of()));
   }
 
   /**
@@ -145,15 +152,19 @@ public final class CertificateAuthority {
    */
   public String certifyClient(TaskId slot, String request, Instant now) {
     Instant from = now.minus(EARLIER);
-    return certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY), false);
+    return certificateOf(slot, Enrolment.key(request), from, from.plus(VALIDITY), false, List.of());
   }
 
   private String certificateOf(
-      TaskId slot, PublicKey key, Instant from, Instant until, boolean serves) {
+      TaskId slot, PublicKey key, Instant from, Instant until, boolean serves, List<String> hosts) {
     X500Name issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     X509v3CertificateBuilder builder =
         builder(issuer, name(cluster + " node"), from, until, key, random);
     Identity identity = new Identity(cluster, slot);
+    List<GeneralName> names = new ArrayList<>();
+    names.add(new GeneralName(GeneralName.dNSName, serves ? Identity.DNS_NAME : "client.invalid"));
+    names.add(new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri()));
+    hosts.forEach(host -> names.add(new GeneralName(GeneralName.dNSName, host)));
     try {
       JcaX509ExtensionUtils extensions = new JcaX509ExtensionUtils();
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
@@ -170,11 +181,7 @@ public final class CertificateAuthority {
       builder.addExtension(
           Extension.subjectAlternativeName,
           false,
-          new GeneralNames(
-              new GeneralName[] {
-                new GeneralName(GeneralName.dNSName, serves ? Identity.DNS_NAME : "client.invalid"),
-                new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri())
-              }));
+          new GeneralNames(names.toArray(GeneralName[]::new)));
       builder.addExtension(
           Extension.authorityKeyIdentifier,
           false,

@@ -194,6 +194,7 @@ public final class Federation {
                   invitation.expires(),
                   Optional.empty(),
                   false));
+          InvitedHosts.add(folder, address.getHost());
           write(folder, members);
           return invitation;
         });
@@ -286,8 +287,15 @@ public final class Federation {
   /** A new key for the server, which is never stored and lasts as long as the authority. */
   public Credentials serverCredentials() {
     X509Certificate own = TlsContexts.certificate(authority.certificate());
-    return authority.issue(
-        new TaskId("server", 0), own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
+    try {
+      return authority.issue(
+          new TaskId("server", 0),
+          own.getNotBefore().toInstant(),
+          own.getNotAfter().toInstant(),
+          InvitedHosts.read(folder));
+    } catch (IOException e) {
+      throw new UserException(Reason.withFile(e) + "; restore the federation's folder", e);
+    }
   }
 
   /** The time by which invitations and certificates expire. */
