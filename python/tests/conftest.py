@@ -3,8 +3,10 @@ import re
 import signal
 import socket
 import subprocess
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from pathlib import Path
+from socketserver import ThreadingTCPServer
+from threading import Thread
 
 import pytest
 
@@ -12,7 +14,9 @@ os.environ.update(
     FLWR_TELEMETRY_ENABLED="0", FLWR_DISABLE_UPDATE_CHECK="1", TF_CPP_MIN_LOG_LEVEL="3"
 )
 
-os.environ.update(no_proxy="127.0.0.1", OMP_NUM_THREADS="1")
+for variable in [name for name in os.environ if name.lower().endswith("_proxy")]:
+    del os.environ[variable]
+os.environ.update(OMP_NUM_THREADS="1")
 
 HOME = Path(__file__).parents[2]
 
@@ -63,14 +67,16 @@ class Federation:
     """The server's side, through bin/garrison."""
 
     def __init__(self, folder, start):
-        self.folder, self.start, self.address = folder, start, f"127.0.0.1:{free_port()}"
+        self.folder, self.start, self.port = folder, start, free_port()
+        self.address = f"127.0.0.1:{self.port}"
 
     def garrison(self, words):
         brief = {**os.environ, "GARRISON_JAVA_OPTS": "-Xshare:auto -XX:TieredStopAtLevel=1"}
         return self.start(HOME / "bin/garrison", *words.split(), cwd=self.folder, env=brief)
 
-    def invite(self, name, federation="fed"):
-        where = f"--federation {federation} --address {self.address} --out {name}.invite"
+    def invite(self, name, federation="fed", address=None):
+        address = address or self.address
+        where = f"--federation {federation} --address {address} --out {name}.invite"
         finish(self.garrison(f"site invite {name} {where}"))
         return self.folder / f"{name}.invite", self.folder / name
 
@@ -87,6 +93,34 @@ class Federation:
         server = self.train(options, rate)
         read_until(server, "listening for sites")
         return server
+
+
+@pytest.fixture
+def relay():
+    """Starts relays to a port. `admit(socket)` sees each connection first, and may refuse it."""
+
+    def copy(source, target):
+        with suppress(OSError):
+            while data := source.recv(65_536):
+                target.sendall(data)
+        with suppress(OSError):
+            target.shutdown(socket.SHUT_WR)
+
+    def relay(port, admit):
+        def handle(client, *_):
+            if admit(client):
+                with suppress(OSError), socket.create_connection(("127.0.0.1", port)) as server:
+                    Thread(target=copy, args=(server, client), daemon=True).start()
+                    copy(client, server)
+
+        listener = stack.enter_context(ThreadingTCPServer(("127.0.0.1", 0), handle))
+        listener.daemon_threads = True
+        Thread(target=listener.serve_forever, args=[0.01]).start()
+        stack.callback(listener.shutdown)
+        return listener.server_address[1]
+
+    with ExitStack() as stack:
+        yield relay
 
 
 @pytest.fixture

@@ -1,3 +1,5 @@
+import socket
+
 import numpy as np
 import pytest
 from conftest import finish, result
@@ -13,9 +15,11 @@ TENSORS = {
 }
 
 
-def test_trains_with_a_real_server_after_refusals(federation, tmp_path):
+def test_trains_with_a_real_server_after_refusals(federation, relay, tmp_path):
     save_file(TENSORS, tmp_path / "initial.safetensors")
-    invitation, home = federation.invite("zurich")
+    # Like a reverse proxy, this passes only TLS hellos with the invited name
+    door = relay(federation.port, lambda client: b"localhost" in client.recv(9999, socket.MSG_PEEK))
+    invitation, home = federation.invite("zurich", address=f"localhost:{door}")
     with pytest.raises(GarrisonError, match="max_wait"):
         list(Site(invitation, home, max_wait=0))
     server = federation.train(

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import logging
 import os
 import re
 import tempfile
@@ -15,10 +16,11 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from garrison import _wire as wire
 from garrison._errors import GarrisonError
+from garrison._routes import Route
 
+LOG = logging.getLogger("garrison")
 _FORMAT = 1
-_CHANNEL = {
-    "grpc.ssl_target_name_override": "garrison",
+_CHANNEL: Route = {
     "grpc.max_receive_message_length": wire.LONGEST_FRAME,
     "grpc.keepalive_time_ms": 10_000,
     "grpc.http2.ping_timeout_ms": 20_000,
@@ -38,6 +40,8 @@ class Identity:
         try:
             for private in home, folder:
                 private.mkdir(0o700, parents=True, exist_ok=True)
+                if os.name == "posix" and private.stat().st_mode & 0o077:
+                    LOG.warning("%s: other users have access; run chmod 700 on it", private)
             if not file.exists():
                 key, plain = ec.generate_private_key(ec.SECP256R1()), forms.NoEncryption()
                 _write(
@@ -52,7 +56,7 @@ class Identity:
 
     def _read(self, file: Path) -> None:
         try:
-            given = json.loads(file.read_bytes())
+            given = json.loads(_without_mail(file.read_bytes()))
             if given["format"] > _FORMAT:
                 raise GarrisonError(f"{file}: a newer Garrison wrote it; upgrade this package")
             self.address, self._token = str(given["address"]), str(given["token"])
@@ -66,18 +70,18 @@ class Identity:
         if not whole or not re.fullmatch(r"[\w.:\[\]-]+:\d+", self.address):
             raise GarrisonError(f"{file}: no invitation, or a damaged one; ask for it again")
 
-    def connect(self) -> grpc.Channel:
+    def connect(self, route: Route) -> grpc.Channel:
         """A channel with the site's certificate. Enrols first if it has no valid one."""
         if not (self._certificate.exists() and self._is_valid(self._certificate.read_bytes())):
             key = self._public.public_bytes(
                 forms.Encoding.DER, forms.PublicFormat.SubjectPublicKeyInfo
             )
             request = wire.MESSAGES["EnrolRequest"](token=self._token, public_key=key)
-            with self._channel() as channel:
+            with self._channel(route) as channel:
                 parse = wire.MESSAGES["EnrolReply"].FromString
                 enrol = channel.unary_unary("/garrison.Sites/Enrol", response_deserializer=parse)
                 self.store(enrol(request.SerializeToString(), timeout=30).certificate)
-        return self._channel(self._key, self._certificate.read_bytes())
+        return self._channel(route, self._key, self._certificate.read_bytes())
 
     def store(self, certificate: str) -> None:
         if not self._is_valid(certificate.encode()):
@@ -92,9 +96,17 @@ class Identity:
         current = certificate.not_valid_after_utc > datetime.now(UTC)
         return bool(current and certificate.public_key() == self._public)
 
-    def _channel(self, *own: bytes) -> grpc.Channel:
+    def _channel(self, route: Route, *own: bytes) -> grpc.Channel:
         credentials = grpc.ssl_channel_credentials(self._authority, *own)
-        return grpc.secure_channel(f"dns:///{self.address}", credentials, list(_CHANNEL.items()))
+        options = list((_CHANNEL | route).items())
+        return grpc.secure_channel(f"dns:///{self.address}", credentials, options)
+
+
+def _without_mail(data: bytes) -> str:
+    """Drops what a mail adds: text around the object, quoting, and no-break spaces."""
+    text = data.decode(json.detect_encoding(data), "replace").replace("\N{NO-BREAK SPACE}", " ")
+    text = re.sub(r"(?m)^>[> ]*", "", text)
+    return text[text.index("{") : text.rindex("}") + 1]
 
 
 def _write(file: Path, contents: bytes) -> None:

@@ -6,7 +6,8 @@ import os
 import queue
 import threading
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Generator, Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,7 @@ import grpc
 from garrison import _wire as wire
 from garrison._errors import GarrisonError
 from garrison._identity import Identity
+from garrison._routes import Route, routes
 from garrison._session import Evaluate, Round, Session, Tensors, shapes_of
 
 __all__ = ["Round", "Site"]
@@ -62,33 +64,45 @@ class Site:
 
     def __iter__(self) -> Iterator[Round]:
         address, wait, since = self._identity.address, _FIRST_WAIT, time.monotonic()
+        ways = routes(address)
         while True:
             earlier = self._session
+            failures = yield from self._attempt(ways)
+            if not failures:
+                return
+            # During a run, a stranger in the network's path must not make the site give up
+            if self._session is None and all("CERTIFICATE_VERIFY_FAILED" in f for f in failures):
+                raise GarrisonError(
+                    f"{address} is not the server of this invitation; check the address and"
+                    " this machine's clock, or ask for a new invitation"
+                )
+            details = "; ".join(map(wire.printable, dict.fromkeys(failures)))
+            if self._session is not earlier:
+                wait, since = _FIRST_WAIT, time.monotonic()
+            if time.monotonic() - since >= self._max_wait:
+                raise GarrisonError(f"{address}: {details}; check the server, or raise max_wait")
+            if wait == _FIRST_WAIT:
+                LOG.warning("%s: %s; dialling again", address, details)
+            time.sleep(wait)
+            wait = min(2 * wait, _LONGEST_WAIT)
+
+    def _attempt(self, ways: list[Route]) -> Generator[Round, None, list[str]]:
+        """Tries the routes until one gives a seat. Returns the failures; none at the run's end."""
+        address, earlier, failures = self._identity.address, self._session, []
+        for k, route in enumerate(ways):
             try:
-                with self._identity.connect() as channel:
+                with self._identity.connect(route) as channel, suppress(wire.Ended):
                     yield from self._join(channel)
-                return
-            except wire.Ended:
-                return
+                return []
             except grpc.RpcError as error:
                 details = error.details() or error.code().name
                 if error.code().name in _FINAL:
                     raise GarrisonError(f"{address}: {wire.printable(details)}") from None
-                if "CERTIFICATE_VERIFY_FAILED" in details:
-                    raise GarrisonError(
-                        f"{address} is not the server of this invitation; check the address and"
-                        " this machine's clock, or ask for a new invitation"
-                    ) from None
-                if self._session is not earlier:
-                    wait, since = _FIRST_WAIT, time.monotonic()
-                if time.monotonic() - since >= self._max_wait:
-                    raise GarrisonError(
-                        f"{address}: {wire.printable(details)}; check the server, or raise max_wait"
-                    ) from None
-                if wait == _FIRST_WAIT:
-                    LOG.warning("%s: %s; dialling again", address, wire.printable(details))
-            time.sleep(wait)
-            wait = min(2 * wait, _LONGEST_WAIT)
+            if self._session is not earlier:
+                ways.insert(0, ways.pop(k))
+                return [details]
+            failures.append(details)
+        return failures
 
     def _join(self, channel: grpc.Channel) -> Iterator[Round]:
         outbox: queue.SimpleQueue[bytes | None] = queue.SimpleQueue()
