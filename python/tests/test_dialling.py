@@ -42,7 +42,7 @@ class Server:
     """Each call gets the next list of `calls` as steps. All but the last end in an outage."""
 
     def __init__(self, folder):
-        self.folder, self.calls, self.strangers, self.farewell = folder, [[7]], [], ""
+        self.folder, self.calls, self.strangers = folder, [[7]], []
         self.key, self.certificate, tls = identity()
         methods = {
             "Enrol": grpc.unary_unary_rpc_method_handler(self.enrol),
@@ -72,7 +72,6 @@ class Server:
             next(answers)
         if self.calls:
             context.abort(grpc.StatusCode.UNAVAILABLE, "an outage")
-        context.set_details(self.farewell)
 
     def site(self, address=None, mail=str.encode, max_wait=0):
         invitation = {
@@ -155,3 +154,11 @@ def test_warns_of_a_home_that_others_can_access(server, tmp_path, caplog):
     (tmp_path / "home").chmod(0o755)
     assert steps(server.site()) == [7]
     assert "other users have access" in caplog.text
+
+
+@pytest.mark.parametrize("calls, stale", [([[3, 4], [], []], True), ([[3], [], [4]], False)])
+def test_keeps_the_model_across_outages_and_says_if_it_is_stale(calls, stale, server, caplog):
+    server.calls = calls
+    site = server.site(max_wait=600)
+    assert (steps(site), site.tensors) == ([3, 4], {"w": 4})
+    assert ("may not be the final model" in caplog.text) == stale

@@ -94,6 +94,8 @@ class Session:
         self._state = [tensor.name for tensor in task.tensors if tensor.state]
         self._momentum: Vector | None = None
         self.latest: Tensors = {}
+        self.is_current = False
+        """Whether `latest` is the last model that this connection began to carry."""
         try:
             self._check(expected)
         except GarrisonError as error:
@@ -136,12 +138,14 @@ class Session:
             if kind == "averages":
                 downloads.add_averages(message.values)
             elif kind in ("step", "changed", "evaluation_asked"):
+                self.is_current = False
                 if (model := downloads.read(kind, message, frames)) is None:
                     self._send(wire.control("drifted", step=message.step))
                     continue
                 parameters, state = model
                 self.latest = self._split(self._weights, parameters)
                 self.latest |= self._split(self._state, state)
+                self.is_current = True
                 tensors = {name: tensor.copy() for name, tensor in self.latest.items()}
                 if kind == "evaluation_asked":
                     self._score(message.step, tensors, evaluate)

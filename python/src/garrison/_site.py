@@ -69,6 +69,12 @@ class Site:
             earlier = self._session
             failures = yield from self._attempt(ways)
             if not failures:
+                if self._session is earlier or not (self._session and self._session.is_current):
+                    LOG.warning(
+                        "%s: the run ended before its model arrived, so Site.tensors may not be"
+                        " the final model; ask for the server's export",
+                        address,
+                    )
                 return
             # During a run, a stranger in the network's path must not make the site give up
             if self._session is None and all("CERTIFICATE_VERIFY_FAILED" in f for f in failures):
@@ -117,14 +123,16 @@ class Site:
             if task.certificate:
                 self._identity.store(task.certificate)
             try:
-                self._session = Session(task, outbox.put, self._shapes, self._examples)
+                session = Session(task, outbox.put, self._shapes, self._examples)
             except GarrisonError:
                 # Closing the channel at once would lose the reason on its way to the server
                 ended = threading.Event()
                 if call.add_callback(ended.set):
                     ended.wait(5)
                 raise
+            session.latest = self.tensors
+            self._session = session
             LOG.info("joined %s in seat %d of %d", self._identity.address, task.seat, task.seats)
-            yield from self._session.rounds(call, self._evaluate)
+            yield from session.rounds(call, self._evaluate)
         finally:
             outbox.put(None)
