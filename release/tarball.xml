@@ -21,6 +21,7 @@
         <include>python/pyproject.toml</include>
         <include>python/src/**/*.py</include>
         <include>python/src/**/py.typed</include>
+        <include>python/src/**/protocol.binpb</include>
         <include>*.md</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>
