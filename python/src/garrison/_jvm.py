@@ -13,6 +13,7 @@ import threading
 import weakref
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -48,7 +49,9 @@ class Jvm:
     def create(self, holder: object, spec: str, n: int, f: int, seed: int) -> int:
         """The number of a new rule, which lives as long as its holder."""
         rule = next(self._ids)
-        weakref.finalize(holder, self._release, rule).atexit = False
+        release: Any = weakref.finalize(holder, self._release, rule)
+        # The user's own exit handlers may still call the rule
+        release.atexit = False
         with self._call("create", rule, spec, n, f, seed):
             return rule
 
