@@ -85,7 +85,8 @@ NOTES = {
     "byzfl": "its Multi-Krum averages n - f rows, two more than Garrison's.",
     "byzpy": "direct calls. Its pools of actors are not timed, and can be faster on many cores.",
     "flwr": "flwr.server.strategy. The newer flwr.serverapp is not timed, and can be faster.",
-    "garrison": "Rule from Python, with the copies into and out of the JVM. It always has all cores.",
+    "garrison": "Rule from Python, with the copies into and out of the JVM. It always has all cores."
+    " Its peak memory is that of the larger of its two processes.",
     "torch": "plain matrix products, with no check for NaN or cancellation.",
 }
 
