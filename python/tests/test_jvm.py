@@ -34,22 +34,31 @@ def run(start, tmp_path):
     return run
 
 
-def test_survives_whatever_replaces_the_signal_handlers(run):
-    run("""
-        faulthandler.enable()
+@pytest.mark.parametrize("before", ["disable", "enable"])
+def test_survives_whatever_replaces_the_signal_handlers(before, run):
+    run(f"""
+        import ctypes
+
+        def handler():
+            action = (ctypes.c_void_p * 32)()
+            assert ctypes.CDLL(None).sigaction(signal.SIGSEGV, None, action) == 0
+            return action[0]
+
+        faulthandler.{before}()
+        pythons = handler()
         rule = Rule("nnm trimmed-mean", 10, 2)
-        rows = np.random.default_rng(0).standard_normal((10, 62_000), "f4")
-        first = rule(rows)
+        # A JVM in this process would depend on its own, and abort at a time that its JIT decides
+        assert handler() == pythons
+        rows, results = np.random.default_rng(0).standard_normal((10, 62_000), "f4"), set()
         for change in (
-            faulthandler.disable,
             faulthandler.enable,
-            lambda: signal.signal(signal.SIGSEGV, signal.SIG_DFL),
             faulthandler.disable,
+            lambda: signal.signal(signal.SIGSEGV, signal.SIG_DFL),
             threading.Thread(target=faulthandler.enable).start,
         ):
             change()
-            for _ in range(20):
-                assert np.array_equal(rule(rows), first)
+            results.update(rule(rows).tobytes() for _ in range(5))
+        assert len(results) == 1
     """)
 
 
