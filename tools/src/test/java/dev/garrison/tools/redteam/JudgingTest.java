@@ -123,4 +123,14 @@ class JudgingTest {
         "most steps were skipped under silent",
         "--require 1000.0000: silent skipped most steps");
   }
+
+  @Test
+  void aHealthyRunOfKardamMeetsTheRequirementAlthoughItRejectsMostSteps() {
+    assertHas(
+        run(
+                0,
+                "--dataset blobs,features:4,classes:3 --model jvm-logistic --trainer asynchronous --pre-aggregators kardam --aggregator average --nb-workers 12 --f 1 --buffer 3 --lr 0.1 --max-step 40 --attacks none --no-control --metric loss --require 1000")
+            .out(),
+        "skipped (2[1-9]|3[0-8])");
+  }
 }

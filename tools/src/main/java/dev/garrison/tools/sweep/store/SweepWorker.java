@@ -13,6 +13,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
@@ -188,7 +189,7 @@ public final class SweepWorker {
       scores.values().removeIf(value -> !Double.isFinite(value));
       result.bestAccuracy().ifPresent(best -> scores.put(StoredRun.Result.BEST, best));
       scores.put(StoredRun.Result.SKIPPED, (double) result.skipped());
-      if (2 * result.skipped() > result.step()) {
+      if (result.degraded().filter(Degradation.Kind.SKIPPED.label()::equals).isPresent()) {
         scores.put(StoredRun.Result.SKIPPED_MOST, 1.0);
       }
       return StoredRun.Result.since(start, result.step(), scores);
