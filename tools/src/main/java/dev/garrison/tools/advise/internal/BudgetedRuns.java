@@ -178,11 +178,12 @@ final class BudgetedRuns {
         && run.failure().filter(reason -> reason.contains("half of the weight")).isPresent();
   }
 
-  private static Heat.Score score(StoredRun run) throws IOException {
+  static Heat.Score score(StoredRun run) throws IOException {
     StoredRun.Result result = run.result();
     Map<String, Double> all = result.scores();
 
-    if (!result.diverged() && !all.containsKey(EvaluationLine.VALIDATION + EvaluationLine.LOSS)) {
+    if (!result.diverged()
+        && all.keySet().stream().noneMatch(key -> key.startsWith(EvaluationLine.VALIDATION))) {
       throw UserException.option(
           "validation",
           "holds out no example, since workers have few or share them; raise it, or take another --partition");
@@ -194,8 +195,10 @@ final class BudgetedRuns {
           Double.NaN,
           List.of("most steps were skipped, which counts as a divergence"));
     }
+    // A result omits what is not finite, and the loss may overflow on the validation examples alone
+    boolean finite = all.containsKey(EvaluationLine.VALIDATION + EvaluationLine.LOSS);
     return new Heat.Score(
-        Assessment.of(run, true),
+        finite ? Assessment.of(run, true) : Assessment.DIVERGED,
         all.getOrDefault(EvaluationLine.VALIDATION + EvaluationLine.ATTACK_SUCCESS, Double.NaN),
         all.getOrDefault(StoredRun.Result.DEFENCE_MS, Double.NaN),
         AttackNotes.read(run.folder()).remarks());

@@ -9,7 +9,10 @@ import dev.garrison.runner.Main;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.UnevenData;
+import dev.garrison.tools.internal.Assessment;
+import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -153,5 +156,27 @@ class AdviseTest {
   void refusesInOneLine(String options, String reason) {
     String said = advise(2, DATA + "--nb-workers 7 " + options).err();
     assertTrue(said.contains(reason) && said.lines().count() == 1, said);
+  }
+
+  @Test
+  void aDefenceThatSkippedMostStepsGetsTheWorstScore() {
+    assertLinesMatch(
+        List.of("defence .*", "median .*", "krum +0.0 .* silent .*", ">>>>"),
+        advise(
+                0,
+                DATA + "--nb-workers 5 --f 1 --lr 0.5 --seeds 1 --budget 1h --defences krum median")
+            .out()
+            .lines()
+            .toList());
+  }
+
+  @Test
+  void aValidationLossThatOverflowedCountsAsADivergence(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("result.json"),
+        """
+    {"format": 1, "step": 10, "machine": {}, "scores": {"loss": 1e38, "validation-top1-X-acc": 0.3}}
+    """);
+    assertEquals(Assessment.DIVERGED, BudgetedRuns.score(new StoredRun(folder)).model());
   }
 }

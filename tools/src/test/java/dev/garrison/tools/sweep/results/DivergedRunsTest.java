@@ -131,4 +131,17 @@ class DivergedRunsTest {
     assertTrue(query.warnings().get(0).startsWith("1 of these 2 runs ended with a useless model"));
     assertEquals("Test balanced-accuracy", query.chart("curves").title());
   }
+
+  @Test
+  void aCandidateThatSkippedMostStepsLosesEvenATie() throws IOException {
+    // At this rate neither model moves, and Krum lacks the silent worker's row
+    tune(
+        "experiment: linreg, 'nb-workers': 5, 'nb-decl-byz-workers': 1, attack: silent, 'nb-real-byz-workers': 1, lr: 1e-20, tune: {aggregator: [krum, median]}");
+    assertEquals(
+        store().run(entries.get(0).key()).result().scores(),
+        store().run(entries.get(1).key()).result().scores());
+    assertEquals(
+        "median", new Tuning(entries, store()).choice(entries.get(0).cell()).get("aggregator"));
+    assertEquals("median", first("--select aggregator"));
+  }
 }
