@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
  * d.
  *
  * <p>A searching attack then tries the rule on a sample of the columns. It also implies {@link
- * NeedsDenseRows}.
+ * NeedsDenseRows}, unless the rule keeps a value that only one row has, as a mean does.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

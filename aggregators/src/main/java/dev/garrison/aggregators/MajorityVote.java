@@ -41,7 +41,7 @@ import java.util.Arrays;
     summary = "the sign that most proposals have at each coordinate",
     paper = "Bernstein et al. 2019, signSGD with Majority Vote, ICLR")
 @Requires(perF = 2, plus = 1)
-@NeedsDenseRows(unless = "tie:zero")
+@NeedsDenseRows(unless = "tie:zero|tie:random")
 public final class MajorityVote implements SignAggregator {
   /** What as many votes for as against give. */
   public enum Tie {

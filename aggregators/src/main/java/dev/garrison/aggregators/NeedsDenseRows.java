@@ -9,12 +9,15 @@ import java.lang.annotation.Target;
 /**
  * Declares that a rule goes wrong at coordinates where most rows are zero. A run refuses it with a
  * codec like {@code top-k}, unless a pre-aggregator {@link FillsRows}. {@link CoordinateWise}
- * implies this.
+ * implies this for a rule that drops a value which only one row has.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface NeedsDenseRows {
-  /** Arguments like {@code tie:zero}; with all of them, the rule does not need dense rows. */
+  /**
+   * Arguments like {@code tie:zero}; with all of them, the rule does not need dense rows. A bar
+   * separates alternatives.
+   */
   String[] unless() default {};
 }

@@ -90,6 +90,10 @@ class CatalogueRunsTest {
         "rlr,theta:3 --codec top-k",
         "majority-vote,tie:positive --codec top-k",
         "bulyan --codec top-k",
+        "trimmed-mean --codec top-k",
+        "phocas --codec top-k",
+        "meamed --codec top-k",
+        "median-of-means --codec top-k",
         "in-parts,rule:(rlr,theta:2) --codec top-k",
         "dev.garrison.runner.OwnCoordinateRule --codec top-k",
         "in-parts,rule:dev.garrison.runner.OwnCoordinateRule --codec top-k",
@@ -102,7 +106,14 @@ class CatalogueRunsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"majority-vote", "rlr,theta:0", "rlr,theta:3 --pre-aggregators nnm"})
+  @ValueSource(
+      strings = {
+        "majority-vote",
+        "majority-vote,tie:random",
+        "dev.garrison.runner.OwnClampedMean",
+        "rlr,theta:0",
+        "rlr,theta:3 --pre-aggregators nnm"
+      })
   void acceptsSparseRowsWhereZerosDoNoHarm(String rule) throws IOException {
     assertEquals(
         1, checksums(run("run", "--max-step 1 --codec top-k --aggregator " + rule)).size());

@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.CoordinateWise;
@@ -31,6 +32,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The server's side of a sparse codec. Where all workers send the same k coordinates, attack and
@@ -75,6 +77,9 @@ public final class SparseRows {
     rule.arguments()
         .forEach(argument -> values.putIfAbsent(argument.name(), argument.defaultValue()));
     return needsDenseRows(rule.type(), values)
+        || (rule.type().isAnnotationPresent(CoordinateWise.class)
+            && !rule.type().isAnnotationPresent(NeedsDenseRows.class)
+            && !LoneValue.survives(registry, spec))
         || rule.arguments().stream()
             .filter(argument -> argument.type().equals("plugin"))
             .map(argument -> PluginSpec.parse(values.get(argument.name())))
@@ -98,13 +103,15 @@ public final class SparseRows {
   private static boolean needsDenseRows(Class<?> type, Map<String, String> arguments) {
     NeedsDenseRows declared = type.getAnnotation(NeedsDenseRows.class);
     if (declared == null) {
-      return type.isAnnotationPresent(CoordinateWise.class);
+      return false;
     }
     List<String> given =
         arguments.entrySet().stream()
             .map(entry -> Ascii.toLowerCase(entry.getKey() + ":" + entry.getValue()))
             .toList();
-    return declared.unless().length == 0 || !given.containsAll(List.of(declared.unless()));
+    return declared.unless().length == 0
+        || Stream.of(declared.unless())
+            .anyMatch(any -> Splitter.on('|').splitToStream(any).noneMatch(given::contains));
   }
 
   private static boolean remembers(Defence defence) {
