@@ -6,6 +6,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.experiments.objectives.Objective;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.tensorflow.Graph;
 import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
@@ -67,19 +68,21 @@ final class ModelGraph implements AutoCloseable {
 
     WeightSlices slices = new WeightSlices(tf, parameters, weights);
     List<Operand<TFloat32>> pieces = slices.weights();
-    Pass evaluation =
-        Pass.evaluation(
-            tf,
-            pieces,
-            stateSize == 0 ? List.of() : new WeightSlices(tf, state, averages).weights());
+    Supplier<Pass> evaluations =
+        () ->
+            Pass.evaluation(
+                tf,
+                pieces,
+                stateSize == 0 ? List.of() : new WeightSlices(tf, state, averages).weights());
     Operand<TFloat32> mean;
     Operand<TFloat32> slope;
     if (model instanceof ModelWithGradient own) {
-      ModelWithGradient.Sums sums = own.sums(evaluation, data, inputs, targets);
+      JointEvaluation joint = own.jointEvaluation(evaluations, data, inputs, targets);
+      ModelWithGradient.Sums sums = joint.sums;
       lossSum = sums.loss().asOutput();
       correct = data.isClassification() ? sums.correct().asOutput() : null;
-      outputs = null;
-      predictions = null;
+      outputs = joint.outputs.map(Operand::asOutput).orElse(null);
+      predictions = joint.outputs.map(all -> predictions(tf, data, all).asOutput()).orElse(null);
       forwardValues = valuesPerExample();
       seed = seed(tf);
       Pass training = Pass.training(tf, pieces, seed);
@@ -88,6 +91,7 @@ final class ModelGraph implements AutoCloseable {
       slope = both.gradient();
       statistics = statistics(tf, training);
     } else {
+      Pass evaluation = evaluations.get();
       Objective objective = model.objective(data);
       Objective evaluated = objective.inEvaluations();
       Operand<TFloat32> answers = model.outputs(evaluation, data, inputs);
@@ -258,14 +262,13 @@ final class ModelGraph implements AutoCloseable {
     return correct;
   }
 
-  /** The model's outputs for the batch as they are; null for a {@link ModelWithGradient}. */
+  /** The model's outputs for the batch as they are; null if it has none. */
   Output<?> outputs() {
     return outputs;
   }
 
   /**
-   * What {@link #predictions(Ops, DataShape, Operand)} gives for the batch; null for a {@link
-   * ModelWithGradient}.
+   * What {@link #predictions(Ops, DataShape, Operand)} gives for the batch; null without outputs.
    */
   Output<?> predictions() {
     return predictions;

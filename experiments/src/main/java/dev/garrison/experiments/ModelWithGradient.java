@@ -1,6 +1,8 @@
 package dev.garrison.experiments;
 
 import dev.garrison.core.DataShape;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
@@ -29,6 +31,11 @@ public interface ModelWithGradient extends Model {
   /** Whether the model has {@link #outputs}: it may know its losses alone. */
   boolean hasOutputs();
 
+  /** Whether a model knows only its losses, so that it cannot predict or be scored per example. */
+  static boolean lacksOutputs(Model model) {
+    return model instanceof ModelWithGradient own && !own.hasOutputs();
+  }
+
   /**
    * Adds an evaluation to a graph.
    *
@@ -38,6 +45,19 @@ public interface ModelWithGradient extends Model {
    * @param targets shape [batch · targets], class numbers or real values
    */
   Sums sums(Pass pass, DataShape data, Operand<TFloat32> inputs, Operand<TFloat32> targets);
+
+  /**
+   * Adds the {@link #sums} and any {@link #outputs} to a graph. Unless overridden, that takes two
+   * passes.
+   *
+   * @param passes gives a new pass at each call
+   */
+  default JointEvaluation jointEvaluation(
+      Supplier<Pass> passes, DataShape data, Operand<TFloat32> inputs, Operand<TFloat32> targets) {
+    return new JointEvaluation(
+        sums(passes.get(), data, inputs, targets),
+        hasOutputs() ? Optional.of(outputs(passes.get(), data, inputs)) : Optional.empty());
+  }
 
   /**
    * Adds a gradient to a graph.

@@ -245,7 +245,7 @@ public final class Replica implements AutoCloseable, LaneSource {
    * The same, for who wants to know more of the outputs than whether the largest is the right one.
    *
    * @param listener an exception of its own ends the evaluation
-   * @throws IllegalStateException for a {@link ModelWithGradient}, which computes losses alone
+   * @throws IllegalStateException for a {@link ModelWithGradient} that computes losses alone
    */
   public Evaluation evaluate(
       Parameters parameters, Dataset examples, int batchSize, OutputListener listener) {
@@ -285,7 +285,7 @@ public final class Replica implements AutoCloseable, LaneSource {
    * @param parameters where; not closed in the meantime
    * @param batch of any size; not changed
    * @return row-major, one row per example
-   * @throws IllegalStateException for a {@link ModelWithGradient}, which computes losses alone
+   * @throws IllegalStateException for a {@link ModelWithGradient} that computes losses alone
    */
   public float[] predict(Parameters parameters, Batch batch) {
     checkOutputs();

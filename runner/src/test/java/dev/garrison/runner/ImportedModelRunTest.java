@@ -2,17 +2,23 @@ package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
 import dev.garrison.cluster.NodeProcess;
 import dev.garrison.experiments.imported.SavedModels;
 import dev.garrison.experiments.imported.SoftmaxFunctions;
+import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +41,26 @@ class ImportedModelRunTest {
       assertEquals(here.keySet(), there.keySet());
       here.forEach((name, values) -> assertArrayEquals(values, there.get(name), name));
     }
+  }
+
+  @Test
+  void itsScoresAgreeWithItsPredictions() throws IOException {
+    SoftmaxFunctions softmax = new SoftmaxFunctions(20, 2);
+    SavedModels.write(folder.resolve("model"), List.of(softmax::gradient, softmax::evaluate));
+    Path file = folder.resolve("predictions.csv");
+    train("run", "--predictions", file.toString());
+    Map<String, Double> recalls =
+        Files.readAllLines(file).stream()
+            .skip(1)
+            .map(Splitter.on(',')::splitToList)
+            .collect(
+                Collectors.groupingBy(
+                    row -> row.get(1),
+                    Collectors.averagingInt(row -> row.get(1).equals(row.get(2)) ? 1 : 0)));
+    Map<String, Double> scores =
+        Iterables.getLast(EvaluationFile.read(folder.resolve("run/eval"))).metrics();
+    assertEquals((recalls.get("0") + recalls.get("1")) / 2, scores.get("balanced-accuracy"), 1e-9);
+    assertTrue(scores.get("auc") > 0.7, scores.toString());
   }
 
   /** As this process sees it; from the node's folder it leads elsewhere. */

@@ -8,6 +8,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.KerasFiles;
 import dev.garrison.experiments.Initializer;
 import dev.garrison.experiments.Initializers;
+import dev.garrison.experiments.JointEvaluation;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Pass;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
@@ -253,11 +255,24 @@ public final class ImportedModel implements ModelWithGradient {
   @Override
   public Sums sums(
       Pass pass, DataShape shape, Operand<TFloat32> inputs, Operand<TFloat32> targets) {
-    Ops tf = pass.tf();
-    Map<String, Operand<?>> results = evaluate(pass, inputs, targets);
+    return sums(pass.tf(), evaluate(pass, inputs, targets));
+  }
+
+  private Sums sums(Ops tf, Map<String, Operand<?>> results) {
     return new Sums(
         floats(tf, results.get(LOSS), SCALAR),
         data.isClassification() ? tf.dtypes.cast(results.get(CORRECT), TInt32.class) : null);
+  }
+
+  @Override
+  public JointEvaluation jointEvaluation(
+      Supplier<Pass> passes, DataShape shape, Operand<TFloat32> inputs, Operand<TFloat32> targets) {
+    Pass pass = passes.get();
+    Map<String, Operand<?>> results = evaluate(pass, inputs, targets);
+    return new JointEvaluation(
+        sums(pass.tf(), results),
+        Optional.ofNullable(results.get(OUTPUTS))
+            .map(all -> floats(pass.tf(), all, outputShape())));
   }
 
   @Override

@@ -84,7 +84,7 @@ final class ModelFiles {
   }
 
   private static boolean hasOutputs(Experiment experiment) {
-    return !(experiment.model() instanceof ModelWithGradient own) || own.hasOutputs();
+    return !ModelWithGradient.lacksOutputs(experiment.model());
   }
 
   private static byte[] graph(Experiment experiment) {

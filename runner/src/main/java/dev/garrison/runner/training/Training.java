@@ -117,7 +117,7 @@ public final class Training implements AutoCloseable {
           .ifPresent(dir -> ModelExport.check(dir, parts.experiment().model()));
     }
     if (config.outputs().predictions().isPresent()
-        && parts.experiment().model() instanceof ModelWithGradient) {
+        && ModelWithGradient.lacksOutputs(parts.experiment().model())) {
       throw HostFlags.PREDICTIONS.refusal("this model tells its loss and no outputs; leave it out");
     }
     ModelFiles.check(config.outputs(), parts.experiment());

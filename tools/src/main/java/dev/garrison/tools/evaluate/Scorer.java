@@ -43,7 +43,7 @@ final class Scorer implements AutoCloseable {
       this.experiment =
           Experiment.create(registry, RunConfig.experiment(options), RunConfig.seed(options));
       this.shape = experiment.test().shape();
-      if (experiment.model() instanceof ModelWithGradient) {
+      if (ModelWithGradient.lacksOutputs(experiment.model())) {
         throw UserException.option(
             "model-dir",
             "the run there trains %s, which has no outputs to score; its own evaluations are in its file eval"

@@ -60,7 +60,7 @@ public record Criterion(String label) {
     if (experiment.train().shape().isClassification()) {
       return ACCURACY;
     }
-    return experiment.model() instanceof ModelWithGradient ? LOSS : of(Metric.RMSE);
+    return ModelWithGradient.lacksOutputs(experiment.model()) ? LOSS : of(Metric.RMSE);
   }
 
   private Optional<Metric> metric() {

@@ -115,10 +115,10 @@ public final class Scoring {
         each, answersEachExample() ? all.scores(pooled) : withoutOutputs(sets, pooled));
   }
 
-  /** A text model has no class per example, and an imported model gives only its loss. */
+  /** A text model has no class per example, and an imported model may give only its loss. */
   private boolean answersEachExample() {
     return experiment.test().shape().targets() == 1
-        && !(experiment.model() instanceof ModelWithGradient);
+        && !ModelWithGradient.lacksOutputs(experiment.model());
   }
 
   private Scores withoutOutputs(List<Dataset> sets, Evaluation evaluation) {

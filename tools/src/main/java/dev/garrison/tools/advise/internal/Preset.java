@@ -85,7 +85,7 @@ final class Preset {
     sizes = WorkerSizes.of(experiment, plain);
     admit();
     boolean imbalanced = ClassShares.of(experiment.train()).isImbalanced();
-    boolean scoresClasses = !(experiment.model() instanceof ModelWithGradient);
+    boolean scoresClasses = !ModelWithGradient.lacksOutputs(experiment.model());
     metric =
         options
             .metric()
