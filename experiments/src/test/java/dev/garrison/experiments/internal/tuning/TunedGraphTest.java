@@ -130,18 +130,20 @@ class TunedGraphTest {
   @MethodSource("seeds")
   void randomConvolutionsAndTheirGradientsStayTheSame(int seed) {
     SplittableRandom draws = new SplittableRandom(seed);
-    int groups = pick(draws, 1, 1, 1, 2, 3);
-    int channels = pick(draws, 1, 1, 1, 3, 16, 48);
+    // Kernels go wrong where sizes are 1, so every third case has one channel and one output column
+    boolean edge = seed % 3 == 0;
+    int groups = edge ? 1 : pick(draws, 1, 1, 1, 2, 3);
+    int channels = edge ? 1 : pick(draws, 1, 1, 1, 3, 16, 48);
     int rows = pick(draws, 1, 2, 3, 5);
     int columns = pick(draws, 1, 3, rows);
     List<Long> strides =
         List.of(1L, (long) pick(draws, 1, 1, 1, 2, 3), (long) pick(draws, 1, 2, 2, 4), 1L);
-    String padding = draws.nextBoolean() ? "SAME" : "VALID";
+    String padding = !edge && draws.nextBoolean() ? "SAME" : "VALID";
     Operand<TFloat32> images =
         input(
             pick(draws, 1, 2, 5),
             (long) rows + pick(draws, 0, 1, 4, 13),
-            (long) columns + pick(draws, 0, 0, 1, 12),
+            (long) columns + (edge ? 0 : pick(draws, 0, 0, 1, 12)),
             (long) groups * channels);
     Operand<TFloat32> filter =
         input(rows, columns, channels, (long) groups * pick(draws, 2, 8, 17, 48));
