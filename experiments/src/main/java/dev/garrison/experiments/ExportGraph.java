@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
@@ -57,8 +58,8 @@ final class ExportGraph {
   }
 
   /** Adds the signature {@code raw}, which shares the variables. */
-  void addRaw(Schema schema) {
-    RawSignature raw = new RawSignature(tf.withSubScope(ModelExport.RAW), schema);
+  void addRaw(Schema schema, Set<String> constantWords) {
+    RawSignature raw = new RawSignature(tf.withSubScope(ModelExport.RAW), schema, constantWords);
     addSignature(ModelExport.RAW, raw.inputs(), raw.outputs(predictions(raw.encoded())));
   }
 

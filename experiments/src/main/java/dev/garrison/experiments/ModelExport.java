@@ -51,7 +51,7 @@ public final class ModelExport {
    * @throws UserException naming {@code --export-dir}
    */
   public static void check(Path dir, Model model) {
-    if (model instanceof ModelWithGradient own && !own.hasOutputs()) {
+    if (ModelWithGradient.lacksOutputs(model)) {
       throw new UserException(
           "--export-dir " + dir + ": the model has no outputs, only losses and gradients");
     }
@@ -145,7 +145,7 @@ public final class ModelExport {
       ExportGraph export = new ExportGraph(graph, model, data);
       if (experiment.isPresent()) {
         Schema schema = experiment.get().schema();
-        export.addRaw(schema);
+        export.addRaw(schema, experiment.get().annotations().constantWords());
         Files.writeString(
             dir.resolve(Schema.FILE_NAME), experiment.get().annotations().toJson(schema));
         if (schema.inputs() instanceof TableInputs table) {

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
@@ -33,13 +34,15 @@ import org.tensorflow.types.family.TType;
 final class RawSignature {
   private final Ops tf;
   private final Schema schema;
+  private final Set<String> constantWords;
   private final Map<String, Operand<?>> inputs = new LinkedHashMap<>();
   private final Map<String, String> keys = new HashMap<>();
   private final Operand<TFloat32> encoded;
 
-  RawSignature(Ops tf, Schema schema) {
+  RawSignature(Ops tf, Schema schema, Set<String> constantWords) {
     this.tf = tf;
     this.schema = schema;
+    this.constantWords = constantWords;
     if (schema.inputs() instanceof TableInputs table) {
       keys.putAll(InputKeys.of(table));
       encoded = table(table);
@@ -136,6 +139,11 @@ final class RawSignature {
     Operand<TString> cells =
         tf.expandDims(input(keys.get(column.name()), TString.class, Shape.of(-1)), tf.constant(1));
     return tf.dtypes.cast(
-        tf.math.equal(cells, tf.array(column.categories().toArray(String[]::new))), TFloat32.class);
+        tf.math.equal(
+            cells,
+            constantWords.contains(column.name())
+                ? cells
+                : tf.array(column.categories().toArray(String[]::new))),
+        TFloat32.class);
   }
 }

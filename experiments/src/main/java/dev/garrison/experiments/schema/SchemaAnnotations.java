@@ -1,24 +1,33 @@
 package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a schema's file says about the training data beyond the {@link Schema}: the units of
- * columns, and how image files were decoded. It has no part in the digest. Immutable.
+ * columns, the columns that held only one word, and how image files were decoded. It has no part in
+ * the digest. Immutable.
  */
 public final class SchemaAnnotations {
   /** No units, and images as their pixels are stored. */
-  public static final SchemaAnnotations NONE = new SchemaAnnotations(ImmutableMap.of(), false);
+  public static final SchemaAnnotations NONE =
+      new SchemaAnnotations(ImmutableMap.of(), false, ImmutableSet.of());
 
   private final ImmutableMap<String, String> units;
   private final boolean displayedImages;
+  private final ImmutableSet<String> constantWords;
 
-  private SchemaAnnotations(ImmutableMap<String, String> units, boolean displayedImages) {
+  private SchemaAnnotations(
+      ImmutableMap<String, String> units,
+      boolean displayedImages,
+      ImmutableSet<String> constantWords) {
     this.units = units;
     this.displayedImages = displayedImages;
+    this.constantWords = constantWords;
   }
 
   /** Reads them from a file that {@link Schema#read} accepts. */
@@ -28,12 +37,25 @@ public final class SchemaAnnotations {
 
   /** A copy with other {@link #units}. */
   public SchemaAnnotations withUnits(Map<String, String> byColumn) {
-    return new SchemaAnnotations(ImmutableMap.copyOf(byColumn), displayedImages);
+    return new SchemaAnnotations(ImmutableMap.copyOf(byColumn), displayedImages, constantWords);
   }
 
   /** A copy with another value of {@link #displayedImages}. */
   public SchemaAnnotations withDisplayedImages(boolean displayed) {
-    return new SchemaAnnotations(units, displayed);
+    return new SchemaAnnotations(units, displayed, constantWords);
+  }
+
+  /** A copy with other {@link #constantWords}. */
+  public SchemaAnnotations withConstantWords(Set<String> columns) {
+    return new SchemaAnnotations(units, displayedImages, ImmutableSet.copyOf(columns));
+  }
+
+  /**
+   * The columns whose only category was in every training row. Any later cell is read as that
+   * category, since the model uses its weights as biases.
+   */
+  public ImmutableSet<String> constantWords() {
+    return constantWords;
   }
 
   /** The currency or percent sign of each column that has one, by its name. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -85,6 +86,12 @@ final class SchemaReader {
                     .ifPresent(unit -> units.put(column.get("name").word(), unit.text())));
     return SchemaAnnotations.NONE
         .withUnits(units)
+        .withConstantWords(
+            json.find("columns").stream()
+                .flatMap(list -> list.items().stream())
+                .filter(SchemaReader::isConstant)
+                .map(column -> column.get("name").word())
+                .collect(Collectors.toSet()))
         .withDisplayedImages(json.find("as-displayed").map(UserJson::bool).orElse(false));
   }
 
@@ -145,11 +152,18 @@ final class SchemaReader {
             name, kind.equals("date"), scaling, real(json, "fill", scaling.mean()));
       }
       case "category" -> {
-        json.allowOnly("name", "kind", "categories");
+        json.allowOnly("name", "kind", "categories", "constant");
+        if (isConstant(json) && json.get("categories").items().size() != 1) {
+          throw json.get("constant").error("goes with exactly one category; remove it");
+        }
         yield new Column.Categorical(name, words(json.get("categories")));
       }
       default -> throw json.get("kind").expected("number, date or category");
     };
+  }
+
+  private static boolean isConstant(UserJson column) {
+    return column.find("constant").map(UserJson::bool).orElse(false);
   }
 
   private static ImageInputs image(UserJson json) {

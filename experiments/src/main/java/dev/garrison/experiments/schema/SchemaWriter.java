@@ -16,18 +16,23 @@ final class SchemaWriter {
 
   private final DoubleFunction<String> numbers;
 
-  private final Map<String, String> units;
+  private final SchemaAnnotations annotations;
 
-  private SchemaWriter(DoubleFunction<String> numbers, Map<String, String> units) {
-    this.units = units;
+  private SchemaWriter(DoubleFunction<String> numbers, SchemaAnnotations annotations) {
+    this.annotations = annotations;
     this.numbers = numbers;
   }
 
   static String text(Schema schema, SchemaAnnotations annotations) {
     boolean displayed = annotations.displayedImages() && schema.inputs() instanceof ImageInputs;
-    SchemaWriter writer = new SchemaWriter(Double::toString, annotations.units());
+    SchemaWriter writer = new SchemaWriter(Double::toString, annotations);
     List<String> members = new ArrayList<>();
-    members.add(member("format", displayed || !annotations.units().isEmpty() ? FORMAT : 1));
+    members.add(
+        member(
+            "format",
+            displayed || !annotations.units().isEmpty() || !annotations.constantWords().isEmpty()
+                ? FORMAT
+                : 1));
     members.addAll(writer.inputs(schema.inputs(), true));
     if (displayed) {
       members.add(member("as-displayed", true));
@@ -47,7 +52,7 @@ final class SchemaWriter {
 
   /** What sites must agree on. Numbers are hexadecimal, since JDKs differ in decimal digits. */
   static String meaning(Schema schema) {
-    SchemaWriter writer = new SchemaWriter(Double::toHexString, Map.of());
+    SchemaWriter writer = new SchemaWriter(Double::toHexString, SchemaAnnotations.NONE);
     boolean fills =
         schema.inputs() instanceof TableInputs table && table.missing() == TableInputs.Missing.MEAN;
     return writer.inputs(schema.inputs(), fills) + writer.label(schema.label());
@@ -89,7 +94,13 @@ final class SchemaWriter {
               + (ownFill ? ", " + member("fill", numbers.apply(numeric.fill())) : ""));
     }
     List<String> categories = ((Column.Categorical) column).categories();
-    return named(column.name(), "category", member("categories", texts(categories)));
+    return named(
+        column.name(),
+        "category",
+        member("categories", texts(categories))
+            + (annotations.constantWords().contains(column.name())
+                ? ", " + member("constant", true)
+                : ""));
   }
 
   private String label(Label label) {
@@ -100,6 +111,7 @@ final class SchemaWriter {
   }
 
   private String unit(String column) {
+    Map<String, String> units = annotations.units();
     return units.containsKey(column) ? ", " + member("unit", quoted(units.get(column))) : "";
   }
 

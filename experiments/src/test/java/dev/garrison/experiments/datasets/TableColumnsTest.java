@@ -40,12 +40,44 @@ class TableColumnsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 50", "0.3 0.30000000000000004, 0.31", "2024-01-31, 2025-01-31", "Bonn, Rome"})
+  @CsvSource({"0, 50", "0.3 0.30000000000000004, 0.31", "2024-01-31, 2025-01-31"})
   void aConstantColumnGivesZeroWhateverItHoldsLater(String cells, String later) {
     CsvTable table = Tables.read(table(cells), "");
     assertEquals(0, Tables.inputs(table.split().train())[1], 1e-20, "far below a float's rounding");
     assertEquals(0, encoded(table, "x,c~1," + later)[1], 1e-20);
     Tables.assertSays("are left out, whatever they hold later: c", table.notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "0.3", "2024-01-31", "Bonn"})
+  void aConstantColumnGivesTheExamplesOfTheFirstRevision(String cell) {
+    assertArrayEquals(
+        Tables.inputs(Tables.read(table(cell), "revision:1").split().train()),
+        Tables.inputs(Tables.read(table(cell), "").split().train()),
+        1e-15f,
+        "the first revision rounds the mean");
+  }
+
+  @Test
+  void anyCellIsReadAsTheConstantWord() {
+    CsvTable table = Tables.read(table("Bonn"), "");
+    Path file = Tables.write(folder, table.split().train().annotations().toJson(table.schema()));
+    SchemaAnnotations stored = SchemaAnnotations.read(file);
+    float[] inputs = new float[2];
+    try (ExampleEncoder encoder = new ExampleEncoder(Schema.read(file), stored);
+        TableReader reader =
+            TableReader.open(
+                Tables.write(folder, "x,c~1,Rome"), table.schema(), stored, TableFormat.AUTO)) {
+      assertEquals(1, reader.read(inputs, 1));
+      assertEquals(1, inputs[1]);
+      assertArrayEquals(inputs, encoder.encode(Map.of("x", 1, "c", "Rome")));
+    }
+  }
+
+  @Test
+  void aSchemasConstantThatVariesInOtherRowsIsNamed() {
+    Path schema = Tables.write(folder, Tables.read(table("0"), "").schema().toJson());
+    Tables.assertSays("vary here: c", Tables.read(table("180 240"), "schema:" + schema).notes());
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
@@ -127,7 +126,9 @@ public final class ExampleEncoder implements AutoCloseable {
       Object cell = source == null ? row.get(column.name()) : datePart(source, row);
       if (column instanceof Column.Numeric numeric) {
         encoded[at] = scaled(numeric, number(numeric, cell));
-      } else if (cell != null && !ConstantColumns.includes(column)) {
+      } else if (annotations.constantWords().contains(column.name())) {
+        encoded[at] = 1;
+      } else if (cell != null) {
         int category = ((Column.Categorical) column).categories().indexOf(cell.toString());
         if (category >= 0) {
           encoded[at + category] = 1;

@@ -24,6 +24,7 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /** The server's experiment in a federation: a schema and a model. Immutable, any thread. */
 @Plugin(
@@ -119,7 +120,8 @@ public final class Sites implements Federated {
           "sites: only a rehearsal can hold examples out; give --site-data, or leave validation out");
     }
     Schema read = Schema.read(schema);
-    annotations = SchemaAnnotations.read(schema);
+    // A word that is constant at one site may differ at another
+    annotations = SchemaAnnotations.read(schema).withConstantWords(Set.of());
     if (savedModel.isPresent()) {
       if (model.isPresent() || objective.isPresent()) {
         throw new UserException(

@@ -1,22 +1,20 @@
 package dev.garrison.experiments.internal.tables;
 
-import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
- * Columns that never vary in training. Their weights learn nothing about other values, so the model
- * gets 0 for whatever they hold. They keep their place among the inputs, since imported models and
- * the callers of exports depend on it, and they are written so that every release reads them alike.
+ * Columns of numbers that never vary in training. Their weights learn nothing about other values,
+ * so the model gets 0 for whatever they hold. They keep their place among the inputs, since
+ * imported models and the callers of exports depend on it, and they are written so that every
+ * release reads them alike.
  */
 public final class ConstantColumns {
   /** Scales any real value to nothing, and still fits the floats of an export. */
   private static final double DEVIATION = 1e30;
-
-  /** Makes a category one that no cell has. */
-  private static final String MARK = " (constant)";
 
   /** Relative differences up to this one come from rounding. */
   private static final double ROUNDING = 1e-13;
@@ -25,13 +23,12 @@ public final class ConstantColumns {
 
   /** Whether a schema's column is left out for being constant. */
   public static boolean includes(Column column) {
-    return column instanceof Column.Numeric numeric
-        ? numeric.scaling().deviation() == DEVIATION
-        : column instanceof Column.Categorical words && isMarked(words.categories());
+    return column instanceof Column.Numeric numeric && numeric.scaling().deviation() == DEVIATION;
   }
 
-  static boolean isMarked(List<String> categories) {
-    return categories.size() == 1 && categories.get(0).endsWith(MARK);
+  /** The scaling of a column that always had this value. */
+  public static Scaling scaling(double value) {
+    return new Scaling(value, DEVIATION);
   }
 
   static boolean areEqual(double... values) {
@@ -41,11 +38,27 @@ public final class ConstantColumns {
   }
 
   static Column of(Field field, double value) {
-    return new Column.Numeric(
-        field.name(), field.kind() == Kind.DATE, new Scaling(value, DEVIATION), value);
+    return new Column.Numeric(field.name(), field.kind() == Kind.DATE, scaling(value), value);
   }
 
-  static Column of(Field field, String category) {
-    return new Column.Categorical(field.name(), ImmutableList.of(category + MARK));
+  /** Warns of those that vary in rows under a schema that was made of other rows. */
+  static void warnOfVarying(List<Column> columns, Rows rows, Notes notes) {
+    List<String> varying =
+        IntStream.range(0, columns.size())
+            .filter(k -> includes(columns.get(k)))
+            .filter(
+                k ->
+                    !areEqual(
+                        rows.values().stream()
+                            .mapToDouble(row -> row[k])
+                            .filter(Double::isFinite)
+                            .toArray()))
+            .mapToObj(k -> columns.get(k).name())
+            .toList();
+    if (!varying.isEmpty()) {
+      notes.warn(
+          "columns that the schema leaves out as constant vary here: %s; to learn from them, give them a mean and a deviation in the schema"
+              .formatted(Notes.some(varying)));
+    }
   }
 }

@@ -31,7 +31,7 @@ final class EncodedRows implements Dataset {
     rows = examples.values();
     shape = schema.shape();
     label = schema.label();
-    encoder = new RowEncoder(Matching.table(schema, notes));
+    encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, notes));
     for (int i = 0; i < rows.size(); i++) {
       Optional<String> overflow =
           Float.isFinite(target(i))

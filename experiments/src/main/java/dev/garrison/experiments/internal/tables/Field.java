@@ -21,6 +21,7 @@ final class Field {
 
   private Optional<DatePart> part = Optional.empty();
   private Optional<Mistake> mistake = Optional.empty();
+  private boolean anyWord;
   private long gaps;
   private String marker = "";
   private long unknown;
@@ -148,13 +149,15 @@ final class Field {
             gaps + " in " + name + (marker.isEmpty() ? "" : " (" + Notes.quoted(marker) + ")"));
   }
 
+  void allowAnyWord() {
+    anyWord = true;
+  }
+
   void tellUnknown(Notes notes) {
     if (!firstRespelt.isEmpty()) {
       notes.info(this + ": other spellings are read as the schema's, like " + firstRespelt);
     }
-    boolean unused =
-        (isComputed() && vocabulary.words().isEmpty())
-            || ConstantColumns.isMarked(vocabulary.words());
+    boolean unused = (isComputed() && vocabulary.words().isEmpty()) || anyWord;
     if (unknown > 0 && !unused) {
       notes.warn(
           "%s: %s with a category that the model does not know, such as %s; such cells count as none"

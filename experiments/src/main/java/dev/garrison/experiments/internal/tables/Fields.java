@@ -6,6 +6,7 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The columns of an open file that are used.
@@ -25,6 +26,11 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
 
   List<ValueParser> parsers() {
     return all.stream().flatMap(field -> field.parser().stream()).toList();
+  }
+
+  /** Expects unknown words in these columns, whose cells do not reach the model. */
+  void allowAnyWord(Set<String> columns) {
+    all.stream().filter(field -> columns.contains(field.name())).forEach(Field::allowAnyWord);
   }
 
   /** The units of the cells so far, by column. */

@@ -4,13 +4,16 @@ import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 
 /** Turns a row's raw values into a model's inputs, alike for training and prediction. Immutable. */
 final class RowEncoder {
   private final Column[] columns;
   private final int width;
+  private final Set<String> constantWords;
 
-  RowEncoder(TableInputs table) {
+  RowEncoder(Set<String> constantWords, TableInputs table) {
+    this.constantWords = constantWords;
     columns = table.columns().toArray(Column[]::new);
     width = table.width();
   }
@@ -25,6 +28,8 @@ final class RowEncoder {
     for (int k = 0; k < columns.length; k++) {
       if (columns[k] instanceof Column.Numeric numeric) {
         inputs[at++] = numeric.scaling().apply(Double.isNaN(raw[k]) ? numeric.fill() : raw[k]);
+      } else if (constantWords.contains(columns[k].name())) {
+        inputs[at++] = 1;
       } else {
         int end = at + columns[k].width();
         Arrays.fill(inputs, at, end, 0);

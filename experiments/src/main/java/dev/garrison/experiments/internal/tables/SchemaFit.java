@@ -10,11 +10,14 @@ import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -32,6 +35,7 @@ final class SchemaFit {
   private final Notes notes;
   private final boolean dropsConstants;
   private final List<String> constants = new ArrayList<>();
+  private final Set<String> constantWords = new HashSet<>();
 
   /**
    * @param all the file's rows, the training rows among them
@@ -113,13 +117,18 @@ final class SchemaFit {
     if (categories.size() == 1 && values.length == train.size()) {
       constants.add(field.name());
       if (dropsConstants) {
-        all.forEach(row -> row[k] = Double.NaN);
-        return ConstantColumns.of(field, categories.get(0));
+        all.forEach(row -> row[k] = values[0]);
+        constantWords.add(field.name());
       }
     }
     ColumnAdvice.onWords(field, all.size(), false, notes);
     renumber(k, categories);
     return new Column.Categorical(field.name(), categories);
+  }
+
+  /** What is stored with the {@link #schema}, which must have been made. */
+  SchemaAnnotations annotations() {
+    return SchemaAnnotations.NONE.withUnits(fields.units()).withConstantWords(constantWords);
   }
 
   private Label label(int k) {

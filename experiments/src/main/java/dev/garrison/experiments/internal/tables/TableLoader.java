@@ -89,7 +89,9 @@ final class TableLoader {
       ImposedSchema.checkColumns(request, file, fields);
       Rows rows = read(file, fields, Matching.table(schema, notes).missing());
       fields.compareUnits(annotations);
-      return table(schema, annotations, split(rows));
+      ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows, notes);
+      // These rows, or those of other sites, may have other words to learn from
+      return table(schema, annotations.withConstantWords(Set.of()), split(rows));
     }
   }
 
@@ -108,12 +110,11 @@ final class TableLoader {
       }
       Parts parts = split(rows);
       boolean dropsConstants = options.revision() > 1 && !request.format().literal();
-      return table(
+      SchemaFit fit =
           new SchemaFit(
-                  file, fields, request, parts.train().values(), rows.values(), dropsConstants)
-              .schema(),
-          SchemaAnnotations.NONE.withUnits(fields.units()),
-          parts);
+              file, fields, request, parts.train().values(), rows.values(), dropsConstants);
+      Schema schema = fit.schema();
+      return table(schema, fit.annotations(), parts);
     }
   }
 
@@ -169,6 +170,7 @@ final class TableLoader {
       try (TableFile file =
           Matching.open(request.testFile().get(), request.format(), schema, testNotes)) {
         Fields fields = new Matching(file, schema).fields(true);
+        fields.allowAnyWord(annotations.constantWords());
         test = read(file, fields, inputs.missing());
         fields.compareUnits(annotations);
       }

@@ -28,7 +28,8 @@ public final class TableReader implements AutoCloseable {
     this.annotations = annotations;
     this.file = file;
     fields = new Matching(file, schema).fields(false);
-    encoder = new RowEncoder(Matching.table(schema, file.notes()));
+    fields.allowAnyWord(annotations.constantWords());
+    encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));
     advice = new PredictionAdvice(file, fields, Matching.table(schema, file.notes()).columns());
     raw = new double[fields.all().size()];
   }

@@ -7,6 +7,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -109,7 +110,7 @@ public final class InitialWeights {
 
   private static List<Object> layout(TableInputs table) {
     return table.columns().stream()
-        .<Object>map(column -> column.width() == 1 ? column.name() : column)
+        .<Object>map(column -> column instanceof Column.Numeric ? column.name() : column)
         .toList();
   }
 

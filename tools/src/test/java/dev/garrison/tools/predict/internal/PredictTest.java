@@ -159,6 +159,29 @@ class PredictTest {
   }
 
   @Test
+  void aWordThatWasConstantMovesNoPrediction() throws IOException {
+    Path table =
+        Files.writeString(
+            folder.resolve("t.csv"), "town,x,y\n" + "A,1,no\nA,2,yes\nA,3,yes\n".repeat(20));
+    Path model = folder.resolve("export");
+    Training.run(
+        config("csv,label:y,file:" + table, folder.resolve("run"))
+            .option("export-dir", model.toString())
+            .build());
+    List<List<String>> rows = predict(model, Files.writeString(table, "town,x\nA,1\nB,1\n"));
+    assertEquals(rows.get(1), rows.get(2));
+    try (SavedModelBundle bundle = SavedModelBundle.load(model.toString(), "serve");
+        TFloat32 x = TFloat32.vectorOf(1);
+        TString town = TString.vectorOf("B");
+        Result raw = bundle.function("raw").call(Map.of("x", x, "town", town))) {
+      assertEquals(
+          Float.parseFloat(rows.get(1).get(1)),
+          ((TFloat32) raw.get("probabilities").orElseThrow()).getFloat(0, 0),
+          1e-5);
+    }
+  }
+
+  @Test
   void keptColumnsStandInFrontOfTheirPredictions() throws IOException {
     List<List<String>> plain = predict(run, test);
     List<List<String>> input = cells(test);
