@@ -6,6 +6,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
@@ -30,9 +31,6 @@ import org.apache.logging.log4j.Logger;
 public final class Standardization {
   private static final Logger LOG = LogManager.getLogger();
   private static final int WHITE = 255;
-
-  /** Maps every float to 0: training cannot tell what a change in a constant column means. */
-  private static final Scaling IGNORED = new Scaling(0, 1e100);
 
   private Standardization() {}
 
@@ -109,7 +107,9 @@ public final class Standardization {
         all.get(k % length).add(example.inputs()[k]);
       }
     }
-    return all.stream().map(values -> scaling(values).orElse(IGNORED)).toList();
+    return all.stream()
+        .map(values -> scaling(values).orElse(ConstantColumns.scaling(values.mean())))
+        .toList();
   }
 
   /** Empty if the values differ by no more than rounding. */

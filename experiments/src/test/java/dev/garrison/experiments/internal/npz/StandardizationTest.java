@@ -7,9 +7,12 @@ import dev.garrison.core.Batch;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
+import dev.garrison.experiments.internal.tables.ConstantColumns;
+import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +55,12 @@ class StandardizationTest {
   void columnsAreStandardizedAndAConstantOneNeverCounts() throws IOException {
     assertSecondExample(
         scaled(Npys.floats("2, 3", 10, 7, 4, 30, 7, 2)), new float[] {30, 5000, 2}, 1, 0, -1);
+  }
+
+  @Test
+  void aConstantColumnIsMarkedAsInATableSoThatImportedModelsGetItsValue() throws IOException {
+    TableInputs table = (TableInputs) scaled(Npys.floats("2, 2", 1, 7, 3, 7)).schema().inputs();
+    assertEquals(ConstantColumns.scaling(7), ((Column.Numeric) table.columns().get(1)).scaling());
   }
 
   @Test
