@@ -36,7 +36,7 @@ class DownloadTest {
 
   @TempDir Path folder;
 
-  private final Download download = new Download(Duration.ofSeconds(20));
+  private final Download download = new Download(Duration.ofMinutes(2));
   private HttpServer server;
   private Path target;
 

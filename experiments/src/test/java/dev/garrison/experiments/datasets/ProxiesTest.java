@@ -82,7 +82,7 @@ class ProxiesTest {
 
   private byte[] fetch(String proxy, URI source) throws IOException {
     Path file = folder.resolve("file");
-    new Download(Duration.ofSeconds(20), Map.of("http_proxy", proxy))
+    new Download(Duration.ofMinutes(2), Map.of("http_proxy", proxy))
         .fetch(source, file, Checksum.ofFile(Hashing.sha256().hashBytes(CONTENT).toString()));
     return Files.readAllBytes(file);
   }

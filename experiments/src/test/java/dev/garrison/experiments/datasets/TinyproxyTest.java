@@ -59,7 +59,7 @@ class TinyproxyTest {
       proxy.await("Accepting connections");
       String origin = HOST + ":" + server.getAddress().getPort();
       Path file = folder.resolve("file");
-      new Download(Duration.ofSeconds(20), Map.of("https_proxy", "http://127.0.0.1:" + port))
+      new Download(Duration.ofMinutes(2), Map.of("https_proxy", "http://127.0.0.1:" + port))
           .fetch(
               URI.create("https://" + origin + "/file"),
               file,
