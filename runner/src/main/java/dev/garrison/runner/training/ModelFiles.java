@@ -119,7 +119,14 @@ final class ModelFiles {
 
   static TrainedModel load(Path dir, boolean trusted) {
     StoredModel stored = StoredModel.read(dir, 1);
-    stored.step().ifPresent(step -> LOG.info("using the checkpoint of step {}", step));
+    stored
+        .step()
+        .ifPresent(
+            step ->
+                LOG.info(
+                    "using the {} step {}",
+                    stored.isBest() ? "best model by validation loss, from" : "checkpoint of",
+                    step));
     Optional<Schema> schema = StoredModel.schema(dir);
     try {
       if (schema.isEmpty() && stored.step().isPresent()) {

@@ -29,8 +29,10 @@ public final class StoredModel {
   private final Optional<InferenceGraph> graph;
   private final float[] values;
   private final OptionalLong step;
+  private final boolean best;
 
-  private StoredModel(Optional<InferenceGraph> graph, float[] values, OptionalLong step) {
+  private StoredModel(
+      Optional<InferenceGraph> graph, float[] values, OptionalLong step, boolean best) {
     if (graph.isPresent() && graph.get().size() != values.length) {
       throw new UserException(
           "its graph has %d weights, but %d are saved; copy the whole folder again"
@@ -39,6 +41,7 @@ public final class StoredModel {
     this.graph = graph;
     this.values = values;
     this.step = step;
+    this.best = best;
   }
 
   /**
@@ -54,7 +57,8 @@ public final class StoredModel {
         return new StoredModel(
             Optional.of(graph),
             graph.readValues(dir, new ReplicaOptions(threads, false, 0, 0)),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            false);
       }
       return ofRun(dir, threads);
     } catch (IOException e) {
@@ -84,7 +88,8 @@ public final class StoredModel {
         return new StoredModel(
             Files.exists(graph) ? Optional.of(graph(graph)) : Optional.empty(),
             flatten(model),
-            OptionalLong.of(kept.map(BestModel::step).orElse(checkpoint.step())));
+            OptionalLong.of(kept.map(BestModel::step).orElse(checkpoint.step())),
+            kept.isPresent());
       }
     }
   }
@@ -120,6 +125,11 @@ public final class StoredModel {
    */
   public OptionalLong step() {
     return step;
+  }
+
+  /** Whether {@code --keep-best} chose these weights among those of a run. */
+  public boolean isBest() {
+    return best;
   }
 
   /** A hash of the values: the same for a run and its export, wherever they lie. */
