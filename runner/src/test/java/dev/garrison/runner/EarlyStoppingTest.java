@@ -1,6 +1,8 @@
 package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.runner.records.EvaluationFile;
@@ -54,6 +56,8 @@ class EarlyStoppingTest {
     Outcome whole = run("-", trainer + SELECTING + " --max-step 500");
     long best = (long) whole.result("best-step");
     assertEquals(best + 6, (long) whole.result("step"));
+    assertTrue(whole.out().contains(": the class-balanced loss on "), whole.out());
+    assertFalse(whole.err().contains("may be chance"), whole.err());
     Path wanted = folder.resolve("wanted.csv");
     Outcome plain =
         run("plain", trainer + " --max-step " + best, "--predictions", wanted.toString());
@@ -78,6 +82,8 @@ class EarlyStoppingTest {
       Files.delete(got);
     }
     assertEquals(weights("plain"), weights("resumed"));
+    assertTrue(StoredModel.read(folder.resolve("resumed"), 1).isBest());
+    assertFalse(StoredModel.read(folder.resolve("plain"), 1).isBest());
     assertEquals(
         lastLine("plain").with(Map.of("best-step", (double) best)).metrics(),
         lastLine("resumed").metrics());

@@ -59,6 +59,9 @@ class ShortFormTest {
     assertEquals(1, first.result("balanced-accuracy"));
     assertEquals(
         1, first.err().lines().filter(line -> line.contains("identifier")).count(), first.err());
+    assertTrue(first.out().contains("the loss on 32 validation examples"), first.out());
+    assertTrue(
+        first.err().contains("the class \"yes\" has 2 of the 32 validation examples"), first.err());
     Path moved = Files.move(dir, folder.resolve("first"));
 
     String command = first.out().lines().findFirst().orElseThrow();

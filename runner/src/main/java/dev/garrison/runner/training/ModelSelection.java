@@ -27,6 +27,8 @@ final class ModelSelection {
   private final int patience;
   private final int delta;
   private final boolean keepsBest;
+  private final String lossName;
+  private final Optional<String> warning;
 
   /** Empty if neither option is on. */
   private final Optional<? extends ToDoubleFunction<Parameters>> loss;
@@ -36,18 +38,23 @@ final class ModelSelection {
   /** Measured again after a resume, which may have changed the validation examples. */
   private OptionalDouble lowest = OptionalDouble.empty();
 
-  ModelSelection(OptionValues options, Optional<? extends ToDoubleFunction<Parameters>> loss) {
+  ModelSelection(
+      OptionValues options,
+      Optional<? extends ToDoubleFunction<Parameters>> loss,
+      String lossName,
+      Optional<String> warning) {
     this.patience = Flags.EARLY_STOPPING.get(options);
     this.delta = Flags.VALIDATION_DELTA.get(options);
     this.keepsBest = Flags.KEEP_BEST.isGiven(options);
     this.loss = loss;
+    this.lossName = lossName;
+    this.warning = warning;
   }
 
   /** That of a run. Refuses the options if there are no validation examples. */
   static ModelSelection of(TrainerParts parts, Trainer trainer) {
     OptionValues options = parts.config().options();
-    return new ModelSelection(
-        options,
+    Optional<ValidationLoss> loss =
         Stream.<RunOption<?>>of(Flags.EARLY_STOPPING, Flags.KEEP_BEST)
             .filter(option -> option.unusual(options).isPresent())
             .findFirst()
@@ -61,7 +68,17 @@ final class ModelSelection {
                                     .withRemedy(
                                         parts.experiment() instanceof Federated
                                             ? "sites keep theirs, so leave it out"
-                                            : "give --validation-share 0.1"))));
+                                            : "give --validation-share 0.1")));
+    return new ModelSelection(
+        options,
+        loss,
+        loss.map(ValidationLoss::description).orElse(""),
+        loss.flatMap(ValidationLoss::warning));
+  }
+
+  /** A line if the validation examples are too few to choose by. */
+  Optional<String> warning() {
+    return warning;
   }
 
   void restore(Checkpoint checkpoint) {
@@ -136,12 +153,19 @@ final class ModelSelection {
     return all;
   }
 
-  /** A line on why the run ended at a step; empty if it did not stop early. */
+  /** A line on why the run ended at a step, or which model it keeps; empty if it chose neither. */
   String note(long step) {
-    return stopsAt(step)
-        ? "stopped early at step %d: the validation loss was lowest at step %d%s\n"
-            .formatted(
-                step, best.orElseThrow().step(), kept().isPresent() ? ", whose model is kept" : "")
+    if (stopsAt(step)) {
+      return "stopped early at step %d: %s was lowest at step %d%s\n"
+          .formatted(
+              step,
+              lossName,
+              best.orElseThrow().step(),
+              kept().isPresent() ? ", whose model is kept" : "");
+    }
+    return keepsBest && best.isPresent()
+        ? "best model: %s was lowest at step %d\n"
+            .formatted(lossName, kept().map(BestModel::step).orElse(step))
         : "";
   }
 }

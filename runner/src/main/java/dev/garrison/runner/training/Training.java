@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -131,7 +132,12 @@ public final class Training implements AutoCloseable {
         resumption.restore(checkpoint, identity, observer.isPresent());
       }
     }
-    this.verdict = new RunVerdict(parts, RareClassWarning.of(parts, trainer));
+    this.verdict =
+        new RunVerdict(
+            parts,
+            Stream.concat(
+                    RareClassWarning.of(parts, trainer).stream(), selection.warning().stream())
+                .toList());
     // Before the folder is written: the options for another machine may be wrong
     this.evaluator = trainer.evaluator(here);
   }

@@ -27,7 +27,9 @@ class ModelSelectionTest {
             .with("early-stopping", patience)
             .with("validation-delta", delta)
             .with("keep-best", List.of()),
-        Optional.of(loss));
+        Optional.of(loss),
+        "the loss",
+        Optional.empty());
   }
 
   private static void step(ModelSelection selection, int step, float loss, boolean last) {
