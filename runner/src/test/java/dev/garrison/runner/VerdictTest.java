@@ -81,6 +81,7 @@ class VerdictTest {
           told.out(),
           "this model is useless",
           "never predicts",
+          "try --class-weights balanced",
           "result: step=100 top1-X-acc=0.9900 loss=",
           "baseline-accuracy=0.9900 balanced-accuracy=0.5000",
           "useless=1");
@@ -90,6 +91,7 @@ class VerdictTest {
         "<h1>rare.csv (label fraud)",
         "This model is useless",
         "against 0.9900",
+        "try --class-weights balanced",
         "The rare class",
         "Confusion matrix",
         ">2970<",

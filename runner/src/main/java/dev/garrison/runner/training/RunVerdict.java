@@ -1,23 +1,27 @@
 package dev.garrison.runner.training;
 
+import com.google.common.collect.Streams;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.scores.LossTrend;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.training.internal.ExperimentObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Puts a run's final scores and its warnings together, for the console and the run's folder. */
 final class RunVerdict {
   private final List<String> warnings;
   private final boolean ofMedians;
+  private final boolean mayBalance;
   private final LossTrend trend = new LossTrend();
   private Optional<String> note = Optional.empty();
   private Scorecard card;
@@ -25,6 +29,11 @@ final class RunVerdict {
   RunVerdict(TrainerParts parts, List<String> warnings) {
     this.warnings = List.copyOf(warnings);
     ofMedians = parts.experiment().test() instanceof AbsentExamples;
+    mayBalance =
+        parts.experiment().partition().order() != BatchOrder.BALANCED
+            && parts.experiment().train().shape().targets() == 1
+            && !(parts.experiment() instanceof Federated)
+            && !parts.config().experiment().name().equals(ExperimentObject.class.getName());
     card = Scorecard.empty(-1).withWarnings(warnings);
   }
 
@@ -41,7 +50,22 @@ final class RunVerdict {
   /** Takes the final scores. A run that stopped early gets no advice to train longer. */
   void conclude(Scorecard scores, boolean complete) {
     note = complete ? trend.note() : Optional.empty();
-    card = scores.withWarnings(Stream.concat(warnings.stream(), note.stream()).toList());
+    card =
+        scores.withWarnings(
+            Streams.concat(remedy(scores).stream(), warnings.stream(), note.stream()).toList());
+  }
+
+  /** Advice for a model that never predicts a class with under half the examples of the largest. */
+  private Optional<String> remedy(Scorecard scores) {
+    List<ClassScores.Score> classes = scores.test().map(Scores::classes).orElse(List.of());
+    long largest = classes.stream().mapToLong(ClassScores.Score::examples).max().orElse(0);
+    return mayBalance
+            && classes.stream()
+                .anyMatch(
+                    one ->
+                        one.predicted() == 0 && one.examples() > 0 && 2L * one.examples() < largest)
+        ? Optional.of("to make the model predict rare classes, try --class-weights balanced")
+        : Optional.empty();
   }
 
   /** Has only the warnings until the run concludes. */
@@ -70,6 +94,7 @@ final class RunVerdict {
             : "sites: the result has the medians of the scores that the sites report, whatever their sizes\n";
     return note.map(text -> "note: " + text + "\n").orElse("")
         + (ofMedians ? medians : "")
-        + ScoreLines.of(card);
+        + ScoreLines.of(card)
+        + remedy(card).map(text -> "note: " + text + "\n").orElse("");
   }
 }
