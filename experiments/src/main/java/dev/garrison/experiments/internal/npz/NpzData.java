@@ -54,7 +54,20 @@ public record NpzData(Split split, ImmutableList<String> classes) {
     return load(
         file,
         share,
-        y -> NpzLabels.read(y, task, classes),
+        y -> {
+          NpzLabels labels = NpzLabels.read(y, task, classes);
+          if (classes.isEmpty()) {
+            labels
+                .emptyClass()
+                .ifPresent(
+                    name ->
+                        LOG.warn(
+                            "npz: no example has the class {}, but the model gets an output for it; number the classes from 0 without gaps, or confirm with classes:{}",
+                            name,
+                            labels.classes().size()));
+          }
+          return labels;
+        },
         task == CsvChoices.Task.AUTO && classes.isEmpty());
   }
 

@@ -89,6 +89,18 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
     return new NpzLabels(values, 1, classes);
   }
 
+  /** The first class that no example has. Empty for sequences, which seldom use every token. */
+  Optional<String> emptyClass() {
+    if (classes.isEmpty() || perExample > 1) {
+      return Optional.empty();
+    }
+    BitSet seen = new BitSet();
+    for (float value : values) {
+      seen.set((int) value);
+    }
+    return classes.stream().skip(seen.nextClearBit(0)).findFirst();
+  }
+
   private static String readNumber(NpyArray array) {
     float[] value = new float[1];
     array.read(value, 0);

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -80,6 +81,14 @@ class NpzDataTest {
     Dataset test = create(arguments, X, y, X, y).test();
     assertEquals(classes, test.shape().classes());
     assertEquals(targets, Arrays.toString(all(test).targets()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "0,"})
+  void findsAClassWithoutExamples(float first, String empty) {
+    assertEquals(
+        Optional.ofNullable(empty),
+        new NpzLabels(new float[] {first, 1, 2}, 1, ImmutableList.of("0", "1", "2")).emptyClass());
   }
 
   @Test
