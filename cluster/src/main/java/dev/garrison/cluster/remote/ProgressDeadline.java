@@ -12,10 +12,16 @@ final class ProgressDeadline {
 
   private long end;
   private long counted;
+  private boolean frozen;
 
   /** Starts at a time of {@link System#nanoTime}. */
   ProgressDeadline(long now) {
     end = now + PAUSE;
+  }
+
+  /** Keeps the deadline where it is, at most one pause away. */
+  void freeze() {
+    frozen = true;
   }
 
   /**
@@ -25,9 +31,11 @@ final class ProgressDeadline {
    * @param excused whether it is busy with something else that it was asked for
    */
   boolean isOver(long now, long bytes, boolean excused) {
-    long left = end - now + SlowLink.time(bytes).minus(SlowLink.time(counted)).toNanos();
-    counted = bytes;
-    end = now + (excused ? PAUSE : Math.min(PAUSE, left));
+    if (!frozen) {
+      long left = end - now + SlowLink.time(bytes).minus(SlowLink.time(counted)).toNanos();
+      counted = bytes;
+      end = now + (excused ? PAUSE : Math.min(PAUSE, left));
+    }
     return end - now < 0;
   }
 }

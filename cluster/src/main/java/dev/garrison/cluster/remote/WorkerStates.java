@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -39,6 +40,7 @@ final class WorkerStates {
 
   private final RunSetup run;
   private final ImmutableList<NodeLink> links;
+  private final BooleanSupplier stopAsked;
   private final Map<NodeLink, Pause> pauses = new HashMap<>();
   private Map<String, float[]> latest = Map.of();
   private long request;
@@ -51,9 +53,10 @@ final class WorkerStates {
    */
   private record Pause(long until, int length) {}
 
-  WorkerStates(RunSetup run, ImmutableList<NodeLink> links) {
+  WorkerStates(RunSetup run, ImmutableList<NodeLink> links, BooleanSupplier stopAsked) {
     this.run = run;
     this.links = links;
+    this.stopAsked = stopAsked;
   }
 
   /**
@@ -123,13 +126,19 @@ final class WorkerStates {
     links.forEach(link -> link.remember(all, send));
   }
 
-  /** Waits for each site while its state arrives, or an evaluation holds it up. */
-  private static void awaitSites(Map<NodeLink, StateReceiver> asked) {
+  /**
+   * Waits for each site while its state arrives, or an evaluation holds it up. Once the run is to
+   * stop, neither earns it more time.
+   */
+  private void awaitSites(Map<NodeLink, StateReceiver> asked) {
     Map<NodeLink, ProgressDeadline> open = new HashMap<>();
     asked.keySet().stream()
         .filter(NodeLink::isSite)
         .forEach(link -> open.put(link, new ProgressDeadline(System.nanoTime())));
     while (!open.isEmpty()) {
+      if (stopAsked.getAsBoolean()) {
+        open.values().forEach(ProgressDeadline::freeze);
+      }
       CompletableFuture.allOf(
               open.keySet().stream()
                   .map(link -> asked.get(link).result())

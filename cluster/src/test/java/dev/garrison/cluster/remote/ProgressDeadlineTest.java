@@ -1,12 +1,23 @@
 package dev.garrison.cluster.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressDeadlineTest {
+  @Test
+  void neitherBytesNorAnExcuseMoveAFrozenDeadline() {
+    ProgressDeadline deadline = new ProgressDeadline(0);
+    deadline.freeze();
+    assertFalse(deadline.isOver(15_000_000_000L, 1_000_000, true));
+    assertTrue(deadline.isOver(16_000_000_000L, 2_000_000, true));
+  }
+
   /**
    * The allowance is 15.2 s, and a sender at half the least rate uses up half a second of it each
    * second.
