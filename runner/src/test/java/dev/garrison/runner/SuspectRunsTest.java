@@ -80,7 +80,7 @@ class SuspectRunsTest {
             line,
             "No faulty worker was identified; 1 is absent.",
             "no record of norms",
-            "A careful attack stays invisible",
+            "<p>A careful attack stays invisible",
             "workers against steps")) {
       assertTrue(page.contains(text), text);
     }

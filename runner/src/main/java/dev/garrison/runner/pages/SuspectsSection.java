@@ -66,14 +66,18 @@ final class SuspectsSection {
     boolean unusual =
         suspects.all().stream()
             .anyMatch(one -> suspects.concern(one).orElseThrow() == Concern.UNUSUAL);
-    page.note(
-        "A careful attack stays invisible here, and no finding proves bad intent. "
-            + (unusual
+    page.paragraph(
+        Html.text("A careful attack stays invisible here, and no finding proves bad intent."));
+    String limits =
+        (unusual
                 ? "An unusual %s may be an honest one whose data the defence suppresses. "
                     .formatted(roster.noun())
                 : "")
             + gaps()
-            + workers.simulated());
+            + workers.simulated();
+    if (!limits.isEmpty()) {
+      page.note(limits);
+    }
   }
 
   private String gaps() {
