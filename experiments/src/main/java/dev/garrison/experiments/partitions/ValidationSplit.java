@@ -25,8 +25,6 @@ import java.util.stream.IntStream;
         "a stratified share for validation, and another partition of the rest; see --validation-share")
 @YieldsName
 public final class ValidationSplit implements Partition {
-  private static final int DRAWS = 100;
-
   private final double share;
   private final Partition inner;
 
@@ -54,16 +52,13 @@ public final class ValidationSplit implements Partition {
   }
 
   private int[] kept(Dataset data, Seed seed) {
-    // A draw among few groups may leave one side empty
-    for (int draw = 0; draw < DRAWS && data.size() > 1; draw++) {
-      int[] kept = HeldOut.of(data, share, seed.derive("validation", draw)).kept();
-      if (kept.length > 0 && kept.length < data.size()) {
-        return kept;
-      }
-    }
-    throw new IllegalArgumentException(
-        "validation-split: none of the %d training examples can be spared; add examples or groups, or give --validation-share 0"
-            .formatted(data.size()));
+    return HeldOut.forValidation(data, share, seed)
+        .map(HeldOut::kept)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "validation-split: none of the %d training examples can be spared; add examples or groups, or give --validation-share 0"
+                        .formatted(data.size())));
   }
 
   @Override

@@ -1,17 +1,20 @@
 package dev.garrison.experiments.internal.sites;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.Draws;
+import dev.garrison.experiments.internal.splits.HeldOut;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
  * Rehearsed sites, less a random share of each one's training examples. Unlike a partition's
- * leftovers, that share is the same whichever sites an attack replaces.
+ * leftovers, that share is the same whichever sites an attack replaces. Examples with the same
+ * {@link Dataset#splitKey} stay together.
  *
  * @param kept each site with the rest of its examples
  * @param heldOut each site's share, at least one example; no sets for a share of 0
@@ -32,7 +35,13 @@ record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> heldOut) {
             "sites: validation leaves site %s none of its %s training examples; add examples, or lower the share"
                 .formatted(seat, count));
       }
-      Draws.shuffle(order, seed.derive("holdout", seat).random());
+      if (site.train().splitKey(0).isPresent()) {
+        HeldOut division = byGroup(site.train(), seat, share, seed);
+        order = Ints.concat(division.held(), division.kept());
+        count = division.held().length;
+      } else {
+        Draws.shuffle(order, seed.derive("holdout", seat).random());
+      }
       heldOut.add(site.train().subset(Arrays.copyOf(order, count)));
       kept.add(
           new Split(
@@ -41,5 +50,14 @@ record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> heldOut) {
               site.place()));
     }
     return new SiteHoldout(kept.build(), heldOut.build());
+  }
+
+  private static HeldOut byGroup(Dataset train, int seat, double share, Seed seed) {
+    return HeldOut.forValidation(train, share, seed)
+        .orElseThrow(
+            () ->
+                new UserException(
+                    "sites: site %s has too few groups to hold one out for validation; add groups, or split by another column"
+                        .formatted(seat)));
   }
 }

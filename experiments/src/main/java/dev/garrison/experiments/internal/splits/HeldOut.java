@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,6 +17,8 @@ import java.util.stream.LongStream;
 
 /** A division of examples into those that are kept for training and those held out. Immutable. */
 public final class HeldOut {
+  private static final int DRAWS = 100;
+
   private final int size;
   private final BitSet held = new BitSet();
 
@@ -38,6 +41,20 @@ public final class HeldOut {
             LongStream.generate(seed.random()::nextLong).limit(data.size()).toArray(),
             share)
         : atRandom(data.size(), share, seed);
+  }
+
+  /**
+   * Like {@link #of}, but draws again while a part is empty, as it may be among few groups. Empty
+   * if no draw succeeds.
+   */
+  public static Optional<HeldOut> forValidation(Dataset data, double share, Seed seed) {
+    for (int draw = 0; draw < DRAWS && data.size() > 1; draw++) {
+      HeldOut division = of(data, share, seed.derive("validation", draw));
+      if (!division.held.isEmpty() && division.held.cardinality() < data.size()) {
+        return Optional.of(division);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Draws a share of at least two examples. Neither part is empty. */
