@@ -35,6 +35,9 @@ record Verdict(Plan plan, String command) {
   int draw(Findings findings, PrintStream err) {
     RedTeamRequest request = plan.request();
     ImmutableList<Row> rows = findings.rows();
+    if (!findings.metric().equals(findings.scores().usual())) {
+      System.out.println("Scores by " + findings.metric() + ":");
+    }
     System.out.print(AttackTable.text(rows, request.seeds(), Terminal.width(Integer.MAX_VALUE)));
     plan.targets().notes().forEach(System.out::println);
     CostTables costs = new CostTables(findings);

@@ -59,6 +59,7 @@ class JudgingTest {
         "all 2 runs are there already",
         "below --require 0.6000: none 0.5000",
         "warn: .*--worker-momentum");
+    assertHas(again.out(), "^Scores by balanced-accuracy:\nattack ");
     assertHas(again.lastLine(), "worst-acc=0.9.* worst-score=0.5000 constant=0.5000 useless=2 ");
     assertEquals(accuracies, read(Report.RUNS));
     assertHas(read("redteam.html"), "Warning: the model is useless", "0.0000 \\(yes\\)");
