@@ -11,6 +11,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WithoutEffect;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.tools.internal.FullForm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,7 @@ public record RedTeamRequest(
    * @throws UserException naming the option, its value and what was expected
    */
   public static Optional<RedTeamRequest> parse(String... words) {
+    FullForm.require(words);
     Arguments arguments = Arguments.parse(RedTeamOptions.all(), words);
     if (arguments.has("help")) {
       return Optional.empty();

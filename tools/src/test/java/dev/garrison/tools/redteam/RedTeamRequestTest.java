@@ -99,6 +99,8 @@ class RedTeamRequestTest {
       quoteCharacter = '`',
       value = {
         "--sedes 3 | unknown option --sedes; did you mean --seeds?",
+        "--label y | \"--label\": only garrison train takes FILE --label NAME",
+        "--until-step 5 | --until-step: not for a red team; its runs are as long as --max-step",
         "--attack nan | --attack: not for a red team; it runs all of them; --attacks names fewer",
         "--attack-args z:1 | --attack-args: not for a red team; give them to --attacks",
         "--checkpoint-dir d | --checkpoint-dir: not for a red team; its runs write no files",

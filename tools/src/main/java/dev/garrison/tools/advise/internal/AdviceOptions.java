@@ -163,9 +163,10 @@ record AdviceOptions(
         throw UserException.option(name, "advise needs the sites' examples; give --site-data");
       } else if (name.equals(Flags.VALIDATION_SHARE.name())) {
         throw UserException.option(name, "advise holds examples out itself; give --validation");
+      } else if (name.equals(Flags.UNTIL_STEP.name())) {
+        throw UserException.option(name, "advise starts each run at step 0; give --max-step");
       } else if (!usable.contains(name)
-          || Flags.names(
-                  Flags.UNTIL_STEP, Flags.EARLY_STOPPING, Flags.KEEP_BEST, Flags.VALIDATION_DELTA)
+          || Flags.names(Flags.EARLY_STOPPING, Flags.KEEP_BEST, Flags.VALIDATION_DELTA)
               .contains(name)) {
         throw UserException.option(
             name,
