@@ -6,8 +6,8 @@ import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.records.EvaluationLine;
-import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -50,22 +50,17 @@ public record Assessment(
   }
 
   /** Reads a finished run's scores on its validation examples, or else on its test examples. */
-  public static Assessment of(StoredRun run, boolean validation) throws IOException {
-    StoredRun.Result result = run.result();
-    if (result.diverged()) {
-      return DIVERGED;
-    }
+  public static Assessment read(Path folder, Map<String, Double> finalScores, boolean validation)
+      throws IOException {
     Map<String, Double> scores = new LinkedHashMap<>();
     String prefix = validation ? EvaluationLine.VALIDATION : "";
-    result
-        .scores()
-        .forEach(
-            (key, value) -> {
-              if (key.startsWith(prefix)) {
-                scores.put(key.substring(prefix.length()), value);
-              }
-            });
-    Optional<Scorecard> card = Scorecard.read(run.folder());
+    finalScores.forEach(
+        (key, value) -> {
+          if (key.startsWith(prefix)) {
+            scores.put(key.substring(prefix.length()), value);
+          }
+        });
+    Optional<Scorecard> card = Scorecard.read(folder);
     Optional<Scores> own = card.flatMap(validation ? Scorecard::validation : Scorecard::test);
     if (own.isEmpty()) {
       return of(scores);

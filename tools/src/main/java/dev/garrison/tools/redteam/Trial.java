@@ -52,7 +52,7 @@ record Trial(
     StoredRun.Result result = run.result();
     long skipped = result.scores().getOrDefault(StoredRun.Result.SKIPPED, 0.0).longValue();
     return new Trial(key, 0, 0, result.diverged(), skipped, result.seconds())
-        .judged(metric, Assessment.of(run, false));
+        .judged(metric, run.assessment(false));
   }
 
   Trial with(Detail known) {

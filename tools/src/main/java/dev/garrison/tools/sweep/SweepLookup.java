@@ -4,7 +4,6 @@ import com.google.common.base.Joiner;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.tools.sweep.internal.GridOrigin;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,8 +32,8 @@ final class SweepLookup {
               + ": has no sweep; run it first, give its --dir, or name the folder of its report"
               + existing(arguments, folder));
     }
-    Path grid = Files.isRegularFile(given) ? given : GridOrigin.find(folder);
-    if (GridOrigin.hasChanged(folder, grid)) {
+    Path grid = Files.isRegularFile(given) ? given : SweepFile.findGrid(folder);
+    if (SweepFile.gridHasChanged(folder, grid)) {
       System.err.printf(
           "warn: the grid has changed since its sweep; these are the earlier grid's results, not those of %s%n",
           grid);
@@ -52,7 +51,7 @@ final class SweepLookup {
     }
     Path folder = SweepOptions.folder(arguments, given, false);
     if (hasSweep(folder)) {
-      Path grid = GridOrigin.find(folder);
+      Path grid = SweepFile.findGrid(folder);
       if (grid.endsWith(bare ? given : given.toAbsolutePath().normalize())) {
         System.err.printf(
             "warn: %s: no such file; reading %s, the sweep of %s%n", given, folder, grid);

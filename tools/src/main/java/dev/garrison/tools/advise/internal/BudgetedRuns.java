@@ -198,7 +198,7 @@ final class BudgetedRuns {
     // A result omits what is not finite, and the loss may overflow on the validation examples alone
     boolean finite = all.containsKey(EvaluationLine.VALIDATION + EvaluationLine.LOSS);
     return new Heat.Score(
-        finite ? Assessment.of(run, true) : Assessment.DIVERGED,
+        finite ? run.assessment(true) : Assessment.DIVERGED,
         all.getOrDefault(EvaluationLine.VALIDATION + EvaluationLine.ATTACK_SUCCESS, Double.NaN),
         all.getOrDefault(StoredRun.Result.DEFENCE_MS, Double.NaN),
         AttackNotes.read(run.folder()).remarks());

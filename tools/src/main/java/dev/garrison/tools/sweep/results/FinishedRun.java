@@ -88,7 +88,7 @@ record FinishedRun(
 
   Assessment model(boolean validation) {
     try {
-      return Assessment.of(stored, validation);
+      return stored.assessment(validation);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.tools.internal.Assessment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -158,5 +159,13 @@ public record StoredRun(Path folder) {
   void fail(String reason, String trace) throws IOException {
     DurableFiles.write(folder.resolve(TRACE), trace);
     fail(reason);
+  }
+
+  /** A finished run's scores on its validation examples, or else on its test examples. */
+  public Assessment assessment(boolean validation) throws IOException {
+    Result result = result();
+    return result.diverged()
+        ? Assessment.DIVERGED
+        : Assessment.read(folder(), result.scores(), validation);
   }
 }

@@ -53,8 +53,18 @@ public record SweepFile(
     JsonFiles.write(folder.resolve(NAME), origin, this);
   }
 
+  /** Where the grid of a stored sweep is now; it may have been deleted. */
+  public static Path findGrid(Path folder) {
+    return GridLookup.find(folder);
+  }
+
+  /** Whether a grid differs from what a stored sweep ran. */
+  public static boolean gridHasChanged(Path folder, Path grid) throws IOException {
+    return GridLookup.hasChanged(folder, grid);
+  }
+
   /** Reads what a sweep's folder has recorded of its grid. */
-  public static GridOrigin origin(Path folder) {
+  static GridOrigin origin(Path folder) {
     return JsonFiles.read(folder.resolve(NAME), GridOrigin.class);
   }
 
@@ -81,10 +91,10 @@ public record SweepFile(
   public static void checkOwner(Path folder, Path file) throws IOException {
     if (Files.exists(folder.resolve(NAME))
         && Files.isRegularFile(file)
-        && !GridOrigin.accepts(folder, file)) {
+        && !GridLookup.accepts(folder, file)) {
       throw new UserException(
           "%s: has the sweep of %s; rename your file, or give another --dir"
-              .formatted(folder, GridOrigin.find(folder)));
+              .formatted(folder, findGrid(folder)));
     }
   }
 }
