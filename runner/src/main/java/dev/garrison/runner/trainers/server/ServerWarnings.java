@@ -3,7 +3,6 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
-import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.internal.SeatedPool;
@@ -72,8 +71,8 @@ final class ServerWarnings {
               + " --pre-aggregators vote");
     }
     if (!parts.settings.code().isEmpty()
-        && parts.defence.parts().values().stream()
-            .noneMatch(part -> part instanceof Decode || part instanceof Average)) {
+        && !config.aggregator().name().equals("average")
+        && parts.defence.parts().values().stream().noneMatch(Decode.class::isInstance)) {
       warnings.add(
           "--assignment %s: the workers' rows are coded, and --aggregator %s takes them for gradients;"
                   .formatted(config.assignment(), config.aggregator().name())

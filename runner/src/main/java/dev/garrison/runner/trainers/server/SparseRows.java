@@ -10,7 +10,6 @@ import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.NeedsDenseRows;
 import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.PreAggregator;
-import dev.garrison.aggregators.ServerMomentum;
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.Vectors;
@@ -53,7 +52,11 @@ public final class SparseRows {
         config.preAggregators().stream()
             .<Class<?>>map(spec -> registry.describe(PreAggregator.KIND, spec.name()).type())
             .toList();
-    if (codec.sharesMask() && remembers(defence) && before.indexOf(ServerMomentum.class) != 0) {
+    // By name: a reference to the class would make an edit to it repeat every run of a sweep
+    boolean momentumFirst =
+        !before.isEmpty()
+            && before.get(0) == registry.describe(PreAggregator.KIND, "server-momentum").type();
+    if (codec.sharesMask() && remembers(defence) && !momentumFirst) {
       throw UserException.option(
           Flags.CODEC.name(),
           config.codec(),
