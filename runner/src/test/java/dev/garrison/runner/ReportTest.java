@@ -113,6 +113,6 @@ class ReportTest {
   void withoutArgumentsTheRunnerShowsAnExample() {
     Outcome outcome = Runs.run();
     assertEquals(2, outcome.status());
-    assertTrue(outcome.err().contains("Example:"), outcome.err());
+    assertTrue(outcome.err().contains("Examples:"), outcome.err());
   }
 }

@@ -43,10 +43,8 @@ public final class HelpPage {
   private static final String EXAMPLE =
 """
 
-On your own table:
+Examples:
   garrison train my.csv --label churn
-
-Example:
   garrison train --model mlp \\
     --aggregator median --lr 0.1 \\
     --nb-workers 11 --f 2 \\
