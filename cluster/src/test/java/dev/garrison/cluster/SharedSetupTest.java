@@ -13,6 +13,7 @@ import dev.garrison.cluster.wire.proto.Open;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.objectives.Objective;
 import java.io.IOException;
@@ -67,7 +68,8 @@ class SharedSetupTest {
     Path tests =
         Path.of(ToyExperiment.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     return PluginRegistry.load(
-        List.of(Attack.KIND, Experiment.KIND, Codec.KIND, Partition.KIND, Objective.KIND),
+        List.of(
+            Attack.KIND, Experiment.KIND, Codec.KIND, Partition.KIND, Objective.KIND, Model.KIND),
         List.of(tests, plugin));
   }
 
