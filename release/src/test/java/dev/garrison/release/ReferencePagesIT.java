@@ -59,7 +59,11 @@ class ReferencePagesIT {
   @Test
   void pagesNameOnlyOptionsPluginsProgramsAndFilesThatAreThere() throws IOException {
     List<String> known =
-        Desk.all(OPTION, Desk.read("docs/options.md") + Desk.read("benchmarks/peers/compare"));
+        Desk.all(
+            OPTION,
+            Desk.read("docs/options.md")
+                + Desk.read("benchmarks/peers/compare")
+                + Desk.read("benchmarks/peers/short_form.py"));
     List<String> wrong = new ArrayList<>();
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       for (String name : Desk.pages()) {
