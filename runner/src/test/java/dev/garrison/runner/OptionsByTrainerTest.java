@@ -53,7 +53,7 @@ class OptionsByTrainerTest {
       --state-aggregator average | --dataset digits --model cnn-norm --batch-size 2 --max-step 1
       --optimizer adam
       --learning-rate 0.1
-      --codec bfloat16
+      --codec bfloat16 | --lr 0.5
       --attack empire | --attack reverse --nb-real-byz-workers 1
       --local-attack label-flip | --local-attack noise --nb-local-byz-workers 1
       --pre-aggregators clipping,threshold:0.0001
