@@ -15,7 +15,7 @@
     <!-- No library -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Scalar kernels in every tier, so that what SteadyStateTest counts does not depend on the JIT -->
-    <garrison.test.jit>-XX:TieredStopAtLevel=1</garrison.test.jit>
+    <garrison.test.jit>-Dgarrison.kernels=scalar</garrison.test.jit>
     <forkCount>1</forkCount>
   </properties>
 
