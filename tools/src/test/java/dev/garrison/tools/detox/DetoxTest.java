@@ -84,7 +84,8 @@ class DetoxTest {
   }
 
   private static String untimed(String result) {
-    return result.replaceAll("steps-per-s=\\S+", "");
+    // The console adds further scores after the rate, which a RunResult does not hold
+    return result.replaceAll("steps-per-s=.* dir=", "dir=");
   }
 
   @Test
