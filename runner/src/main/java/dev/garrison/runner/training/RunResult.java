@@ -100,7 +100,7 @@ public record RunResult(
         .orElse("");
   }
 
-  /** The last line on standard output, for scripts. */
+  /** The result line for scripts, without the further scores that the console adds. */
   public String line() {
     return line(Map.of());
   }
