@@ -157,7 +157,7 @@ final class RunConfigReader {
   static PluginSpec aggregator(OptionValues options, Abilities trainer) {
     return trainer.declares(Feature.SERVER_RULE)
         ? Flags.AGGREGATOR.required(
-            options, "name a rule, like --aggregator multi-krum; see --list aggregators")
+            options, "name a rule, like --aggregator caf; see --list aggregators")
         : Flags.AGGREGATOR.find(options).orElse(PluginSpec.of("average"));
   }
 
