@@ -110,7 +110,7 @@ def accuracy(export):
 @pytest.mark.long
 def test_sites_survive_a_liar_a_killed_server_and_a_revocation(federation, sites, tmp_path):
     options = (
-        "--nb-workers 5 --f 1 --pre-aggregators nnm --aggregator trimmed-mean"
+        "--nb-workers 5 --f 1 --aggregator caf"
         " --worker-momentum 0.5 --evaluation-delta 10 --checkpoint-delta 10 --checkpoint-dir run"
     )
     server = federation.train(options + " --min-sites 5 --max-step 100000")
