@@ -2,6 +2,8 @@ package dev.garrison.aggregators;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.garrison.aggregators.redundancy.Copies;
+import dev.garrison.aggregators.redundancy.Distinct;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -24,6 +26,7 @@ class KeptVectorsTest {
         "foolsgold",
         "in-parts,rule:foolsgold",
         "in-parts,rule:median",
+        "kardam",
         "scc",
         "server-momentum"
       })
@@ -33,6 +36,7 @@ class KeptVectorsTest {
       Cohort cohort = new Cohort(N, 1);
       Bindings bindings =
           HostBindings.of(N, cohort)
+              .with(Copies.class, new Distinct().copies(N))
               .with(PluginRegistry.class, registry)
               .with(ServerParameters.class, into -> Arrays.fill(into, 1));
       PluginSpec spec = PluginSpec.parse(name);
