@@ -136,7 +136,7 @@ def test_a_deployed_app_trains_against_a_liar(start, tmp_path, monkeypatch):
         node = ["--superlink", f"127.0.0.1:{port}", "--node-config", f"k={k}"]
         home = {**os.environ, "FLWR_HOME": f"{tmp_path}/{k}"}
         start("flower-supernode", *local, free_port(), *node, stdout=None, env=home)
-    app = shutil.copytree(Path(__file__).with_name("flower-app"), tmp_path / "line")
+    app = shutil.copytree(Path(__file__).parents[2] / "examples/flower", tmp_path / "line")
     scores = result(read_until(start("flwr", "run", app, "here", "--stream"), "result: "))
     print(scores)
     # Each round leaves about a tenth of the error
