@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.runner.trainers.StopSignal;
@@ -63,7 +65,12 @@ class EclScriptsTest {
       StepMetrics last = rounds.get(rounds.size() - 1);
       // 100 local steps, 8 in a round
       assertEquals(13, last.step());
-      assertTrue(last.meanHonestLoss() < rounds.get(0).meanHonestLoss(), rounds::toString);
+      // A late neighbour's model can undo a node's progress, so the first round is no baseline
+      List<EvaluationLine> scores =
+          EvaluationFile.read(folder.resolve("results/" + node + "/eval"));
+      assertEquals(0, scores.get(0).step());
+      List<Double> losses = scores.stream().map(s -> s.metrics().get(EvaluationLine.LOSS)).toList();
+      assertTrue(losses.get(losses.size() - 1) < losses.get(0), losses::toString);
     }
   }
 
