@@ -8,6 +8,7 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.records.SummaryFile;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.ObservedRun;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -90,6 +92,24 @@ class KilledAtAnyMomentTest {
         throw new AssertionError(which + ", from step " + saved + ": " + e.getMessage(), e);
       }
     }
+  }
+
+  @Test
+  void anEvaluationThatMissedTheSummariesIsAddedOnResuming() throws IOException {
+    trainUntil(5);
+    // Removes the events of step 5, whose checkpoint and line in eval stay
+    new SummaryFile(folder, Optional.of(folder), 4).close();
+
+    trainUntil(15);
+
+    RunFiles.assertAgree(folder, 15, 5, 5, 3);
+  }
+
+  private void trainUntil(int step) {
+    List<String> all = new ArrayList<>(words(folder));
+    all.add("--until-step=" + step);
+    Outcome outcome = Runs.run(all);
+    assertEquals(0, outcome.status(), outcome.err());
   }
 
   private static long checkpoint(Path dir) throws IOException {

@@ -14,7 +14,10 @@ import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import org.tensorflow.proto.Event;
+import org.tensorflow.proto.Summary;
 
 /**
  * Reads, writes and shortens TensorBoard event files. A record has the length of its event (8
@@ -37,20 +40,23 @@ final class EventFiles {
    *     folder was moved
    * @param lastStep last step whose events stay; -1 for a new run, which has no files in other
    *     folders
+   * @return the last remaining step of each of the run's tags
    */
-  static void cutBack(Path folder, Path run, long lastStep) throws IOException {
+  static Map<String, Long> cutBack(Path folder, Path run, long lastStep) throws IOException {
+    Map<String, Long> ends = new HashMap<>();
     if (!Files.isDirectory(folder)) {
-      return;
+      return ends;
     }
     boolean isRuns = Files.isDirectory(run) && Files.isSameFile(folder, run);
     try (DirectoryStream<Path> files = list(folder)) {
       for (Path file : files) {
         String writer = writer(file);
         if (isRuns ? !writer.isEmpty() : lastStep >= 0 && writer.equals(name(run))) {
-          cutBack(file, lastStep);
+          cutBack(file, lastStep, ends);
         }
       }
     }
+    return ends;
   }
 
   /** The number of event files in a folder, whoever wrote them. */
@@ -105,7 +111,7 @@ final class EventFiles {
     return "garrison, " + run.toAbsolutePath().normalize();
   }
 
-  private static void cutBack(Path file, long step) throws IOException {
+  private static void cutBack(Path file, long step, Map<String, Long> ends) throws IOException {
     // Named without "tfevents": TensorBoard reads every file with that in its name
     Path temporary = DurableFiles.temporary(file.resolveSibling("events"));
     boolean[] less = {false};
@@ -117,6 +123,9 @@ final class EventFiles {
               less[0] = true;
             } else {
               kept.write(record);
+              for (Summary.Value value : event.getSummary().getValueList()) {
+                ends.merge(value.getTag(), event.getStep(), Math::max);
+              }
             }
           });
     }

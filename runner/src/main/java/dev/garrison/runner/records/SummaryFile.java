@@ -1,5 +1,6 @@
 package dev.garrison.runner.records;
 
+import com.google.common.collect.Maps;
 import dev.garrison.runner.internal.NamedFileStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +26,7 @@ public final class SummaryFile implements AutoCloseable {
   private static final String VERSION = "brain.Event:2";
 
   private final OutputStream file;
+  private final Map<String, Long> earlierEnds;
 
   /**
    * Opens a new event file.
@@ -34,9 +36,7 @@ public final class SummaryFile implements AutoCloseable {
    * @param lastStep last step whose events stay in earlier files; -1 for a new run
    */
   public SummaryFile(Path folder, Optional<Path> run, long lastStep) throws IOException {
-    if (run.isPresent()) {
-      EventFiles.cutBack(folder, run.get(), lastStep);
-    }
+    earlierEnds = run.isPresent() ? EventFiles.cutBack(folder, run.get(), lastStep) : Map.of();
     Files.createDirectories(folder);
     String name =
         "%s%010d.%05d.%d.v2"
@@ -66,6 +66,13 @@ public final class SummaryFile implements AutoCloseable {
                             .addValue(
                                 Summary.Value.newBuilder().setTag(tag).setSimpleValue(value)))));
     write(events);
+  }
+
+  /**
+   * Like {@link #scalars}, but skips the curves that reach this step in the run's earlier files.
+   */
+  public void scalarsIfAbsent(long at, Map<String, Float> values) throws IOException {
+    scalars(at, Maps.filterKeys(values, tag -> earlierEnds.getOrDefault(tag, -1L) < at));
   }
 
   @Override

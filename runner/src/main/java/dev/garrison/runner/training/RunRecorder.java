@@ -88,8 +88,8 @@ final class RunRecorder implements AutoCloseable {
       stats = ProposalStatsRecorder.of(config, trainer, background);
       metrics = metrics();
       disagreements = disagreements();
-      evaluations = evaluations();
       summaries = summaries();
+      evaluations = evaluations();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -147,13 +147,18 @@ final class RunRecorder implements AutoCloseable {
     boolean isInRuns = config.outputs().runDir().filter(path.get()::startsWith).isPresent();
     if (restored || isInRuns) {
       EvaluationFile.cutBack(path.get(), stepsKept());
-      EvaluationFile.read(path.get())
-          .forEach(
-              line -> {
-                evaluated = line.step();
-                line.evaluation().ifPresent(scores -> trend.evaluated(scores.loss()));
-                attack.evaluated(line.step(), line.metrics());
-              });
+      List<EvaluationLine> lines = EvaluationFile.read(path.get());
+      lines.forEach(
+          line -> {
+            evaluated = line.step();
+            line.evaluation().ifPresent(scores -> trend.evaluated(scores.loss()));
+            attack.evaluated(line.step(), line.metrics());
+          });
+      if (!lines.isEmpty()) {
+        // The process may have been killed between this line and its summary
+        EvaluationLine last = lines.get(lines.size() - 1);
+        summaries.ifPresent(file -> summarize(file, last.step(), SummaryScalars.of(last)));
+      }
     }
     return Optional.of(new EvaluationFile(path.get()));
   }
@@ -281,7 +286,7 @@ final class RunRecorder implements AutoCloseable {
 
   private static void summarize(SummaryFile file, long step, Map<String, Float> values) {
     try {
-      file.scalars(step, values);
+      file.scalarsIfAbsent(step, values);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -25,6 +25,13 @@ final class SummaryScalars {
     return values.putAll(details).buildOrThrow();
   }
 
+  /** The values of a stored evaluation. */
+  static Map<String, Float> of(EvaluationLine line) {
+    ImmutableMap.Builder<String, Float> values = ImmutableMap.builder();
+    line.metrics().forEach((name, value) -> values.put("evaluation/" + name, value.floatValue()));
+    return values.buildOrThrow();
+  }
+
   /** The values of an evaluation. */
   static Map<String, Float> of(Evaluation evaluation, Map<String, Double> further) {
     ImmutableMap.Builder<String, Float> values = ImmutableMap.builder();
