@@ -204,7 +204,7 @@ final class ProposalEvidence {
         ? finding(
             Concern.UNUSUAL,
             rows,
-            "the defence gave it %s%% of an average influence (median worker: %s%%)"
+            "%s%% of an average influence under the defence (median worker: %s%%)"
                 .formatted(Math.round(100 * own), Math.round(100 * others)))
         : Optional.empty();
   }

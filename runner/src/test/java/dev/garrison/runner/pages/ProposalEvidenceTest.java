@@ -92,7 +92,7 @@ class ProposalEvidenceTest {
     windows(8, 1, 1, 0.8f, 0);
     assertFinds(
         Concern.UNUSUAL,
-        "the defence gave it 0% of an average influence (median worker: 100%) within steps 193 to 256");
+        "0% of an average influence under the defence (median worker: 100%) within steps 193 to 256");
   }
 
   @Test
