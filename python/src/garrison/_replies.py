@@ -113,7 +113,9 @@ def _decode(name: str, data: bytes, expected: tuple[int, ...]) -> NDArray[Any]:
     except Exception as error:  # Python's parser reads the header, and raises many kinds
         raise ValueError(f"array {name} is not in NumPy's format") from error
     if shape != expected or dtype.kind not in "biuf" or dtype.itemsize > 8:
-        raise ValueError(f"array {name}: expected numbers {expected}, got {dtype.name} {shape}")
+        raise ValueError(
+            f"array {name}: expected numbers of shape {expected}, got {dtype.name} of shape {shape}"
+        )
     values = np.frombuffer(data, dtype, offset=file.tell())
     return values.reshape(expected, order="F" if fortran else "C")
 
