@@ -219,15 +219,16 @@ final class RunRecorder implements AutoCloseable {
     }
     evaluated = step;
     trend.evaluated(evaluation.loss());
+    EvaluationLine line = EvaluationLine.of(now(), step, evaluation).with(further);
     evaluations.ifPresent(
         file -> {
           try {
-            file.append(EvaluationLine.of(now(), step, evaluation).with(further));
+            file.append(line);
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
         });
-    summaries.ifPresent(file -> summarize(file, step, SummaryScalars.of(evaluation, further)));
+    summaries.ifPresent(file -> summarize(file, step, SummaryScalars.of(line)));
   }
 
   /** The totals of every worker's proposals since the run's first step. */

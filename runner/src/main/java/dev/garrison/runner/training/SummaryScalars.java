@@ -1,7 +1,6 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.StepReport;
 import java.util.Map;
@@ -25,21 +24,10 @@ final class SummaryScalars {
     return values.putAll(details).buildOrThrow();
   }
 
-  /** The values of a stored evaluation. */
+  /** The values of an evaluation. */
   static Map<String, Float> of(EvaluationLine line) {
     ImmutableMap.Builder<String, Float> values = ImmutableMap.builder();
     line.metrics().forEach((name, value) -> values.put("evaluation/" + name, value.floatValue()));
-    return values.buildOrThrow();
-  }
-
-  /** The values of an evaluation. */
-  static Map<String, Float> of(Evaluation evaluation, Map<String, Double> further) {
-    ImmutableMap.Builder<String, Float> values = ImmutableMap.builder();
-    values.put("evaluation/" + EvaluationLine.LOSS, (float) evaluation.loss());
-    evaluation
-        .accuracy()
-        .ifPresent(share -> values.put("evaluation/" + EvaluationLine.ACCURACY, (float) share));
-    further.forEach((name, value) -> values.put("evaluation/" + name, value.floatValue()));
     return values.buildOrThrow();
   }
 }
