@@ -110,6 +110,17 @@ class SummaryFileTest {
     assertEquals(3, EventRecords.curves(folder).get("loss").size());
   }
 
+  @Test
+  void aPartlyWrittenStepGainsOnlyItsMissingPoints() throws IOException {
+    write(folder, folder, -1, 5);
+    try (SummaryFile resumed = new SummaryFile(folder, Optional.of(folder), 5)) {
+      resumed.scalarsIfAbsent(5, ImmutableMap.of("loss", 9f, "auc", 0.5f));
+    }
+    assertEquals(
+        ImmutableMap.of("loss", List.of(new Point(5, 5)), "auc", List.of(new Point(5, 0.5f))),
+        EventRecords.curves(folder));
+  }
+
   private static void write(Path to, Path run, long lastStep, long... steps) throws IOException {
     try (SummaryFile summaries = new SummaryFile(to, Optional.of(run), lastStep)) {
       for (long step : steps) {
