@@ -44,6 +44,11 @@ def test_a_faulty_reply_costs_only_its_own_vote(spec, fault):
     assert "liar" in excluded
 
 
+def test_the_warning_about_a_misshapen_reply_names_both_shapes(caplog):
+    Replies(Rule("median", 5, 1)).aggregate(SENT, {**HONEST, "liar": {**GOOD, "w": BAD["shape"]}})
+    assert "array w: expected numbers of shape (2, 3), got float64 of shape (3, 2)" in caplog.text
+
+
 @pytest.mark.filterwarnings("ignore")
 def test_no_damaged_reply_changes_the_model():
     random, replies = np.random.default_rng(3), Replies(Rule("median", 5, 1))
