@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from scripted import control, request
 
 from garrison import Site
-from garrison import _wire as wire
+from garrison._sites.network import wire
 
 PEM = forms.Encoding.PEM
 RUN = "a" * 32

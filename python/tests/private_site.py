@@ -5,7 +5,7 @@ import sys
 import numpy as np
 
 from garrison import Site
-from garrison._private_loop import PrivateLoop
+from garrison._sites.privacy.private_loop import PrivateLoop
 
 BUDGET = "epsilon:3,delta:1e-5"
 

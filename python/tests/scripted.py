@@ -4,12 +4,12 @@ from types import SimpleNamespace
 
 import numpy as np
 
-from garrison import _wire as wire
-from garrison._home import Home
-from garrison._layout import describe
-from garrison._loop import Loop
-from garrison._participant import Contribution, Participant
-from garrison._results import Results
+from garrison._sites.loop import Loop
+from garrison._sites.model.layout import describe
+from garrison._sites.network import wire
+from garrison._sites.participant import Contribution, Participant
+from garrison._sites.results import Results
+from garrison._sites.storage.home import Home
 
 
 def control(kind, **fields):

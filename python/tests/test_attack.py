@@ -8,7 +8,8 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from garrison import Attack, GarrisonError, NotEnoughRows, PreAggregator, Rule, _java
+from garrison import Attack, GarrisonError, NotEnoughRows, PreAggregator, Rule
+from garrison._bridge import java
 
 
 def rows(step=0, n=9):
@@ -44,7 +45,7 @@ def test_every_attack_gives_javas_rows_or_its_reason():
             rule(rows(step))
             attack, rule = copy.deepcopy((attack, rule))
     assert refused == {"batches": 4, "messages": 1, "peers": 8, "weights": 1}
-    program = [*_java.command()[:-1], Path(__file__).with_name("Forge.java"), *sent]
+    program = [*java.command()[:-1], Path(__file__).with_name("Forge.java"), *sent]
     javas = iter(subprocess.check_output(program, text=True).splitlines())
     for name, steps in sent.items():
         for forged in steps:

@@ -11,8 +11,8 @@ from private_site import BUDGET, Ones, private, updates
 from scripted import request
 
 from garrison import GarrisonError
-from garrison._ledger import read
-from garrison._private_loop import PrivateLoop
+from garrison._sites.privacy.ledger import read
+from garrison._sites.privacy.private_loop import PrivateLoop
 
 OUTAGE = grpc.StatusCode.UNAVAILABLE
 

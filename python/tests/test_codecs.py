@@ -6,9 +6,9 @@ from safetensors.numpy import load_file, save_file
 from scripted import Script, control
 
 from garrison import Site
-from garrison import _wire as wire
-from garrison._codecs import CODECS, SIGN
-from garrison._downloads import Downloads
+from garrison._sites.network import wire
+from garrison._sites.network.codecs import CODECS, SIGN
+from garrison._sites.network.downloads import Downloads
 
 SHARED = (HOME / "cluster/src/test/resources/codecs.txt").read_text().splitlines()
 

@@ -11,7 +11,7 @@ from safetensors.numpy import load_file
 from scripted import Script, control, request
 
 from garrison import GarrisonError, home
-from garrison._log import Log
+from garrison._sites.storage.log import Log
 
 
 def train(site):

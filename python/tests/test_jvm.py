@@ -9,8 +9,9 @@ import numpy as np
 import pytest
 from conftest import finish
 
-from garrison import Rule, _connection, _java
-from garrison._connection import _RING, _SLOT, Connection
+from garrison import Rule
+from garrison._bridge import connection, java
+from garrison._bridge.connection import _RING, _SLOT, Connection
 
 PRELUDE = """
 import faulthandler, os, signal, threading
@@ -142,7 +143,7 @@ def test_an_interrupted_call_keeps_the_rules_memory(where, monkeypatch):
     with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
         if where == "_accept":
             patch.setattr(rule._jvm, "_idle", [])
-        patch.setattr(_connection if where == "_accept" else Connection, where, interrupt)
+        patch.setattr(connection if where == "_accept" else Connection, where, interrupt)
         rule(rows)
     # A call is a step once its rows have arrived
     assert rule(rows) == pytest.approx((3 if where.startswith("read") else 2) * radius)
@@ -169,7 +170,7 @@ def test_a_default_timeout_of_sockets_does_not_limit_a_call(monkeypatch):
 )
 def test_heap_and_vectors_are_the_command_lines(flags, asked, expected, monkeypatch, tmp_path):
     (tmp_path / "cpuinfo").write_text(f"flags : {flags}\n")
-    monkeypatch.setattr(_java, "_CPU_INFO", tmp_path / "cpuinfo")
-    for name in _java._VARIABLES:
+    monkeypatch.setattr(java, "_CPU_INFO", tmp_path / "cpuinfo")
+    for name in java._VARIABLES:
         monkeypatch.setenv(name, asked if name == "JAVA_TOOL_OPTIONS" else "")
-    assert [o for o in _java.command() if o.startswith(("-XX:MaxRAM", "-XX:UseAVX"))] == expected
+    assert [o for o in java.command() if o.startswith(("-XX:MaxRAM", "-XX:UseAVX"))] == expected

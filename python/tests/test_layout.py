@@ -10,8 +10,8 @@ from scripted import Script, control, messages, request
 from torch import nn
 
 from garrison import GarrisonError
-from garrison import _wire as wire
-from garrison._names import compare
+from garrison._sites.model.names import compare
+from garrison._sites.network import wire
 from garrison.torch import get_tensors, save, set_tensors
 
 BODY = np.float32([0.1, 0.2]).tobytes()

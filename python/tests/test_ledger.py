@@ -9,11 +9,12 @@ import numpy as np
 import pytest
 from conftest import HOME, finish, read_until
 
-from garrison import GarrisonError, _noise
-from garrison._account import parse_budget
-from garrison._accountant import ORDERS, conversion, cost
-from garrison._home import Home
-from garrison._ledger import open_ledger, read, set_budget
+from garrison import GarrisonError
+from garrison._sites.privacy import noise as _noise
+from garrison._sites.privacy.account import parse_budget
+from garrison._sites.privacy.accountant import ORDERS, conversion, cost
+from garrison._sites.privacy.ledger import open_ledger, read, set_budget
+from garrison._sites.storage.home import Home
 
 FIXTURES = HOME / "experiments/src/test/resources/privacy"
 CLASSPATH = HOME / "runner/target/garrison/lib/*"

@@ -12,8 +12,8 @@ from torch.nn.functional import cross_entropy
 from torch.utils.data import DataLoader, default_collate
 
 from garrison import GarrisonError, Site
-from garrison._ledger import read
-from garrison._torch_learner import TorchLearner
+from garrison._sites.privacy.ledger import read
+from garrison._sites.privacy.torch_learner import TorchLearner
 from garrison.torch import save, train_privately
 
 

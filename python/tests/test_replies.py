@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from garrison import Rule
-from garrison._replies import Replies
+from garrison._flower.replies import Replies
 
 SENT = {"w": np.full((2, 3), 1000, "f4"), "bn.running_var": np.ones(2), "count": np.array(7)}
 

@@ -8,22 +8,23 @@ import pytest
 from conftest import HOME, finish
 from safetensors.numpy import load_file, save_file
 
-from garrison import GarrisonError, Site, _installation
+from garrison import GarrisonError, Site
+from garrison._bridge import installation
 
 
 def test_finds_a_clone_by_its_variable_or_a_link_on_the_path(monkeypatch, tmp_path):
     monkeypatch.setitem(sys.modules, "garrison_server", None)
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setenv("GARRISON_HOME", str(HOME))
-    assert _installation.home() == HOME.resolve()
+    assert installation.home() == HOME.resolve()
     monkeypatch.setenv("GARRISON_HOME", str(tmp_path))
     with pytest.raises(GarrisonError, match="has no bin/launch"):
-        _installation.home()
+        installation.home()
     monkeypatch.delenv("GARRISON_HOME")
     with pytest.raises(GarrisonError, match="pip install"):
-        _installation.home()
+        installation.home()
     (tmp_path / "garrison").symlink_to(HOME / "bin/garrison")
-    assert _installation.home() == HOME.resolve()
+    assert installation.home() == HOME.resolve()
 
 
 # Packs TensorFlow, and from git builds the last commit too

@@ -8,7 +8,7 @@ from safetensors.numpy import load_file
 from scripted import Script, control, messages, request
 
 from garrison import GarrisonError
-from garrison import _wire as wire
+from garrison._sites.network import wire
 
 RECORDED = (HOME / "cluster/src/test/resources/site-frames.txt").read_text().splitlines()
 SERVER, SITE = (

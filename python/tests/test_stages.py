@@ -5,10 +5,11 @@ import pytest
 from conftest import HOME
 from scripted import Script, control, messages, request
 
-from garrison import GarrisonError, _stages
-from garrison import _wire as wire
-from garrison._pipeline import Pipeline
-from garrison._vectors import StoredVector, joined
+from garrison import GarrisonError
+from garrison._sites import stages as _stages
+from garrison._sites.network import wire
+from garrison._sites.network.vectors import StoredVector, joined
+from garrison._sites.pipeline import Pipeline
 
 RESOURCES = HOME / "cluster/src/test/resources"
 SHARED = json.loads((RESOURCES / "stages.json").read_text())

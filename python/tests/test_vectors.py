@@ -9,9 +9,8 @@ import numpy as np
 import pytest
 from scripted import Script, control
 
-from garrison import _vectors
-from garrison import _wire as wire
-from garrison._call import Call
+from garrison._sites.network import vectors, wire
+from garrison._sites.network.call import Call
 
 
 def frames(tensors, values, **settings):
@@ -28,7 +27,7 @@ def test_gives_the_bits_of_the_formula_on_whole_vectors(place, tmp_path, monkeyp
         raise OSError(28, "No space left on device")
 
     if place != "memory":
-        monkeypatch.setattr(_vectors, "_LARGE", 1)
+        monkeypatch.setattr(vectors, "_LARGE", 1)
     if place == "full disk":
         monkeypatch.setattr(os, "posix_fallocate", full, raising=False)
     random, shapes = np.random.default_rng(0), [(3, 50_001), (), (0, 2), (65_536,), (7, 5)]

@@ -1,13 +1,15 @@
 """Garrison from Python. The modules keras, torch and flower each need the extra of their name."""
 
 import os
+import sys
 from typing import TYPE_CHECKING
 
-from garrison._attack import Attack
+from garrison._bridge.attack import Attack
+from garrison._bridge.rule import PreAggregator, Rule
 from garrison._errors import Diverged, GarrisonError, NotEnoughRows, extra
-from garrison._reports import Advice, RedTeam, Simulation
-from garrison._rule import PreAggregator, Rule
-from garrison._simulation import advise, redteam, simulate
+from garrison._moved import MovedModules
+from garrison._simulations.reports import Advice, RedTeam, Simulation
+from garrison._simulations.simulation import advise, redteam, simulate
 
 __all__ = [
     "Advice",
@@ -26,8 +28,10 @@ __all__ = [
     "simulate",
 ]
 
+sys.meta_path.append(MovedModules())
+
 if TYPE_CHECKING:
-    from garrison._site import Round, Site
+    from garrison._sites.site import Round, Site
 else:
 
     def __getattr__(name: str) -> type:
@@ -37,5 +41,5 @@ else:
         # gRPC would print a line for each fork of a data loader, and for each failed handshake
         os.environ.setdefault("GRPC_VERBOSITY", "ERROR")
         with extra("site"):
-            from garrison import _site
-        return getattr(_site, name)
+            from garrison._sites import site
+        return getattr(site, name)

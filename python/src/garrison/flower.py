@@ -17,10 +17,10 @@ from typing import Any
 
 import numpy as np
 
+from garrison._bridge.rule import Rule
 from garrison._errors import extra
-from garrison._replies import Model, Replies
-from garrison._rule import Rule
-from garrison._wrappers import Wrappers
+from garrison._flower.replies import Model, Replies
+from garrison._flower.wrappers import Wrappers
 
 with extra("flower"):
     from flwr.app import Array, ArrayRecord, ConfigRecord, Message, MetricRecord, RecordDict

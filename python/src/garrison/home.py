@@ -10,10 +10,10 @@ from collections import Counter, defaultdict
 from pathlib import Path
 from typing import Any
 
-from garrison._approvals import Approvals
 from garrison._errors import GarrisonError
-from garrison._limits import Limits
-from garrison._log import Log
+from garrison._sites.storage.approvals import Approvals
+from garrison._sites.storage.limits import Limits
+from garrison._sites.storage.log import Log
 
 __all__ = ["approve", "pending", "summary"]
 

@@ -11,17 +11,17 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from numpy.typing import NDArray
 
-from garrison._description import arrays_of, load_into, tensors_of
 from garrison._errors import GarrisonError, extra
-from garrison._hugging_face import export_marks
-from garrison._names import in_layers, unwrapped
+from garrison._sites.model.description import arrays_of, load_into, tensors_of
+from garrison._sites.model.hugging_face import export_marks
+from garrison._sites.model.names import in_layers, unwrapped
 
 with extra("torch"):
     import torch
     from safetensors.numpy import save_file
 
 if TYPE_CHECKING:
-    from garrison._site import Site
+    from garrison._sites.site import Site
 
 __all__ = ["freeze_lora_a", "get_tensors", "save", "set_tensors", "train_privately"]
 
@@ -189,8 +189,8 @@ def train_privately(
             ledger is damaged or gone; and wherever iterating over the site would.
     """
     with extra("privacy"):
-        from garrison._private_loop import PrivateLoop
-        from garrison._torch_learner import TorchLearner
+        from garrison._sites.privacy.private_loop import PrivateLoop
+        from garrison._sites.privacy.torch_learner import TorchLearner
     given = site._offer.tensors
     if given is None or given.module is not model:
         raise GarrisonError("the site lacks this model; create it as Site(invitation, home, model)")

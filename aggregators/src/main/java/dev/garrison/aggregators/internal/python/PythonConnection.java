@@ -19,7 +19,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /**
- * The JVM's end of {@code _connection.py}, which describes the format: a socket for numbers and
+ * The JVM's end of {@code connection.py}, which describes the format: a socket for numbers and
  * text, and a ring buffer in shared memory for rows. One thread.
  */
 public final class PythonConnection implements Closeable {

@@ -12,7 +12,7 @@ import com.google.common.primitives.ImmutableDoubleArray;
  * at order α, where A = E[(1 + u)^α], u = q (exp(t/σ − 1/(2σ²)) − 1), and t is standard normal.
  *
  * <p>A − 1 is summed from positive terms in logarithms, so a tiny cost is never rounded to zero,
- * and a huge one does not overflow. The Python package's {@code _accountant.py} does the same. Any
+ * and a huge one does not overflow. The Python package's {@code accountant.py} does the same. Any
  * thread. Mironov, Talwar and Zhang 2019, arXiv 1908.10530.
  */
 final class Renyi {

@@ -1,0 +1,126 @@
+"""Runs a command of `garrison` that calls this process back, through PythonCaller.java."""
+
+import os
+import signal
+import subprocess
+import sys
+import threading
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing, contextmanager, suppress
+from typing import IO, Any
+
+from garrison._bridge.connection import Closed, Connection
+from garrison._bridge.installation import home
+from garrison._errors import Diverged, GarrisonError
+
+_DIVERGED = 3
+# Seconds in which a run saves its state after an exception in Python
+_GRACE = 30
+
+
+class Program:
+    """Its output goes through sys.stdout and sys.stderr, where a notebook shows it."""
+
+    def __init__(self, words: Sequence[str], translate: Callable[[str], str] = str) -> None:
+        self._command = [str(home() / "bin/garrison"), *words]
+        self._translate = translate
+        self._process: subprocess.Popen[str] | None = None
+        self._readers: list[threading.Thread] = []
+        self._errors: list[str] = []
+        self._interrupted = False
+        self.text = ""
+        """Its standard output."""
+
+    def run(self, answer: Callable[[str, Connection], None]) -> bool:
+        """Answers its requests until it ends. False if it ended with a negative verdict."""
+        try:
+            with self._orderly_interrupt(), suppress(Closed):
+                jvm = Connection(self._start, lambda: self._status() is None)
+                with closing(jvm):
+                    while True:
+                        answer(jvm.read_text(), jvm)
+        except BaseException:
+            self._signal(signal.SIGTERM)
+            raise
+        finally:
+            self._finish()
+        status = self._status()
+        if self._interrupted:
+            raise KeyboardInterrupt
+        if status == 0 or (status == 1 and self.text and not self._errors):
+            return status == 0
+        reason = "\n".join(self._errors) or f"garrison ended with status {status}; see its output"
+        raise (Diverged if status == _DIVERGED else GarrisonError)(reason)
+
+    def _start(self, folder: str) -> None:
+        caller = {"GARRISON_PYTHON_CALLER": folder, "GARRISON_PARENTS": str(os.getpid())}
+        try:
+            self._process = subprocess.Popen(
+                self._command,
+                env=os.environ | caller,
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                errors="replace",
+                start_new_session=True,
+            )
+        except OSError as error:
+            raise GarrisonError(f"garrison cannot be started: {error}; install it again") from error
+        for read, pipe in (self._out, self._process.stdout), (self._err, self._process.stderr):
+            self._readers.append(threading.Thread(target=read, args=[pipe], daemon=True))
+            self._readers[-1].start()
+
+    def _out(self, pipe: IO[str]) -> None:
+        with pipe:
+            for line in map(self._translate, pipe):
+                self.text += line
+                print(line, end="", flush=True)
+
+    def _err(self, pipe: IO[str]) -> None:
+        with pipe:
+            for line in pipe:
+                # An error is the last thing that it says, and may have several lines
+                if self._errors or line.startswith("error: "):
+                    self._errors.append(line.removeprefix("error: ").rstrip())
+                else:
+                    print(line, end="", file=sys.stderr, flush=True)
+
+    def _status(self) -> int | None:
+        return self._process.poll() if self._process else None
+
+    def _signal(self, number: int) -> None:
+        """To the whole group, which has Maven too while a clone is built."""
+        if self._process and self._status() is None:
+            os.killpg(self._process.pid, number)
+
+    def _finish(self) -> None:
+        if self._process is None:
+            return
+        try:
+            with suppress(subprocess.TimeoutExpired):
+                self._process.wait(_GRACE)
+        finally:
+            self._signal(signal.SIGKILL)
+            self._process.wait()
+        for reader in self._readers:
+            reader.join()
+
+    @contextmanager
+    def _orderly_interrupt(self) -> Iterator[None]:
+        """The first Ctrl-C lets the run save and report, for which it still needs answers."""
+
+        def interrupt(*_: Any) -> None:
+            if self._interrupted or self._process is None:
+                raise KeyboardInterrupt
+            self._interrupted = True
+            self._signal(signal.SIGTERM)
+
+        before = signal.getsignal(signal.SIGINT)
+        if threading.current_thread() is not threading.main_thread() or not callable(before):
+            yield
+            return
+        signal.signal(signal.SIGINT, interrupt)
+        try:
+            yield
+        finally:
+            signal.signal(signal.SIGINT, before)

@@ -1,0 +1,124 @@
+"""What rules, pre-aggregators and attacks share: an object in the JVM, Served.java."""
+
+import threading
+import weakref
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager
+from typing import Any
+
+import numpy as np
+
+from garrison._bridge.connection import Connection, Value
+from garrison._bridge.functions import Functions
+from garrison._bridge.jvm import jvm
+from garrison._bridge.rows import Rows, floats, unpack
+from garrison._errors import GarrisonError, NotEnoughRows
+
+_FORMAT = 1
+
+
+class Served:
+    """Any thread; calls take turns."""
+
+    _KIND: str
+
+    def __init__(self, spec: Any, n: int, f: int, seed: int) -> None:
+        self._functions = Functions()
+        self.spec: str = self._functions.spec(spec)
+        for name, value, bits in ("n", n, 32), ("f", f, 32), ("seed", seed, 64):
+            limit = 2 ** (bits - 1)
+            if not isinstance(value, int | np.integer) or not -limit <= int(value) < limit:
+                raise GarrisonError(f"{name}: expected an integer of {bits} bits, got {value!r}")
+        self.n, self.f, self._seed = n, f, seed
+        self._start()
+
+    def _start(self) -> None:
+        self._jvm = jvm()
+        self._lock = threading.Lock()
+        self._id, self._release = self._create()
+
+    def _create(self) -> tuple[int, Any]:
+        """The number of a new object, and what frees it before the end of this one."""
+        number = self._jvm.new_number()
+        release: Any = weakref.finalize(self, self._jvm.release, number)
+        # The user's own exit handlers may still call the rule
+        release.atexit = False
+        with self._jvm.call(self._KIND, number, self.spec, self.n, self.f, self._seed) as answer:
+            self._is_local = bool(answer.read_int())
+        return number, release
+
+    def __repr__(self) -> str:
+        return f"{type(self).__name__}({self.spec!r}, n={self.n}, f={self.f})"
+
+    def state_dict(self) -> dict[str, Any]:
+        """A copy of the memory and the count of steps, for `pickle` or `torch.save`.
+
+        It holds only text, numbers and bytes. The memory of a Python function is not in it.
+        """
+        with self._turn(), self._jvm.call("save", self._id) as answer:
+            step = answer.read_int()
+            sizes = {answer.read_text(): answer.read_int() for _ in range(answer.read_int())}
+            values = answer.read_array(sum(sizes.values())).astype("<f4", copy=False)
+        parts = np.split(values, np.cumsum(list(sizes.values()), dtype=int))
+        # By default, torch.load refuses NumPy's arrays, and also empty bytes
+        memory = {name: part.tobytes() or None for name, part in zip(sizes, parts, strict=False)}
+        return {"format": _FORMAT, "of": self._identity(), "step": step, "memory": memory}
+
+    def load_state_dict(self, state: Mapping[str, Any]) -> None:
+        """Continues from the `state_dict` of an object that was made with the same arguments."""
+        try:
+            if state["format"] > _FORMAT:
+                raise GarrisonError("state: a later version of Garrison saved it; upgrade")
+            if state["of"] != self._identity():
+                raise GarrisonError(
+                    f"state: expected that of {self._identity()}, got {state['of']}"
+                )
+            step = int(state["step"])
+            memory = {k: floats(np.frombuffer(v or b"", "<f4")) for k, v in state["memory"].items()}
+        except (AttributeError, LookupError, TypeError, ValueError) as error:
+            raise GarrisonError("state: expected what state_dict() returned") from error
+        sizes = [value for name, array in memory.items() for value in (str(name), array.size)]
+        with self._turn():
+            # Java restores only before a first step, and a failure must not harm this object
+            number, release = self._create()
+            with self._jvm.call("load", number, step, len(memory), *sizes, rows=memory.values()):
+                self._release()
+                self._id, self._release = number, release
+
+    def _identity(self) -> str:
+        return f"{self._KIND} {self.spec} with n={self.n}, f={self.f}, seed={self._seed}"
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        local = "_jvm", "_lock", "_id", "_release"
+        fields = {k: value for k, value in vars(self).items() if k not in local}
+        return object.__new__, (type(self),), (fields, self.state_dict())
+
+    def __setstate__(self, state: tuple[dict[str, Any], dict[str, Any]]) -> None:
+        vars(self).update(state[0])
+        self._start()
+        self.load_state_dict(state[1])
+
+    @contextmanager
+    def _turn(self) -> Iterator[None]:
+        self._jvm.check_owner()
+        with self._lock:
+            yield
+
+    def _read(self, rows: Any, workers: Sequence[int] | None) -> tuple[Rows, list[int]]:
+        given, ids = unpack(rows, workers)
+        if not given:
+            raise NotEnoughRows(f"{self.spec}: got no rows")
+        if len(given) > self.n:
+            raise GarrisonError(f"{self.spec}: expected at most n={self.n} rows, got {len(given)}")
+        if not len(ids) == len(set(ids)) == len(given) or min(ids) < 0 or max(ids) >= 2**31:
+            raise GarrisonError(
+                f"workers: expected {len(given)} different numbers from 0 to 2^31 - 1, got {ids}"
+            )
+        return Rows(given, stacked=hasattr(rows, "ndim")), ids
+
+    def _step(
+        self, rows: Rows, ids: list[int], *arguments: Value
+    ) -> AbstractContextManager[Connection]:
+        parts = [part for k in np.argsort(ids) for part in rows.weights[k]]
+        request = "call", self._id, *arguments, *rows.layers(), sorted(ids)
+        return self._jvm.call(*request, rows=parts, functions=self._functions)

@@ -1,0 +1,1 @@
+"""Training with simulated workers on a PyTorch model."""

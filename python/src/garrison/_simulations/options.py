@@ -1,0 +1,96 @@
+"""Translates between keyword arguments and the options of the command line."""
+
+import json
+import shlex
+import sys
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from typing import Any
+
+from garrison._bridge.functions import Functions
+from garrison._bridge.served import Served
+from garrison._errors import GarrisonError
+
+PER_WORKER = "per-worker"
+_WITH_COMMAS = "attacks", "byzantine_ids", "local_attack_ids", "trusted_workers"
+_FLAGS = "evaluation_wait", "keep_best", "no_progress", "overwrite", "resume_with_changes"
+_REASONS = {
+    "the model and the data sets stand for it; leave it out": (
+        "experiment experiment_args dataset label schema site_data test_data check_data"
+    ),
+    "this Python process computes all gradients; leave it out": (
+        "client server sites listen peers mpi transport processes on end_with_stdin"
+    ),
+    "give the options themselves": "config from",
+    "it prints a page, so use the command garrison": "help version list describe",
+    'add the penalty with an optimizer like "sgdw"': "l1_regularize l2_regularize",
+    "move the model to its device instead": "use_gpu reuse_gpu",
+    "it is about TensorFlow; use torch.set_num_threads": "worker_threads onednn",
+    "load those weights into the model instead": "init_from",
+    "predict with the model that is returned": "predictions",
+}
+
+
+def words(options: Mapping[str, Any], functions: Functions) -> list[str]:
+    """True gives a flag, None and False give nothing, and a list gives several values."""
+    given = {k: value for k, value in options.items() if value is not None and value is not False}
+    for reason, names in _REASONS.items():
+        for name in given.keys() & names.split():
+            raise GarrisonError(f"{name}: not for a simulation; {reason}")
+    for name, value in options.items():
+        # Java never sees it, so it cannot refuse a name like `shuffle`
+        if value is False and name not in _FLAGS:
+            print(f"warn: {name}=False is ignored; False leaves an option out", file=sys.stderr)
+    size = given.pop("eval_batch_size", None)
+    given["experiment"] = "torch-module" + ("" if size is None else f",eval-batch-size:{size}")
+    if "aggregator" in given:
+        chain = _text([given.pop("pre_aggregators", []), given["aggregator"]], functions)
+        *before, given["aggregator"] = chain.split() or [""]
+        given |= {"pre_aggregators": before} if before else {}
+    line = []
+    for name, value in sorted(given.items()):
+        flag = "--" + name.replace("_", "-")
+        if value is True:
+            line.append(flag)
+        elif isinstance(value, Mapping):
+            line += [flag, *(f"{key}:{part}" for key, part in value.items())]
+        elif isinstance(value, Iterable) and not isinstance(value, str):
+            parts = [_text(part, functions) for part in value]
+            line += [flag, *([",".join(parts)] if name in _WITH_COMMAS else parts)]
+        else:
+            line += [flag, _text(value, functions)]
+    return line
+
+
+def _text(value: Any, functions: Functions) -> str:
+    if isinstance(value, list | tuple):
+        return " ".join(_text(part, functions) for part in value)
+    if isinstance(value, Served):
+        raise GarrisonError(f"{value!r}: each run builds its own; give its name or its function")
+    return functions.spec(value) if callable(value) else str(value)
+
+
+def keywords(command: str, functions: Functions) -> dict[str, Any]:
+    """The arguments of `simulate` for the options of `garrison train`."""
+    found: dict[str, list[Any]] = {}
+    for word in shlex.split(command):
+        if word.startswith("--"):
+            name, *joined = word[2:].split("=", 1)
+            values = found[name.replace("-", "_")] = [number(part) for part in joined]
+        elif word.startswith("python,function:"):
+            values.append(functions[word.partition(":")[2]])
+        else:
+            values.append(number(word))
+    if size := found.pop("experiment")[0].partition(":")[2]:
+        found["eval_batch_size"] = [int(size)]
+    if found.get("partition") == [PER_WORKER]:
+        del found["partition"]
+    return {name: parts[0] if len(parts) == 1 else parts or True for name, parts in found.items()}
+
+
+def number(text: str) -> Any:
+    """The number that a text spells, or else the text. `nan` and `inf` are attacks' names."""
+    with suppress(ValueError):
+        if type(value := json.loads(text.removeprefix("+"))) in (int, float):
+            return value
+    return text

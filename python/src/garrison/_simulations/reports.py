@@ -1,0 +1,85 @@
+"""What `simulate`, `redteam` and `advise` return, as read from the programs' outputs."""
+
+import csv
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from garrison._simulations.options import number
+
+
+@dataclass(frozen=True)
+class Simulation:
+    """A finished run of `simulate`. Each list of rows fits `pandas.DataFrame`."""
+
+    model: Any = field(repr=False)
+    """A trained copy of the module, in evaluation mode."""
+    history: list[dict[str, Any]] = field(repr=False)
+    """A row for each evaluation, with its `step`, `loss`, any `accuracy`, and the other scores."""
+    steps: list[dict[str, Any]] = field(repr=False)
+    """A row for each step, as in `metrics.csv`."""
+    result: dict[str, Any]
+    """The fields of the result line."""
+    folder: Path | None
+    """The run's folder, with `report.html`. Without one, `history` and `steps` are empty."""
+
+
+@dataclass(frozen=True)
+class RedTeam:
+    """The findings of `redteam`."""
+
+    passed: bool
+    """False if a run missed `require` or exceeded `max_attack_success`."""
+    result: dict[str, Any]
+    """The fields of the result line, like `worst-attack` and `worst-score`."""
+    attacks: list[dict[str, Any]] = field(repr=False)
+    """A row for each attack, as in `redteam-attacks.csv`."""
+    report: Path
+    """The page `redteam.html`, beside the other files."""
+    text: str = field(repr=False)
+    """The printed tables, which also name the attacks that did not apply."""
+
+
+@dataclass(frozen=True)
+class Advice:
+    """The outcome of `advise`."""
+
+    options: dict[str, Any] | None
+    """The arguments for `simulate` with the best defence, or None if none can be advised."""
+    ranking: list[dict[str, Any]] = field(repr=False)
+    """A row for each defence, the best first, with the printed columns."""
+    text: str = field(repr=False)
+    """The printed tables, notes and warnings."""
+
+
+def result_line(text: str) -> tuple[dict[str, Any], Path | None]:
+    """Its fields, and the folder at its end."""
+    fields, _, folder = re.findall("^result: (.*)", text, re.MULTILINE)[-1].partition(" dir=")
+    pairs = re.findall(r"([^ =]+)=(\S+)", fields)
+    return {key: number(value) for key, value in pairs}, Path(folder).absolute() if folder else None
+
+
+def csv_rows(file: Path) -> list[dict[str, Any]]:
+    rows = csv.DictReader(_lines(file))
+    return [{key: number(cell) if cell else None for key, cell in row.items()} for row in rows]
+
+
+def evaluations(file: Path) -> list[dict[str, Any]]:
+    rows = []
+    for line in _lines(file):
+        _, step, *scores = line.replace("top1-X-acc", "accuracy").split("\t")
+        pairs = (score.split(":") for score in scores)
+        rows.append({"step": int(step)} | {name: float(value) for name, value in pairs})
+    return rows
+
+
+def first_table(text: str) -> list[dict[str, Any]]:
+    head, *rows = (re.split(" {2,}", line.strip()) for line in text.split("\n\n")[0].splitlines())
+    cells = ([None if cell == "-" else number(cell) for cell in row] for row in rows)
+    return [dict(zip(head, row, strict=True)) for row in cells]
+
+
+def _lines(file: Path) -> list[str]:
+    """Options can turn a run's files off."""
+    return file.read_text("utf-8").splitlines() if file.exists() else []

@@ -1,0 +1,218 @@
+"""Computes gradients and outputs for PythonReplica.java, with one copy of the user's model."""
+
+import copy
+import random
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import torch
+from numpy.typing import NDArray
+
+from garrison._bridge.connection import Connection
+from garrison._bridge.functions import Functions
+from garrison._errors import GarrisonError
+from garrison._simulations.code_hash import code_hash
+from garrison._simulations.examples import Examples, each_tensor, leaves
+from garrison._simulations.objective import Objective, forward
+from garrison.torch import save
+
+
+@contextmanager
+def own_randomness() -> Iterator[None]:
+    """Gives the user's generators back as they were, since each batch seeds them."""
+    pythons, numpys = random.getstate(), np.random.get_state()
+    gpus = range(torch.cuda.device_count()) if torch.cuda.is_initialized() else []
+    try:
+        with torch.random.fork_rng(gpus), torch.enable_grad():
+            yield
+    finally:
+        random.setstate(pythons)
+        np.random.set_state(numpys)
+
+
+class SimulatedWorkers:
+    """The last of the data sets has the test examples."""
+
+    def __init__(
+        self,
+        model: Any,
+        examples: Examples,
+        loss: Callable[..., Any],
+        trigger: Callable[[Any], Any] | None,
+        functions: Functions,
+        folder: Path,
+    ) -> None:
+        self._model = copy.deepcopy(model).eval()
+        self._is_training = False
+        self._examples, self._trigger, self._functions = examples, trigger, functions
+        self._loss, self._file = loss, folder / "initial.safetensors"
+        self._device = next(model.parameters()).device
+        self._result: NDArray[np.float32] | None = None
+        self.exports = False
+        """Whether the JVM is to write the trained model's files."""
+
+    def answer(self, request: str, jvm: Connection) -> None:
+        match request:
+            case "gradient":
+                self._gradient(jvm)
+            case "evaluate":
+                self._evaluate(jvm)
+            case "rule":
+                self._functions.aggregate(jvm)
+            case "number":
+                jvm.write(
+                    1 + list(self._functions.values()).index(self._functions[jvm.read_text()])
+                )
+            case "task":
+                self._describe(jvm)
+            case "layout":
+                self._read_layout(jvm)
+            case "train" | "test":
+                starts, (digest, targets) = self._examples.starts, self._surveys[request]
+                jvm.write(
+                    starts[1:-1] if request == "train" else [len(targets)], digest, rows=[targets]
+                )
+            case "result":
+                self._result = jvm.read_array(self._dimension + self._state_size)
+                jvm.write(self.exports)
+            case _:
+                raise GarrisonError("the server is of another version; install both from one place")
+
+    def trained(self) -> Any:
+        if self._result is None:
+            raise GarrisonError("the run ended without a model; its output says why")
+        _load(self._weights + self._state(), self._result)
+        return self._model.eval()
+
+    def _describe(self, jvm: Connection) -> None:
+        self._seed(0)
+        inputs, targets = self._on_device(self._examples.batch(np.zeros(2, np.int64)))
+        with torch.no_grad():
+            objective = Objective(self._loss, forward(self._model, inputs), targets, 2)
+        *train, test = range(len(self._examples.starts) - 1)
+        self._surveys = {
+            part: self._examples.survey(sets, objective.has_outputs)
+            for part, sets in (("train", train), ("test", [test]))
+        }
+        self._targets = np.concatenate([targets for _, targets in self._surveys.values()])
+        objective.check(self._targets)
+        self._objective = objective
+        save(self._model, self._file)
+        jvm.write(
+            str(self._file),
+            code_hash([self._model, self._loss, self._trigger, *self._functions.values()]),
+            objective.classes,
+            objective.has_outputs,
+            self._trigger is not None,
+            any(torch.is_tensor(leaf) and leaf.is_floating_point() for leaf in leaves(inputs)),
+        )
+
+    def _read_layout(self, jvm: Connection) -> None:
+        weights, state = ([jvm.read_text() for _ in range(jvm.read_int())] for _ in range(2))
+        tensors = self._model.state_dict(keep_vars=True)
+        self._weights = [tensors[name] for name in weights]
+        places = {
+            id(tensor): (module, name)
+            for module in self._model.modules()
+            for name, tensor in (
+                *module.named_buffers("", False),
+                *module.named_parameters("", False),
+            )
+        }
+        self._state_places = [places[id(tensors[name])] for name in state]
+        self._dimension = sum(tensor.numel() for tensor in self._weights)
+        self._state_size = sum(tensor.numel() for tensor in self._state())
+
+    def _state(self) -> list[Any]:
+        """Looked up each time, since a layer may replace its buffer."""
+        return [getattr(module, name) for module, name in self._state_places]
+
+    def _gradient(self, jvm: Connection) -> None:
+        inputs, targets = self._prepare(jvm, training=True)
+        loss = self._objective.loss(forward(self._model, inputs), targets)
+        for weight in self._weights:
+            weight.grad = None
+        loss.backward()
+        parts = [torch.zeros_like(w) if w.grad is None else w.grad for w in self._weights]
+        jvm.write(rows=map(_array, [*parts, *self._state(), loss]))
+
+    def _evaluate(self, jvm: Connection) -> None:
+        inputs, targets = self._prepare(jvm, training=False)
+        with torch.no_grad():
+            outputs = forward(self._model, inputs)
+            loss = self._objective.loss(outputs, targets)
+            scores, correct = self._objective.scores(outputs, targets)
+        expected = self._count * (self._objective.classes or 1)
+        if self._objective.has_outputs and scores.numel() != expected:
+            raise GarrisonError(
+                f"model: expected outputs for {self._count} examples, got {scores.shape}"
+            )
+        jvm.write(rows=[_array(scores), np.array([loss.item(), correct], np.float32)])
+
+    def _prepare(self, jvm: Connection, training: bool) -> Any:
+        """Loads a request's model, and returns its batch as the attacks want it."""
+        seed, loads, poison = jvm.read_ints()
+        indices, triggered = np.array(jvm.read_ints()), jvm.read_ints()
+        self._count = len(indices)
+        values = jvm.read_array(loads * self._dimension + self._state_size + self._count + 1)
+        asked, factor = values[-1 - self._count : -1], float(values[-1])
+        _load(loads * self._weights + self._state(), values)
+        if training != self._is_training:
+            self._model.train(training)
+            self._is_training = training
+        self._seed(seed % 2**32)
+        inputs, targets = self._examples.batch(indices)
+        if (asked != self._targets[indices]).any():
+            targets = torch.from_numpy(asked).to(targets).reshape(targets.shape)
+        if factor != 1:
+            inputs = each_tensor(lambda t: t * factor if t.is_floating_point() else t, inputs)
+        if self._trigger and any(triggered):
+            inputs = _stamp(self._trigger, inputs, torch.tensor(triggered, dtype=torch.bool))
+        if not poison:
+            return self._on_device((inputs, targets))
+        name, function = list(self._functions.items())[poison - 1]
+        batch = function(inputs, targets)
+        if not isinstance(batch, tuple | list) or len(batch) != 2:
+            raise GarrisonError(f"{name}: expected (inputs, targets), got {type(batch).__name__}")
+        return self._on_device(batch)
+
+    def _on_device(self, batch: Any) -> Any:
+        return each_tensor(lambda tensor: tensor.to(self._device), batch)
+
+    def _seed(self, seed: int) -> None:
+        random.seed(seed)
+        np.random.seed(seed)
+        # Seeding every kind of device takes as long as a small model's gradient
+        (torch.default_generator if self._device.type == "cpu" else torch).manual_seed(seed)
+
+
+def _load(tensors: Sequence[Any], values: NDArray[np.float32]) -> None:
+    start = 0
+    for tensor in tensors:
+        part = torch.from_numpy(values[start : (start := start + tensor.numel())])
+        tensor.detach().copy_(
+            (part if tensor.is_floating_point() else part.round()).view(tensor.shape)
+        )
+
+
+def _array(tensor: Any) -> Any:
+    return (tensor.to_dense() if tensor.is_sparse else tensor).float().numpy(force=True)
+
+
+def _stamp(trigger: Callable[[Any], Any], inputs: Any, chosen: Any) -> Any:
+    def mix(clean: Any, stamped: Any) -> Any:
+        clean[chosen] = stamped[chosen].to(clean)
+        return clean
+
+    def shapes(tree: Any) -> list[Any]:
+        return [getattr(leaf, "shape", None) for leaf in leaves(tree)]
+
+    stamped = trigger(each_tensor(torch.clone, inputs))
+    if shapes(stamped) != shapes(inputs) or None in shapes(inputs):
+        raise GarrisonError(
+            "trigger: expected tensors of the inputs' shapes; return the changed inputs"
+        )
+    return each_tensor(mix, inputs, stamped)

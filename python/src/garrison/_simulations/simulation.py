@@ -1,0 +1,201 @@
+"""Trains, red-teams and advises with a PyTorch model. The loop runs in Java."""
+
+import itertools
+import random
+import sys
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from garrison._bridge.functions import Functions
+from garrison._bridge.program import Program
+from garrison._errors import GarrisonError, extra
+from garrison._simulations import options as cli
+from garrison._simulations import reports
+from garrison._simulations.reports import Advice, RedTeam, Simulation
+
+_Function = Callable[..., Any]
+# Without test examples, at most so many training examples are scored
+_SCORED = 5000
+
+
+class _Task(NamedTuple):
+    model: Any
+    datasets: Any
+    loss: _Function
+    test: Any
+    trigger: _Function | None
+    collate_fn: _Function | None
+
+
+def simulate(
+    model: Any,
+    datasets: Any,
+    loss: _Function,
+    *,
+    test: Any = None,
+    trigger: _Function | None = None,
+    collate_fn: _Function | None = None,
+    **options: Any,
+) -> Simulation:
+    """Trains a copy of a PyTorch module with simulated workers, as `garrison train` would.
+
+    Args:
+        model: The module, on the device where it is to compute. It is not changed.
+        datasets: A list with one data set per worker, or one data set that `nb_workers` workers
+            share by a `partition`. An example is a pair of input and target, or a dictionary with
+            the target under `"labels"`.
+        loss: Takes a batch's outputs and targets, and returns their mean loss.
+        test: The data set for the scores. Without it, they come from training examples.
+        trigger: Takes a batch's inputs, and returns them with the mark of the attack `backdoor`.
+        collate_fn: Joins a list of examples into a batch, as for a `DataLoader`.
+        **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
+            `aggregator` takes what `Rule` takes. `attack` may be a function that takes and returns
+            a batch's inputs and targets, and by default f workers run it.
+
+    Raises:
+        GarrisonError: If an option or the data cannot work.
+        Diverged: If the model's weights stop being finite, or the run makes no progress.
+        KeyboardInterrupt: After Ctrl-C, once the run has saved its state and its report.
+    """
+    f = options.get("f") or options.get("nb_decl_byz_workers")
+    if options.get("attack"):
+        options.setdefault("nb_real_byz_workers", f)
+    attacks = (options.get(name) for name in ("attack", "local_attack", "measure_attack"))
+    if trigger is not None and not (
+        options.get("plugins") or any("backdoor" in str(a) for a in attacks if not callable(a))
+    ):
+        print('warn: trigger= is ignored without an attack like "backdoor"', file=sys.stderr)
+    if (export := options.get("export_dir")) and Path(export).exists():
+        raise GarrisonError(f"export_dir: {export} exists; name a new folder")
+    _, text, workers = _run(
+        "train", _Task(model, datasets, loss, test, trigger, collate_fn), options, Functions()
+    )
+    result, folder = reports.result_line(text)
+    scores = options.get("evaluation_file") or (folder and folder / "eval")
+    history = reports.evaluations(Path(scores)) if scores else []
+    steps = reports.csv_rows(folder / "metrics.csv") if folder else []
+    return Simulation(workers.trained(), history, steps, result, folder)
+
+
+def redteam(
+    model: Any,
+    datasets: Any,
+    loss: _Function,
+    *,
+    test: Any = None,
+    trigger: _Function | None = None,
+    collate_fn: _Function | None = None,
+    **options: Any,
+) -> RedTeam:
+    """Runs every attack against one defence, prints the tables, and writes the report.
+
+    The arguments are those of `simulate`, with the options of `garrison redteam`. `attacks` is a
+    list of names and functions on batches. Without `report_dir`, each call gets a new folder.
+    """
+    if options.get("report_dir") is None:
+        names = ("redteam" if k == 1 else f"redteam-{k}" for k in itertools.count(1))
+        options["report_dir"] = next(name for name in names if not Path(name).exists())
+    folder = Path(options["report_dir"]).absolute()
+    passed, text, _ = _run(
+        "redteam", _Task(model, datasets, loss, test, trigger, collate_fn), options, Functions()
+    )
+    attacks = reports.csv_rows(folder / "redteam-attacks.csv")
+    return RedTeam(passed, reports.result_line(text)[0], attacks, folder / "redteam.html", text)
+
+
+def advise(
+    model: Any,
+    datasets: Any,
+    loss: _Function,
+    *,
+    test: Any = None,
+    trigger: _Function | None = None,
+    collate_fn: _Function | None = None,
+    **options: Any,
+) -> Advice:
+    """Ranks defences on held-out training examples, and prints the call for the best one.
+
+    The arguments are those of `simulate`, with the options of `garrison advise`. `defences` is a
+    list of what `Rule` takes.
+    """
+    functions, best = Functions(), dict[str, Any]()
+
+    def translate(line: str) -> str:
+        if not line.startswith("garrison train "):
+            return line.replace("garrison redteam", "garrison.redteam")
+        best.update(cli.keywords(line.removeprefix("garrison train "), functions))
+        listed = (f"{k}={getattr(value, '__name__', repr(value))}" for k, value in best.items())
+        return f"garrison.simulate(model, datasets, loss, {', '.join(listed)})\n"
+
+    task = _Task(model, datasets, loss, test, trigger, collate_fn)
+    _, text, _ = _run("advise", task, options, functions, translate)
+    return Advice(best or None, reports.first_table(text), text)
+
+
+def _run(
+    verb: str,
+    task: _Task,
+    options: dict[str, Any],
+    functions: Functions,
+    translate: Callable[[str], str] = str,
+) -> tuple[bool, str, Any]:
+    """The program's verdict and output, and the workers that it used."""
+    with extra("torch"):
+        from garrison._simulations.examples import Examples
+        from garrison._simulations.simulated_workers import SimulatedWorkers, own_randomness
+    _check(task)
+    examples = Examples(_data_sets(task, options), task.collate_fn)
+    words = [verb, *cli.words(options, functions)]
+    if task.test is None and verb != "advise":
+        print("warn: without test=, the scores are on training examples", file=sys.stderr)
+    with tempfile.TemporaryDirectory(prefix="garrison-") as scratch, own_randomness():
+        workers = SimulatedWorkers(
+            task.model, examples, task.loss, task.trigger, functions, Path(scratch)
+        )
+        workers.exports = bool(options.get("export_dir"))
+        if verb != "train":
+            words += ["--processes", "1"]
+        elif not workers.exports:
+            # The trained model comes back as the run's export
+            words += ["--export-dir", f"{scratch}/export"]
+        program = Program(words, translate)
+        return program.run(workers.answer), program.text, workers
+
+
+def _check(task: _Task) -> None:
+    if not isinstance(task.model, sys.modules["torch"].nn.Module):
+        raise GarrisonError(f"model: expected a torch.nn.Module, got {type(task.model).__name__}")
+    if not any(weight.requires_grad for weight in task.model.parameters()):
+        raise GarrisonError("model: has no parameters to train; unfreeze a layer")
+    for name in "loss", "trigger", "collate_fn":
+        given = getattr(task, name)
+        if isinstance(given, type) or not (callable(given) or (given is None and name != "loss")):
+            raise GarrisonError(f"{name}: expected a function or a callable object, got {given!r}")
+    if getattr(task.loss, "reduction", "mean") in ("sum", "none"):
+        raise GarrisonError('loss: expected the mean over a batch; give it reduction="mean"')
+
+
+def _data_sets(task: _Task, options: dict[str, Any]) -> dict[str, Any]:
+    """All of them by name, with the test's last. Adds the options that follow from them."""
+    from torch.utils.data import ConcatDataset, Subset
+
+    from garrison._simulations.examples import check_data_set
+
+    if isinstance(task.datasets, list | tuple) and task.datasets:
+        if options.get("partition") is not None:
+            raise GarrisonError("partition: each worker has its own data set; give one for all")
+        options["partition"] = cli.PER_WORKER
+        options.setdefault("nb_workers", len(task.datasets))
+        named = {f"datasets[{k}]": data for k, data in enumerate(task.datasets)}
+    else:
+        named = {"datasets": task.datasets}
+    for name, data in named.items():
+        check_data_set(name, data)
+    if task.test is not None:
+        check_data_set("test", task.test)
+        return named | {"test": task.test}
+    pooled = ConcatDataset(named.values())
+    drawn = random.Random(0).sample(range(len(pooled)), min(len(pooled), _SCORED))
+    return named | {"test": Subset(pooled, sorted(drawn))}

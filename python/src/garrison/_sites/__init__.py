@@ -1,0 +1,1 @@
+"""A member's part in a federation. It needs no Java, except to rehearse an attack."""

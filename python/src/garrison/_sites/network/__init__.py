@@ -1,0 +1,1 @@
+"""The site's end of docs/site-protocol.md."""

@@ -1,0 +1,111 @@
+"""All that a site sends after its hello. Each message is in the home's log before it leaves."""
+
+import logging
+from collections.abc import Iterable
+from itertools import chain
+from typing import Any, NoReturn
+
+import numpy as np
+
+from garrison._errors import GarrisonError
+from garrison._sites.drill import Drill
+from garrison._sites.network import wire
+from garrison._sites.network.call import Call
+from garrison._sites.network.codecs import Vector
+from garrison._sites.network.vectors import Chunks
+from garrison._sites.scores import Scores, metrics_of
+from garrison._sites.storage.log import Log
+from garrison._sites.task import Task
+
+LOG = logging.getLogger("garrison")
+
+
+def notice(log: Log, run: str, kind: str, **fields: Any) -> bytes:
+    """Records a message that says nothing about the site's data, and returns its frame."""
+    frame = wire.control(kind, **fields)
+    log.add(run, "notice", step=fields.get("step"), size=len(frame), text=kind.replace("_", " "))
+    return frame
+
+
+class Answers:
+    def __init__(self, task: Task, call: Call, log: Log, local_attack: str | None) -> None:
+        self._drill = Drill(local_attack, task) if local_attack else None
+        self.task, self._call, self._log = task, call, log
+        self._seat, self._dimension = task.message.seat, task.message.dimension
+        self._is_old = task.message.protocol == 1
+        self._has_warned = False
+
+    def join(self, examples: int, scores: bool, remark: str) -> None:
+        frame = wire.control(
+            "joined",
+            examples=examples,
+            no_scores=not (scores or self._is_old),
+            remark=remark,
+            frozen_wanted=self.task.layout.frozen_wanted,
+        )
+        self._send("joined", None, len(frame), [frame])
+
+    def update(
+        self, step: int, update: Chunks, state: Iterable[Vector], loss: float | None
+    ) -> None:
+        seat, codec = self._seat, self.task.pipeline.codec
+        size = codec.size(self._dimension) + 4 * (self.task.message.state_size + (loss is not None))
+        end = wire.control(
+            "answered", worker=seat, step=step, sent=True, loss=loss, loss_withheld=loss is None
+        )
+        # A diverged update is sent as it is, for the server's rule to handle
+        with np.errstate(all="ignore"):
+            proposal: Iterable[Vector] = self.task.pipeline.apply(update, self._dimension)()
+            if self._drill:
+                if (forged := self._drill.forge(step, proposal, state)) is None:
+                    self.decline(step)
+                    return
+                proposal, state = forged
+            values = wire.vector(1 + seat, step, proposal, codec)
+            self._send("update", step, size, chain(values, wire.averages(seat, step, state), [end]))
+
+    def decline(self, step: int) -> None:
+        self.notify("answered", worker=self._seat, step=step)
+
+    def scores(self, step: int, scores: Scores) -> None:
+        loss, metrics = scores.get("loss"), metrics_of(scores)
+        if self._is_old and scores and (metrics or loss is None) and not self._has_warned:
+            self._has_warned = True
+            LOG.warning("a server of Garrison 0.2.0 takes only a loss, with or without an accuracy")
+        if not scores or (self._is_old and loss is None):
+            self.notify("evaluated", step=step, problem="it reports no scores")
+            return
+        frame = wire.control(
+            "evaluated",
+            step=step,
+            loss=loss,
+            loss_withheld=loss is None,
+            accuracy=scores.get("accuracy"),
+            metrics={} if self._is_old else metrics,
+        )
+        self._send("scores", step, len(frame), [frame])
+
+    def checkpoint(self, request: int) -> None:
+        channel = self.task.message.seats + 1
+        for name, state in self.task.pipeline.checkpoint().items():
+            head = wire.control(
+                "state_vector", name=name, worker=self._seat, length=state.size, channel=channel
+            )
+            values = wire.vector(channel, request, state.chunks())
+            self._send("state", None, 4 * state.size, chain([head], values))
+        self.notify("state_sent", request=request)
+
+    def notify(self, kind: str, **fields: Any) -> None:
+        self._call.send(notice(self._log, self.task.run, kind, **fields))
+
+    def leave(self, reason: str, remedy: str) -> NoReturn:
+        """Tells the server the reason, and the member both."""
+        self._log.add(self.task.run, "left", text=reason)
+        kind = "refused" if self._is_old else "leaving"
+        self._call.send_last(notice(self._log, self.task.run, kind, reason=reason))
+        raise GarrisonError(f"the site left the run, since {reason}; {remedy}")
+
+    def _send(self, kind: str, step: int | None, size: int, frames: Iterable[bytes]) -> None:
+        self._log.add(self.task.run, kind, step=step, size=size)
+        for frame in frames:
+            self._call.send(frame)

@@ -1,0 +1,107 @@
+"""Dials a server until a run is complete."""
+
+import logging
+import random
+import time
+from collections.abc import Generator, Iterator
+from contextlib import closing, suppress
+
+import grpc
+
+from garrison._errors import GarrisonError
+from garrison._sites.network import wire
+from garrison._sites.network.call import Call
+from garrison._sites.network.identity import Identity
+from garrison._sites.network.routes import Route, routes
+from garrison._sites.participant import Participant, Redial, TaskRefused
+from garrison._sites.round import Round
+
+LOG = logging.getLogger("garrison")
+_FINAL = ("UNAUTHENTICATED", "PERMISSION_DENIED", "INVALID_ARGUMENT", "ABORTED")
+_FIRST_WAIT, _LONGEST_WAIT = 0.1, 10.0
+
+
+class Dialler:
+    def __init__(self, identity: Identity, max_wait: float, stays: bool) -> None:
+        self._identity, self._address, self._max_wait = identity, identity.address, max_wait
+        self._routes = routes(identity.address)
+        self._had_seat, self._stays = False, stays
+        # That status concerns only one run
+        self._final = _FINAL if stays else (*_FINAL, "FAILED_PRECONDITION")
+
+    def rounds(self, site: Participant) -> Iterator[Round]:
+        wait, since, said = _FIRST_WAIT, time.monotonic(), ""
+        while True:
+            earlier = site.session
+            try:
+                failures = yield from self._attempt(site)
+            except Redial:
+                continue
+            except TaskRefused as refusal:
+                if not self._stays:
+                    raise GarrisonError(*refusal.args) from None
+                failures = [str(refusal)]
+            self._had_seat |= site.session is not None
+            if not failures:
+                return
+            # During a run, a stranger in the network's path must not make the site give up
+            if not self._had_seat and all(map(_is_stranger, failures)):
+                raise GarrisonError(
+                    f"{self._address} is not the server of this invitation; check the address and"
+                    " this machine's clock, or ask for a new invitation"
+                )
+            details = f"{self._address}: " + "; ".join(map(wire.printable, dict.fromkeys(failures)))
+            if site.session is not earlier:
+                wait, since = _FIRST_WAIT, time.monotonic()
+            if time.monotonic() - since >= self._max_wait:
+                raise GarrisonError(f"{details}; check the server, or raise max_wait")
+            if wait == _FIRST_WAIT or details != said:
+                said = details
+                LOG.warning("%s; dialling again", details)
+            # Sites that lost the server together must not return together. The user's seed stays
+            time.sleep(wait * random.SystemRandom().uniform(0.5, 1))
+            wait = min(2 * wait, _LONGEST_WAIT)
+
+    def _attempt(self, site: Participant) -> Generator[Round, None, list[str]]:
+        """Tries the routes until one gives a seat. Returns the failures; none at the run's end."""
+        earlier, failures = site.session, []
+        for k, route in enumerate(self._routes):
+            try:
+                yield from self._call(route, site)
+                return []
+            except grpc.RpcError as error:
+                details = error.details() or error.code().name
+                if error.code().name in self._final:
+                    raise GarrisonError(f"{self._address}: {wire.printable(details)}") from None
+            if site.has_final_model():
+                return []
+            if site.session is not earlier:
+                self._routes.insert(0, self._routes.pop(k))
+                return [details]
+            failures.append(details)
+        return failures
+
+    def _call(self, route: Route, site: Participant) -> Iterator[Round]:
+        if self._identity.is_enrolled():
+            try:
+                yield from self._join(route, site)
+                return
+            except grpc.RpcError as error:
+                # A server that was restored from a backup may have forgotten the site's key
+                if error.code() is not grpc.StatusCode.UNAUTHENTICATED:
+                    raise
+        self._identity.enrol(route)
+        yield from self._join(route, site)
+
+    def _join(self, route: Route, site: Participant) -> Iterator[Round]:
+        with self._identity.connect(route) as channel, closing(Call(channel)) as call:
+            with suppress(wire.Ended):
+                yield from site.join(call)
+            if details := call.details():
+                LOG.warning("%s: %s", self._address, wire.printable(details))
+
+
+def _is_stranger(failure: str) -> bool:
+    """Whether the other end has a foreign certificate, or does not speak TLS."""
+    signs = "CERTIFICATE_VERIFY_FAILED", "BAD_SIGNATURE", "WRONG_VERSION_NUMBER"
+    return any(sign in failure for sign in signs)

@@ -1,0 +1,42 @@
+"""What a site needs to find the server, to recognize it, and to enrol."""
+
+import hashlib
+import json
+import re
+from pathlib import Path
+
+from cryptography import x509
+from cryptography.hazmat.primitives.serialization import Encoding
+
+from garrison._errors import GarrisonError
+from garrison._sites.storage.files import check_format
+
+_FORMAT = 1
+
+
+class Invitation:
+    def __init__(self, file: Path) -> None:
+        try:
+            given = json.loads(_without_mail(file.read_bytes()))
+            check_format(file, given["format"], _FORMAT)
+            self.address, self.token = str(given["address"]), str(given["token"])
+            self.token_hash = hashlib.sha256(self.token.encode()).hexdigest()[:16]
+            self.authority = str(given["authority"]).encode()
+            der = x509.load_pem_x509_certificate(self.authority).public_bytes(Encoding.DER)
+            whole = hashlib.sha256(der).hexdigest() == given["fingerprint"]
+        except OSError as error:
+            raise GarrisonError(f"{file}: {error.strerror}; name the invitation's file") from None
+        except (KeyError, RecursionError, TypeError, ValueError):
+            whole = False
+        if not whole:
+            raise GarrisonError(f"{file}: not an invitation, or a damaged one; ask for it again")
+        form = re.fullmatch(r"[\w.:\[\]-]+:([0-9]{1,5})", self.address)
+        if not (form and 0 < int(form[1]) < 2**16):
+            raise GarrisonError(f"{file}: address: expected HOST:PORT, got {self.address[:80]!r}")
+
+
+def _without_mail(data: bytes) -> str:
+    """Drops what a mail adds: text around the object, quoting, and no-break spaces."""
+    text = data.decode(json.detect_encoding(data), "replace").replace("\N{NO-BREAK SPACE}", " ")
+    text = re.sub(r"(?m)^>[> ]*", "", text)
+    return text[text.index("{") : text.rindex("}") + 1]

@@ -1,0 +1,87 @@
+"""Answers the requests of one connection, in their order."""
+
+import logging
+from collections.abc import Iterator
+from typing import Any
+
+from garrison._sites.network import wire
+from garrison._sites.network.answers import Answers
+from garrison._sites.network.downloads import Downloads, Model
+from garrison._sites.network.vectors import StoredVector
+from garrison._sites.results import Results
+from garrison._sites.round import Answer, Round
+from garrison._sites.storage.home import Home
+
+LOG = logging.getLogger("garrison")
+
+
+class Session:
+    def __init__(self, answers: Answers, home: Home, results: Results, send_scores: bool) -> None:
+        self.task, self._answers = answers.task, answers
+        self._home, self._results, self._send_scores = home, results, send_scores
+        self._downloads = Downloads(self.task.message, self.task.pipeline.codec)
+        self._last_step = -1
+        self._may_be_final = False
+        self.has_final_model = False
+
+    def rounds(self, frames: Iterator[bytes]) -> Iterator[Round]:
+        for kind, message in map(wire.read_control, frames):
+            if kind == "averages":
+                self._downloads.add_averages(message.values)
+            elif kind == "notice":
+                LOG.warning("the server says: %s", wire.printable(message.text, 1000))
+            elif kind == "evaluation_asked":
+                self._receive(kind, message, frames)
+                self._may_be_final = message.step > self._last_step
+                scores = self._results.score() if self._send_scores else {}
+                self._answers.scores(message.step, scores)
+            elif kind == "final_model":
+                self._receive(kind, message, frames)
+                problem = "" if self._keep() else "it could not write the model to its home"
+                self._answers.notify("final_model_received", step=message.step, problem=problem)
+            elif self.task.evaluate_only:
+                raise wire.violation(f"a message {kind} to a site that only evaluates")
+            elif kind in ("step", "changed"):
+                yield from self._step(message, self._receive(kind, message, frames))
+            elif kind == "state_asked":
+                self._answers.checkpoint(message.request)
+            elif kind == "state_vector":
+                self._restore(message.name, frames)
+            elif kind != "state_restored":
+                raise wire.violation(f"an unexpected message {kind}")
+        # In protocol 1, the last evaluation carries the final model
+        if self.task.message.protocol == 1 and self._may_be_final:
+            self._keep()
+
+    def _receive(self, kind: str, asked: Any, frames: Iterator[bytes]) -> Model | None:
+        if model := self._downloads.read(kind, asked, frames):
+            self._results.receive(self.task, asked.step, model)
+        return model
+
+    def _keep(self) -> bool:
+        self.has_final_model = True
+        return self._results.save()
+
+    def _step(self, asked: Any, model: Model | None) -> Iterator[Round]:
+        self._last_step, self._may_be_final = asked.step, False
+        if model is None:
+            self._answers.notify("drifted", step=asked.step)
+        # A request that names no worker only keeps the parameters current
+        elif asked.workers or not self._downloads.follows_votes:
+            self._check_limits(asked)
+            answer = Answer(asked.step, model, self._answers)
+            yield Round(asked, self._results.copy(), answer)
+            answer.decline_unless_sent()
+
+    def _check_limits(self, asked: Any) -> None:
+        task, limits = self.task.message, self._home.limits
+        if self._home.updates_left() == 0:
+            reason = f"it has sent the {limits.max_steps} updates that its member allows"
+            self._answers.leave(reason, "raise max_steps to go on")
+        if limits.approve and task.protocol > 1 and asked.work.steps != task.local_steps:
+            raise wire.violation("other local steps than the approved ones")
+
+    def _restore(self, name: str, frames: Iterator[bytes]) -> None:
+        task = self.task.message
+        chunks = wire.read_vector(frames, task.seats + 1, task.dimension)
+        self.task.pipeline.restore(name, StoredVector(task.dimension).fill(chunks))

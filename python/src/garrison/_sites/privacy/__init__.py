@@ -1,0 +1,1 @@
+"""DP-SGD at a site, and the ledger of its budget."""

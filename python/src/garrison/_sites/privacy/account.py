@@ -1,0 +1,89 @@
+"""A privacy budget and what has been spent of it, as in PrivacyAccount.java."""
+
+import math
+from dataclasses import dataclass, replace
+
+from garrison._errors import GarrisonError
+from garrison._sites.privacy.accountant import ORDERS, conversion, cost
+
+_BOUNDS = {"epsilon": (0.01, 1000), "delta": (1e-18, 0.1), "rows": (1, 10**9)}
+_MOST_GRADIENTS = 10**15
+
+
+@dataclass(frozen=True)
+class Account:
+    """A Rényi filter: the first charge fixes the order, since a server may adapt later settings.
+
+    The fields are those of the ledger's file, in the order of its checksum; 0 stands for none.
+    """
+
+    epsilon: float
+    delta: float
+    rows: int = 0
+    order: float = 0
+    spent: float = 0
+    gradients: int = 0
+    rate: float = 0
+    noise: float = 0
+
+    def budget(self) -> str:
+        rows = f",rows:{self.rows}" if self.rows else ""
+        return f"epsilon:{self.epsilon:.15g},delta:{self.delta:.15g}{rows}".replace("e-0", "e-")
+
+    def epsilon_spent(self) -> float:
+        return max(0, self.spent + conversion(self.order, self.delta)) if self.gradients else 0
+
+    def gradients_left(self, rate: float, noise: float) -> int:
+        room = self._room(rate, noise, self._order_for(rate, noise))
+        return max(0, min(_MOST_GRADIENTS - self.gradients, int(room)))
+
+    def charged(self, rate: float, noise: float, count: int) -> "Account | None":
+        """The account after more gradients, or None if they do not all fit."""
+        if count < 1:
+            raise ValueError(f"count: expected at least 1, got {count}")
+        order, gradients = self._order_for(rate, noise), self.gradients + count
+        # Rounded up, so that no cost vanishes beside a large sum
+        spent = math.nextafter(self.spent + count * cost(rate, noise, order), math.inf)
+        if not (spent <= self._allowance(order) and gradients <= _MOST_GRADIENTS):
+            return None
+        return replace(self, order=order, spent=spent, gradients=gradients, rate=rate, noise=noise)
+
+    def with_budget_of(self, other: "Account") -> "Account":
+        changed = replace(self, epsilon=other.epsilon, delta=other.delta, rows=other.rows)
+        if changed != self and changed.epsilon_spent() > changed.epsilon:
+            raise GarrisonError(
+                f"this home has already spent epsilon {changed.epsilon_spent():.5g}, which is more"
+                f" than {other.budget()} allows; leave the budget out to keep {self.budget()}"
+            )
+        return changed
+
+    def _order_for(self, rate: float, noise: float) -> float:
+        return self.order or max(ORDERS, key=lambda order: self._room(rate, noise, order))
+
+    def _allowance(self, order: float) -> float:
+        return self.epsilon - conversion(order, self.delta)
+
+    def _room(self, rate: float, noise: float, order: float) -> float:
+        return (self._allowance(order) - self.spent) / cost(rate, noise, order)
+
+
+def parse_budget(text: str) -> Account:
+    """Returns an account of which nothing is spent."""
+    malformed = GarrisonError(
+        'privacy_budget: expected text like "epsilon:3,delta:1e-5", with an optional rows:600,'
+        f" got {text!r}"
+    )
+    pairs = [[word.strip() for word in part.split(":")] for part in str(text).split(",")]
+    try:
+        values = {key: int(value) if key == "rows" else float(value) for key, value in pairs}
+    except ValueError:
+        raise malformed from None
+    if len(values) < len(pairs) or values.keys() - {"rows"} != {"epsilon", "delta"}:
+        raise malformed
+    for key, value in values.items():
+        least, most = _BOUNDS[key]
+        if not least <= value <= most:
+            raise GarrisonError(
+                f"privacy_budget: {key}: expected a number from {least} to {most}, got {value}"
+            )
+    return Account(values["epsilon"], values["delta"], int(values.get("rows", 0)))

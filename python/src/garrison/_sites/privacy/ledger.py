@@ -1,0 +1,89 @@
+"""The privacy ledger in a site's home. Java sites use the same file and the same lock."""
+
+import json
+import logging
+import os
+import struct
+import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import asdict, astuple, fields
+from pathlib import Path
+
+from garrison._errors import GarrisonError
+from garrison._sites.privacy.account import Account
+from garrison._sites.storage.files import accessing, check_format, write_json
+from garrison._sites.storage.home import Home
+from garrison._sites.storage.lock import locked
+
+LOG = logging.getLogger("garrison")
+_FILE, _LOCK, _FORMAT = "privacy.json", "privacy.lock", 1
+
+
+class Ledger:
+    """A charge is on the disk before it is granted, and nothing is ever refunded."""
+
+    def __init__(self, home: Path) -> None:
+        self._home, self.account = home, read(home)
+
+    def charge(self, rate: float, noise: float, gradients: int) -> bool:
+        """Pays for gradients before they are computed: for all, or for none if it returns False."""
+        if read(self._home) != self.account:
+            raise _unusable(self._home, "was replaced while the site ran")
+        if charged := self.account.charged(rate, noise, gradients):
+            _write(self._home, charged)
+            self.account = charged
+        return charged is not None
+
+
+@contextmanager
+def open_ledger(home: Path) -> Iterator[Ledger]:
+    with locked(home, alone=True, name=_LOCK):
+        yield Ledger(home)
+
+
+def set_budget(home: Home, budget: Account) -> None:
+    """What a home has spent counts against its new budget. A lost ledger is never started anew."""
+    with locked(home.path, alone=True), locked(home.path, alone=True, name=_LOCK):
+        home.seal()
+        before = read(home.path) if home.has_budget() else None
+        if (after := before.with_budget_of(budget) if before else budget) != before:
+            home.log.add("", "limits", text=f"privacy budget {after.budget()}")
+            _write(home.path, after)
+        home.mark_budget()
+        if before is None:
+            home.log.count_updates()
+            if sent := home.log.updates:
+                LOG.warning("the privacy budget does not cover the %d earlier updates", sent)
+
+
+def read(home: Path) -> Account:
+    file = home / _FILE
+    if not os.path.lexists(file):
+        raise _unusable(home, "is missing")
+    with accessing(file):
+        data = file.read_bytes()
+    try:
+        stored = json.loads(data)
+        check_format(file, stored["format"], _FORMAT)
+        account = Account(*(stored[field.name] for field in fields(Account)))
+        if stored["checksum"] != _checksum(account):
+            raise ValueError("the checksum differs")
+    except (KeyError, RecursionError, TypeError, ValueError, struct.error):
+        raise _unusable(home, "is damaged") from None
+    return account
+
+
+def _write(home: Path, account: Account) -> None:
+    write_json(home / _FILE, {"format": _FORMAT, **asdict(account), "checksum": _checksum(account)})
+
+
+def _checksum(account: Account) -> int:
+    return zlib.crc32(struct.pack(">8d", *astuple(account)))
+
+
+def _unusable(home: Path, state: str) -> GarrisonError:
+    return GarrisonError(
+        f"{home / _FILE}: the privacy ledger {state}, so what this home has spent is unknown;"
+        " put the latest ledger back, or regard the budget as spent"
+    )

@@ -1,0 +1,156 @@
+"""DP-SGD at a site: it charges the ledger, samples, adds the noise, and sends nothing else."""
+
+import logging
+import math
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, closing, contextmanager
+from typing import Protocol
+
+import numpy as np
+from numpy.typing import NDArray
+
+from garrison._errors import GarrisonError
+from garrison._sites.loop import Exhausted, Loop
+from garrison._sites.model.layout import Tensors
+from garrison._sites.model.names import listed
+from garrison._sites.network import wire
+from garrison._sites.privacy import noise
+from garrison._sites.privacy.ledger import Ledger, open_ledger
+from garrison._sites.round import Round
+from garrison._sites.site import Site
+from garrison._sites.stages import Poisson, PrivateGradient
+from garrison._sites.storage.home import Home
+from garrison._sites.task import Task
+
+LOG = logging.getLogger("garrison")
+_REMEDY = "join with evaluate_only=True to get the final model"
+
+
+class Learner(Protocol):
+    """A model with its examples."""
+
+    rows: int
+    places: dict[str, slice]
+    """Where each trained weight is in a sum. Tied weights have the same place."""
+
+    def load(self, tensors: Tensors) -> None: ...
+
+    def clipped_sum(self, rows: Sequence[int], clip: float) -> NDArray[np.float64]:
+        """Each row adds at most the norm `clip`, and does not change what the others add."""
+
+
+class PrivateLoop(Loop):
+    """No decision here depends on an example."""
+
+    is_private = True
+
+    def __init__(self, learner: Learner) -> None:
+        self._learner, self.rows = learner, learner.rows
+        self._ledger: Ledger | None = None
+
+    def train(self, site: Site) -> None:
+        with closing(site._rounds(self)) as rounds:
+            for asked in rounds:
+                self.answer(asked)
+        if site.tensors:
+            self._learner.load(site.tensors)
+
+    @contextmanager
+    def using(self, home: Home) -> Iterator[None]:
+        with ExitStack() as stack:
+            if home.has_budget():
+                self._ledger = stack.enter_context(open_ledger(home.path))
+                home.mark_budget()
+            else:
+                LOG.warning("the server decides the privacy loss; give Site a privacy_budget")
+            yield
+
+    def accept(self, task: Task) -> None:
+        if task.message.protocol == 1:
+            raise GarrisonError(
+                "the site trains privately, which protocol 1 cannot; upgrade the server"
+            )
+        if not task.pipeline.is_private:
+            raise GarrisonError(
+                "the site trains privately, and the task has no privacy; the server needs --privacy"
+            )
+        places = self._learner.places
+        sent = [places.get(task.layout.names.get(name, name)) for name in task.layout.weights]
+        if kept := [name for name, place in places.items() if place not in sent]:
+            raise GarrisonError(
+                f"the site trains {listed(kept)}, which the server does not, and privacy does not"
+                " cover local layers; share or freeze them"
+            )
+        if self._ledger and task.steps_left() != 0 and not _steps_left(self._ledger, task):
+            if self._ledger.account.gradients:
+                raise Exhausted(f"{_spent(self._ledger)}; {_REMEDY}")
+            raise GarrisonError(
+                f"one step would exceed the site's privacy budget {self._ledger.account.budget()};"
+                " the server needs more noise or a lower rate"
+            )
+
+    def remark(self, task: Task) -> str:
+        if self._ledger is None or task.evaluate_only:
+            return ""
+        left, planned = _steps_left(self._ledger, task), task.steps_left()
+        if planned is not None and planned <= left:
+            return ""
+        plan = "has no planned end" if planned is None else f"plans {planned}"
+        return f"the site's privacy budget lasts for {left} more steps, and the run {plan}"
+
+    def answer(self, asked: Round) -> None:
+        """Sends one noised gradient, or the decrease over the local steps of plain SGD."""
+        task, tensors = asked._answer.task, asked.tensors
+        steps = asked.local_steps or 1
+        factor = (asked.learning_rate or 0) if asked.local_steps else 1
+        if steps < 1 or not 0 <= factor < math.inf:
+            raise wire.violation("local steps or a learning rate out of range")
+        if self._ledger and not self._ledger.charge(*_mechanism(task), steps):
+            asked._answer.leave(_spent(self._ledger), _REMEDY)
+        # The server's parameters may be anything
+        with np.errstate(all="ignore"):
+            update = factor * self._gradient(task, tensors)
+            for _ in range(steps - 1):
+                update += factor * self._gradient(task, self._moved(tensors, update))
+            asked._answer.send_vector(self._in_servers_order(task, update))
+
+    def _gradient(self, task: Task, tensors: Tensors) -> NDArray[np.float64]:
+        rate, stage = task.pipeline[Poisson].rate, task.pipeline[PrivateGradient]
+        self._learner.load(tensors)
+        total = self._learner.clipped_sum(noise.sample(self._learner.rows, rate), stage.clip)
+        noise.add_noise(total, stage.noise * stage.clip)
+        declared = self._ledger.account.rows if self._ledger else 0
+        total /= rate * declared if declared else stage.divisor
+        return total
+
+    def _moved(self, tensors: Tensors, decrease: NDArray[np.float64]) -> Tensors:
+        return {
+            name: np.asarray(tensors[name] - decrease[place].reshape(tensors[name].shape), "f4")
+            for name, place in self._learner.places.items()
+            if name in tensors
+        }
+
+    def _in_servers_order(self, task: Task, update: NDArray[np.float64]) -> NDArray[np.float32]:
+        """A weight that the server lists twice gets the same noise, and a frozen one zeros."""
+        parts = []
+        for tensor in task.message.tensors:
+            if not tensor.state:
+                place = self._learner.places.get(task.layout.names.get(tensor.name, tensor.name))
+                parts.append(update[place] if place else np.zeros(math.prod(tensor.shape)))
+        return np.concatenate(parts, dtype=np.float32)
+
+
+def _mechanism(task: Task) -> tuple[float, float]:
+    return task.pipeline[Poisson].rate, task.pipeline[PrivateGradient].noise
+
+
+def _steps_left(ledger: Ledger, task: Task) -> int:
+    return ledger.account.gradients_left(*_mechanism(task)) // max(1, int(task.message.local_steps))
+
+
+def _spent(ledger: Ledger) -> str:
+    return (
+        "the site's privacy budget is spent:"
+        f" it has used epsilon {ledger.account.epsilon_spent():.4f}"
+        f" of {ledger.account.epsilon:g}, and one more step of this task would exceed that"
+    )

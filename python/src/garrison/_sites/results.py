@@ -1,0 +1,86 @@
+"""What a member has from a run: the latest model and the site's own scores of it."""
+
+import json
+import logging
+import struct
+from collections.abc import Iterator
+from typing import Any
+
+import numpy as np
+
+from garrison._sites.model.layout import Tensors
+from garrison._sites.network.downloads import Model
+from garrison._sites.scores import Evaluate, Scores, read_scores
+from garrison._sites.storage.files import write_private
+from garrison._sites.storage.home import Home
+from garrison._sites.task import Task
+
+LOG = logging.getLogger("garrison")
+
+
+class Results:
+    """Outlasts connections."""
+
+    def __init__(self, home: Home, evaluate: Evaluate | None, dtype: np.dtype[Any]) -> None:
+        self._home, self._evaluate, self._dtype = home, evaluate, dtype
+        self._latest: tuple[Task, Model] | None = None
+        self._tensors: Tensors | None = None
+        self._run, self._step = "", 0
+        self._is_scored = False
+        self.scores: Scores = {}
+
+    def receive(self, task: Task, step: int, model: Model) -> None:
+        self._is_scored &= (task.run, step) == (self._run, self._step)
+        self._latest, self._run, self._step, self._tensors = (task, model), task.run, step, None
+
+    def tensors(self) -> Tensors:
+        """The same arrays until the next model arrives."""
+        if self._tensors is None:
+            self._tensors = self.copy()
+        return self._tensors
+
+    def copy(self) -> Tensors:
+        if self._latest is None:
+            return {}
+        task, model = self._latest
+        return task.layout.tensors(*(part.copy().astype(self._dtype, copy=False) for part in model))
+
+    def score(self) -> Scores:
+        if self._evaluate is not None:
+            self.scores = read_scores(self._evaluate(self.copy()))
+            self._is_scored = True
+            shown = " ".join(f"{name}={value:.6g}" for name, value in self.scores.items())
+            LOG.info("this site's scores at step %d: %s", self._step, shown)
+        return self.scores
+
+    def score_unless_done(self) -> None:
+        if not self._is_scored:
+            self.score()
+
+    def save(self) -> bool:
+        """Writes the latest model to the home. A failure must not cost the member that model."""
+        metadata = {"format": "pt", "garrison.site-run": self._run, "step": str(self._step)}
+        try:
+            write_private(file := self._home.model_file(), _safetensors(self.copy(), metadata))
+        except OSError as error:
+            LOG.warning(
+                "%s: %s; the model is only in Site.tensors", self._home.path, error.strerror
+            )
+            return False
+        self._home.log.add(self._run, "model", step=self._step, text=file.name)
+        LOG.info("the final model is in %s", file)
+        return True
+
+
+def _safetensors(tensors: Tensors, metadata: dict[str, str]) -> Iterator[bytes | memoryview]:
+    """The file in parts. Some versions of the library would copy all the tensors first."""
+    header: dict[str, Any] = {"__metadata__": metadata}
+    end = 0
+    for name, tensor in tensors.items():
+        start, end = end, end + 4 * tensor.size
+        header[name] = {"dtype": "F32", "shape": tensor.shape, "data_offsets": [start, end]}
+    text = json.dumps(header).encode()
+    text += b" " * (-len(text) % 8)
+    yield struct.pack("<Q", len(text)) + text
+    for tensor in tensors.values():
+        yield tensor.astype("<f4", copy=False).ravel().data

@@ -1,0 +1,130 @@
+"""A site that brings its own training loop."""
+
+import math
+import os
+import time
+from collections.abc import Generator, Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+from numpy.typing import DTypeLike
+
+from garrison._errors import GarrisonError
+from garrison._sites import drill
+from garrison._sites.loop import Loop, check_home
+from garrison._sites.model.description import Module
+from garrison._sites.model.layout import Tensors, describe
+from garrison._sites.network.dialler import Dialler
+from garrison._sites.network.identity import Identity
+from garrison._sites.network.invitation import Invitation
+from garrison._sites.participant import Contribution, Participant
+from garrison._sites.privacy.account import parse_budget
+from garrison._sites.privacy.ledger import set_budget
+from garrison._sites.results import Results
+from garrison._sites.round import Round
+from garrison._sites.scores import Evaluate
+from garrison._sites.storage.home import Home
+
+__all__ = ["Round", "Site"]
+
+_BETWEEN_RUNS = 1.0
+
+
+class Site:
+    """Yields the rounds of a run until it is complete, and reconnects by itself.
+
+    The home remembers `max_steps`, `approve` and `evaluate_only`. None keeps what it has, and 0 or
+    False lifts a limit. These limits are no guarantee of privacy.
+
+    Args:
+        invitation: The file that `garrison site invite` wrote.
+        home: A private folder for the site's key, limits and log, and for the final model.
+        tensors: The site's model, which is compared with the server's before the site joins: arrays
+            by name, or a PyTorch module. A module must have the server's frozen weights, and
+            holds the final model after a complete run.
+        evaluate: Gets the server's tensors between rounds and at the end. It returns a loss,
+            `(loss, accuracy)`, or scores by name, such as `{"loss": 0.3, "auc": 0.9}`.
+        examples: The number of training examples that the site claims to have.
+        max_wait: For how many seconds the site dials in vain, or waits for an approval.
+        send_scores: If False, `evaluate` scores only the final model, and only for this site.
+        stay: Whether the loop goes on with later runs. `Round.run` tells them apart.
+        dtype: The type of the arrays that the site gives out: "float32" or "float64".
+        local_attack: Makes the site lie for a drill, as in "blind-inversion,factor:100". This
+            needs Java and the extra `rules`.
+        max_steps: How many updates this home sends in all its runs together.
+        approve: Whether a new or changed task waits for `garrison.home.approve`.
+        evaluate_only: Whether the site only scores the models. It then yields no round.
+        privacy_budget: The differential privacy of all that this home ever sends, as in
+            "epsilon:3,delta:1e-5". The home keeps it for good, and then trains only through
+            `garrison.torch.train_privately`.
+
+    Raises:
+        GarrisonError: If an argument, the invitation or the home cannot be used. Iterating raises
+            it if either end refuses the other, a limit is reached, or `max_wait` has passed.
+    """
+
+    def __init__(
+        self,
+        invitation: str | os.PathLike[str],
+        home: str | os.PathLike[str],
+        tensors: Mapping[str, Any] | Module | None = None,
+        *,
+        evaluate: Evaluate | None = None,
+        examples: int = 0,
+        max_wait: float = math.inf,
+        send_scores: bool = True,
+        stay: bool = False,
+        dtype: DTypeLike = "float32",
+        local_attack: str | None = None,
+        max_steps: int | None = None,
+        approve: bool | None = None,
+        evaluate_only: bool | None = None,
+        privacy_budget: str | None = None,
+    ) -> None:
+        if dtype not in ("float32", "float64", np.float32, np.float64, float):
+            raise GarrisonError(f'dtype: expected "float32" or "float64", got {dtype!r}')
+        if local_attack is not None:
+            # A mistake shows before the site dials
+            drill.local_attack(local_attack)
+        budget = None if privacy_budget is None else parse_budget(privacy_budget)
+        invited = Invitation(Path(invitation).expanduser())
+        described = None if tensors is None else describe(tensors)
+        scores = send_scores and evaluate is not None
+        self._offer = Contribution(described, examples, scores, local_attack, max_wait)
+        self._home = Home(Path(home).expanduser().absolute(), invited.token_hash)
+        self._home.change_limits(
+            {"max_steps": max_steps, "approve": approve, "evaluate_only": evaluate_only}
+        )
+        if budget:
+            set_budget(self._home, budget)
+        self._identity = Identity(invited, self._home)
+        self._results = Results(self._home, evaluate, np.dtype(dtype))
+        self._stay = stay
+
+    @property
+    def tensors(self) -> Tensors:
+        """The model that the server sent last; after a complete run, the final one."""
+        return self._results.tensors()
+
+    @property
+    def scores(self) -> dict[str, float]:
+        """What `evaluate` returned last, by name; after a complete run, for the final model."""
+        return dict(self._results.scores)
+
+    def __iter__(self) -> Iterator[Round]:
+        return self._rounds(Loop())
+
+    def _rounds(self, loop: Loop) -> Generator[Round, None, None]:
+        dialler = Dialler(self._identity, self._offer.max_wait, self._stay)
+        with self._home.in_use(), loop.using(self._home):
+            check_home(loop, self._home)
+            while True:
+                site = Participant(self._identity, self._home, self._offer, loop, self._results)
+                yield from dialler.rounds(site)
+                # A server that has just completed a run may still answer
+                if site.session or not self._stay:
+                    site.finish()
+                if not self._stay:
+                    return
+                time.sleep(_BETWEEN_RUNS)

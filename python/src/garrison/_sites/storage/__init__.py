@@ -1,0 +1,1 @@
+"""A site's home, in the formats that Java sites use too."""
