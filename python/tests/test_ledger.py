@@ -82,6 +82,20 @@ def test_a_new_budget_keeps_what_is_spent(home):
     assert (read(home.path).epsilon, read(home.path).spent) == (4, ledger.account.spent)
 
 
+@pytest.mark.parametrize(
+    ("first", "later"), [("", ",unit:case-01"), (",unit:case-01", ""), (",unit:ä", ",unit:b")]
+)
+def test_the_first_charge_fixes_the_unit(home, first, later):
+    for unit in later, first:
+        set_budget(home, parse_budget(f"epsilon:3,delta:1e-5{unit}"))
+    with open_ledger(home.path) as ledger:
+        assert ledger.charge(0.05, 1.75, 1)
+    with pytest.raises(GarrisonError, match="does not give that guarantee"):
+        set_budget(home, parse_budget(f"epsilon:3,delta:1e-5{later}"))
+    assert read(home.path).budget() == f"epsilon:3,delta:1e-5{first}"
+    assert f'"format": {2 if first else 1}' in (home.path / "privacy.json").read_text()
+
+
 def test_a_damaged_lost_or_later_ledger_is_never_started_anew(home):
     file, sound = home.path / "privacy.json", (FIXTURES / "format-1/privacy.json").read_text()
     changed = [sound.replace("0.37770009026646806", new) for new in ("0", "NaN", '"x"', "9" * 400)]

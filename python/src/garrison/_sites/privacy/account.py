@@ -8,6 +8,7 @@ from garrison._sites.privacy.accountant import ORDERS, conversion, cost
 
 _BOUNDS = {"epsilon": (0.01, 1000), "delta": (1e-18, 0.1), "rows": (1, 10**9)}
 _MOST_GRADIENTS = 10**15
+_LONGEST_UNIT = 100
 
 
 @dataclass(frozen=True)
@@ -25,10 +26,13 @@ class Account:
     gradients: int = 0
     rate: float = 0
     noise: float = 0
+    unit: str = ""
+    """What the guarantee protects, such as "patient"; empty for a row."""
 
     def budget(self) -> str:
         rows = f",rows:{self.rows}" if self.rows else ""
-        return f"epsilon:{self.epsilon:.15g},delta:{self.delta:.15g}{rows}".replace("e-0", "e-")
+        numbers = f"epsilon:{self.epsilon:.15g},delta:{self.delta:.15g}{rows}".replace("e-0", "e-")
+        return f"{numbers},unit:{self.unit}" if self.unit else numbers
 
     def epsilon_spent(self) -> float:
         return max(0, self.spent + conversion(self.order, self.delta)) if self.gradients else 0
@@ -49,7 +53,15 @@ class Account:
         return replace(self, order=order, spent=spent, gradients=gradients, rate=rate, noise=noise)
 
     def with_budget_of(self, other: "Account") -> "Account":
-        changed = replace(self, epsilon=other.epsilon, delta=other.delta, rows=other.rows)
+        if self.gradients and other.unit != self.unit:
+            raise GarrisonError(
+                f"this home has spent its budget for each {self.unit or 'row'}, which does not give"
+                f" that guarantee for each {other.unit or 'row'}; leave the budget out to keep"
+                f" {self.budget()}"
+            )
+        changed = replace(
+            self, epsilon=other.epsilon, delta=other.delta, rows=other.rows, unit=other.unit
+        )
         if changed != self and changed.epsilon_spent() > changed.epsilon:
             raise GarrisonError(
                 f"this home has already spent epsilon {changed.epsilon_spent():.5g}, which is more"
@@ -70,15 +82,16 @@ class Account:
 def parse_budget(text: str) -> Account:
     """Returns an account of which nothing is spent."""
     malformed = GarrisonError(
-        'privacy_budget: expected text like "epsilon:3,delta:1e-5", with an optional rows:600,'
-        f" got {text!r}"
+        'privacy_budget: expected text like "epsilon:3,delta:1e-5", with an optional rows:600'
+        f" and unit:patient, got {text!r}"
     )
-    pairs = [[word.strip() for word in part.split(":")] for part in str(text).split(",")]
+    pairs = [[word.strip() for word in part.split(":", 1)] for part in str(text).split(",")]
     try:
-        values = {key: int(value) if key == "rows" else float(value) for key, value in pairs}
+        words = {key: value for key, value in pairs}
+        values = {k: int(v) if k == "rows" else float(v) for k, v in words.items() if k != "unit"}
     except ValueError:
         raise malformed from None
-    if len(values) < len(pairs) or values.keys() - {"rows"} != {"epsilon", "delta"}:
+    if len(words) < len(pairs) or values.keys() - {"rows"} != {"epsilon", "delta"}:
         raise malformed
     for key, value in values.items():
         least, most = _BOUNDS[key]
@@ -86,4 +99,10 @@ def parse_budget(text: str) -> Account:
             raise GarrisonError(
                 f"privacy_budget: {key}: expected a number from {least} to {most}, got {value}"
             )
-    return Account(values["epsilon"], values["delta"], int(values.get("rows", 0)))
+    unit = words.get("unit", "")
+    if "unit" in words and not (0 < len(unit) <= _LONGEST_UNIT and unit.isprintable()):
+        raise GarrisonError(
+            f"privacy_budget: unit: expected a name of 1 to {_LONGEST_UNIT} characters, like"
+            f" patient, got {unit!r}"
+        )
+    return Account(values["epsilon"], values["delta"], int(values.get("rows", 0)), unit=unit)

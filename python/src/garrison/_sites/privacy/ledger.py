@@ -17,7 +17,7 @@ from garrison._sites.storage.home import Home
 from garrison._sites.storage.lock import locked
 
 LOG = logging.getLogger("garrison")
-_FILE, _LOCK, _FORMAT = "privacy.json", "privacy.lock", 1
+_FILE, _LOCK, _FORMAT = "privacy.json", "privacy.lock", 2
 
 
 class Ledger:
@@ -66,6 +66,8 @@ def read(home: Path) -> Account:
     try:
         stored = json.loads(data)
         check_format(file, stored["format"], _FORMAT)
+        if stored["format"] == 1:
+            stored["unit"] = ""
         account = Account(*(stored[field.name] for field in fields(Account)))
         if stored["checksum"] != _checksum(account):
             raise ValueError("the checksum differs")
@@ -75,11 +77,16 @@ def read(home: Path) -> Account:
 
 
 def _write(home: Path, account: Account) -> None:
-    write_json(home / _FILE, {"format": _FORMAT, **asdict(account), "checksum": _checksum(account)})
+    # Garrison 0.3.0 reads only format 1, so it refuses a unit that it would ignore
+    stored = {"format": _FORMAT if account.unit else 1, **asdict(account)}
+    if not account.unit:
+        del stored["unit"]
+    write_json(home / _FILE, {**stored, "checksum": _checksum(account)})
 
 
 def _checksum(account: Account) -> int:
-    return zlib.crc32(struct.pack(">8d", *astuple(account)))
+    *numbers, unit = astuple(account)
+    return zlib.crc32(struct.pack(">8d", *numbers) + bytes(unit, "utf-8"))
 
 
 def _unusable(home: Path, state: str) -> GarrisonError:
