@@ -26,7 +26,8 @@ class Account:
     gradients: int = 0
     rate: float = 0
     noise: float = 0
-    unit: str = ""
+
+    unit = ""
     """What the guarantee protects, such as "patient"; empty for a row."""
 
     def budget(self) -> str:
@@ -59,9 +60,8 @@ class Account:
                 f" that guarantee for each {other.unit or 'row'}; leave the budget out to keep"
                 f" {self.budget()}"
             )
-        changed = replace(
-            self, epsilon=other.epsilon, delta=other.delta, rows=other.rows, unit=other.unit
-        )
+        kept = "order", "spent", "gradients", "rate", "noise"
+        changed = replace(other, **{name: getattr(self, name) for name in kept})
         if changed != self and changed.epsilon_spent() > changed.epsilon:
             raise GarrisonError(
                 f"this home has already spent epsilon {changed.epsilon_spent():.5g}, which is more"
@@ -77,6 +77,13 @@ class Account:
 
     def _room(self, rate: float, noise: float, order: float) -> float:
         return (self._allowance(order) - self.spent) / cost(rate, noise, order)
+
+
+@dataclass(frozen=True)
+class GroupAccount(Account):
+    """An account for groups of rows, whose ledger has one more field."""
+
+    unit: str = ""
 
 
 def parse_budget(text: str) -> Account:
@@ -105,4 +112,5 @@ def parse_budget(text: str) -> Account:
             f"privacy_budget: unit: expected a name of 1 to {_LONGEST_UNIT} characters, like"
             f" patient, got {unit!r}"
         )
-    return Account(values["epsilon"], values["delta"], int(values.get("rows", 0)), unit=unit)
+    numbers = values["epsilon"], values["delta"], int(values.get("rows", 0))
+    return GroupAccount(*numbers, unit=unit) if unit else Account(*numbers)

@@ -11,7 +11,7 @@ from dataclasses import asdict, astuple, fields
 from pathlib import Path
 
 from garrison._errors import GarrisonError
-from garrison._sites.privacy.account import Account
+from garrison._sites.privacy.account import Account, GroupAccount
 from garrison._sites.storage.files import accessing, check_format, write_json
 from garrison._sites.storage.home import Home
 from garrison._sites.storage.lock import locked
@@ -66,9 +66,8 @@ def read(home: Path) -> Account:
     try:
         stored = json.loads(data)
         check_format(file, stored["format"], _FORMAT)
-        if stored["format"] == 1:
-            stored["unit"] = ""
-        account = Account(*(stored[field.name] for field in fields(Account)))
+        kind = Account if stored["format"] == 1 else GroupAccount
+        account = kind(*(stored[field.name] for field in fields(kind)))
         if stored["checksum"] != _checksum(account):
             raise ValueError("the checksum differs")
     except (KeyError, RecursionError, TypeError, ValueError, struct.error):
@@ -79,14 +78,11 @@ def read(home: Path) -> Account:
 def _write(home: Path, account: Account) -> None:
     # Garrison 0.3.0 reads only format 1, so it refuses a unit that it would ignore
     stored = {"format": _FORMAT if account.unit else 1, **asdict(account)}
-    if not account.unit:
-        del stored["unit"]
     write_json(home / _FILE, {**stored, "checksum": _checksum(account)})
 
 
 def _checksum(account: Account) -> int:
-    *numbers, unit = astuple(account)
-    return zlib.crc32(struct.pack(">8d", *numbers) + bytes(unit, "utf-8"))
+    return zlib.crc32(struct.pack(">8d", *astuple(account)[:8]) + bytes(account.unit, "utf-8"))
 
 
 def _unusable(home: Path, state: str) -> GarrisonError:
