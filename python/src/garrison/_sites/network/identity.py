@@ -12,7 +12,7 @@ from garrison._errors import GarrisonError
 from garrison._sites.network import wire
 from garrison._sites.network.invitation import Invitation
 from garrison._sites.network.routes import Route
-from garrison._sites.storage.files import accessing, write_private
+from garrison._sites.storage.files import accessing, make_private_folder, write_private
 from garrison._sites.storage.home import Home
 
 _CHANNEL: Route = {
@@ -35,7 +35,7 @@ class Identity:
         self.address, self._invitation, self._home = invitation.address, invitation, home
         file = home.key_folder() / "key.pem"
         with accessing(home.path):
-            file.parent.mkdir(0o700, exist_ok=True)
+            make_private_folder(file.parent)
             if not file.exists():
                 key, plain = ec.generate_private_key(ec.SECP256R1()), forms.NoEncryption()
                 pem = key.private_bytes(forms.Encoding.PEM, forms.PrivateFormat.PKCS8, plain)

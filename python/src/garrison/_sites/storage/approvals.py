@@ -2,7 +2,13 @@
 
 from pathlib import Path
 
-from garrison._sites.storage.files import accessing, write_private
+from garrison._sites.storage.files import (
+    accessing,
+    make_private_folder,
+    remove,
+    rename,
+    write_private,
+)
 
 
 class Approvals:
@@ -21,16 +27,16 @@ class Approvals:
     def ask(self, task: str, description: str) -> None:
         """Makes this the one waiting task."""
         with accessing(self._folder):
-            self._folder.mkdir(0o700, exist_ok=True)
+            make_private_folder(self._folder)
             for earlier in self._folder.glob("*.pending"):
                 earlier.unlink(missing_ok=True)
             write_private(self._folder / f"{task}.pending", [description.encode()])
 
     def approve(self, task: str) -> None:
         with accessing(self._folder):
-            (self._folder / f"{task}.pending").replace(self._folder / f"{task}.approved")
+            rename(self._folder / f"{task}.pending", self._folder / f"{task}.approved")
 
     def forget(self, task: str) -> None:
         if self.is_approved(task):
             with accessing(self._folder):
-                (self._folder / f"{task}.approved").unlink()
+                remove(self._folder / f"{task}.approved")

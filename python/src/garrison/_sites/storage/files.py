@@ -3,6 +3,7 @@
 import errno
 import json
 import os
+import sys
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -30,19 +31,53 @@ def write_private(file: Path, parts: Iterable[bytes | memoryview]) -> None:
         with open(descriptor, "wb") as stream:
             stream.writelines(parts)
             stream.flush()
-            os.fsync(descriptor)
-        os.replace(draft, file)
+            sync(descriptor)
+        rename(Path(draft), file)
     finally:
         Path(draft).unlink(missing_ok=True)
+
+
+def rename(old: Path, new: Path) -> None:
+    """Within one folder, atomically and durably."""
+    os.replace(old, new)
+    sync_folder(new.parent)
+
+
+def remove(file: Path) -> None:
+    """The file stays away after a power cut."""
+    file.unlink(missing_ok=True)
     sync_folder(file.parent)
 
 
+def make_private_folder(folder: Path) -> None:
+    """Durably creates it and its parents, where they are missing."""
+    missing = [one for one in (folder, *folder.parents) if not one.is_dir()]
+    folder.mkdir(0o700, parents=True, exist_ok=True)
+    for created in missing:
+        sync_folder(created.parent)
+
+
+def sync(descriptor: int) -> None:
+    """Returns once the disk has the file. On macOS, `fsync` leaves it in the drive's cache."""
+    if sys.platform == "darwin":
+        import fcntl
+
+        try:
+            fcntl.fcntl(descriptor, fcntl.F_FULLFSYNC)
+            return
+        except OSError as error:
+            # Network file systems may lack the request
+            if error.errno not in (errno.ENOTSUP, errno.EOPNOTSUPP, errno.ENOTTY, errno.EINVAL):
+                raise
+    os.fsync(descriptor)
+
+
 def sync_folder(folder: Path) -> None:
-    """Makes its new names outlast a power cut."""
-    if os.name == "posix":
+    """Makes its new names outlast a power cut. That needs the right to list it."""
+    if os.name == "posix" and os.access(folder, os.R_OK):
         descriptor = os.open(folder, os.O_RDONLY)
         try:
-            os.fsync(descriptor)
+            sync(descriptor)
         except OSError as error:
             # Some network file systems cannot sync a folder
             if error.errno != errno.EINVAL:

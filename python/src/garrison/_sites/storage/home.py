@@ -10,7 +10,13 @@ from typing import Any
 
 from garrison._errors import GarrisonError
 from garrison._sites.storage.approvals import Approvals
-from garrison._sites.storage.files import accessing, read_json, write_json, write_private
+from garrison._sites.storage.files import (
+    accessing,
+    make_private_folder,
+    read_json,
+    write_json,
+    write_private,
+)
 from garrison._sites.storage.limits import Limits
 from garrison._sites.storage.lock import locked
 from garrison._sites.storage.log import Log
@@ -27,7 +33,7 @@ class Home:
         self.path, self._invitation = path, invitation
         self.log, self.approvals = Log(path), Approvals(path)
         with accessing(path):
-            path.mkdir(0o700, parents=True, exist_ok=True)
+            make_private_folder(path)
             self.limits = Limits.read(path)
             if self._is_restricted():
                 self._require_private()

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from garrison._sites.storage.files import accessing, check_format, sync_folder
+from garrison._sites.storage.files import accessing, check_format, sync, sync_folder
 
 _FORMAT = 1
 _TYPES = {"time": str, "run": str, "kind": str, "step": int, "bytes": int, "text": str}
@@ -47,7 +47,7 @@ class Log:
                     line = "\n" + line
             stream.write(f"{line}\n".encode())
             stream.flush()
-            os.fsync(stream.fileno())
+            sync(stream.fileno())
         self.updates += kind == "update"
 
     def count_updates(self) -> None:

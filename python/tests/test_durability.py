@@ -1,0 +1,58 @@
+"""What a home confirms is on the disk."""
+
+import errno
+import fcntl
+import os
+import sys
+
+import pytest
+
+from garrison._sites.storage.files import write_private
+from garrison._sites.storage.home import Home
+from garrison._sites.storage.log import Log
+
+
+@pytest.fixture
+def synced(monkeypatch):
+    inodes = []
+    monkeypatch.setattr(sys, "platform", "linux")
+    monkeypatch.setattr(os, "fsync", lambda descriptor: inodes.append(os.fstat(descriptor).st_ino))
+    return inodes
+
+
+def on_macos(monkeypatch, answer):
+    monkeypatch.setattr(sys, "platform", "darwin")
+    monkeypatch.setattr(fcntl, "F_FULLFSYNC", 51, raising=False)
+    monkeypatch.setattr(fcntl, "fcntl", answer)
+
+
+def test_new_folders_and_decisions_are_synced(tmp_path, synced):
+    home = Home(tmp_path / "new/home", "0" * 16)
+    assert {tmp_path.stat().st_ino, home.path.parent.stat().st_ino} <= set(synced)
+    home.approvals.ask("task", "text")
+    for decide in home.approvals.approve, home.approvals.forget:
+        synced.clear()
+        decide("task")
+        assert synced == [(home.path / "tasks").stat().st_ino]
+
+
+def test_macos_flushes_the_drive(tmp_path, synced, monkeypatch):
+    requests = []
+    on_macos(monkeypatch, lambda _, request: requests.append(request))
+    write_private(tmp_path / "ledger", [b"1"])
+    Log(tmp_path).add("run", "update")
+    assert (requests, synced) == ([51] * 4, [])
+
+
+def test_only_an_unsupported_flush_falls_back(tmp_path, synced, monkeypatch):
+    def fail(*_):
+        raise OSError(code, "no flush")
+
+    on_macos(monkeypatch, fail)
+    code = errno.ENOTSUP
+    write_private(tmp_path / "ledger", [b"1"])
+    assert len(synced) == 2
+    code = errno.EIO
+    with pytest.raises(OSError, match="no flush"):
+        write_private(tmp_path / "ledger", [b"2"])
+    assert (tmp_path / "ledger").read_bytes() == b"1"
