@@ -1,12 +1,12 @@
 package dev.garrison.deploy;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.io.MoreFiles;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.deploy.kubernetes.Manifests;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.remote.Distribution;
@@ -69,9 +69,8 @@ record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path>
 
   @Override
   public int run(Signals signals, Path home) throws IOException {
-    MoreFiles.createParentDirectories(to);
-    try (TemporaryFolder aside =
-        new TemporaryFolder(Files.createTempDirectory(to.toAbsolutePath().getParent(), ".new-"))) {
+    Path folder = Durable.createFolders(to.toAbsolutePath().getParent());
+    try (TemporaryFolder aside = new TemporaryFolder(Files.createTempDirectory(folder, ".new-"))) {
       Path made = aside.path().resolve("export");
       if (manifests.isPresent()) {
         manifests.get().write(made);
@@ -82,7 +81,10 @@ record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path>
           distribution.export(out);
         }
       }
+      Durable.sync(made);
+      // Unlike an atomic move, this never replaces a file
       Files.move(made, to);
+      Durable.syncFolder(folder);
     }
     System.out.println(
         "wrote "

@@ -6,6 +6,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.tensorflow.Graph;
 
@@ -107,13 +107,13 @@ public final class ModelExport {
     Path target = dir.toAbsolutePath().normalize();
     try {
       Path parent = target.getParent();
-      Files.createDirectories(parent);
+      Durable.createFolders(parent);
       Path temporary = Files.createTempDirectory(parent, "." + target.getFileName() + "-");
       try {
         // A temporary folder is its owner's alone; the one that stays has the usual permissions.
         Path written = temporary.resolve("model");
         write(Files.createDirectory(written), model, data, experiment, values);
-        Files.move(written, target, StandardCopyOption.ATOMIC_MOVE);
+        Durable.publish(written, target);
       } finally {
         MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
       }

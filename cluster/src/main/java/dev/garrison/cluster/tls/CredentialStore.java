@@ -10,6 +10,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -170,7 +171,7 @@ public final class CredentialStore {
    * @throws UserException if the folder cannot be written, or others may read its files
    */
   public Credentials issue(TaskId slot) {
-    try (PrivateFolder.Lock lock = folder.lock()) {
+    try (Closeable lock = folder.exclusive()) {
       CertificateAuthority authority = authority();
       Optional<Credentials> stored;
       try {
@@ -204,7 +205,7 @@ public final class CredentialStore {
    * @throws UserException as {@link #issue}
    */
   public CertificateAuthority signer() {
-    try (PrivateFolder.Lock lock = folder.lock()) {
+    try (Closeable lock = folder.exclusive()) {
       return authority();
     } catch (IOException e) {
       throw new UserException(folder.path() + ": cannot be written: " + Reason.of(e), e);

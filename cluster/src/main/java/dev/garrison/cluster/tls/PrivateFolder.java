@@ -6,18 +6,15 @@ import com.google.common.io.MoreFiles;
 import com.sun.security.auth.module.UnixSystem;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.ProcessLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -60,20 +57,10 @@ public record PrivateFolder(Path path, long owner) {
     }
   }
 
-  /** A lock that one process at a time can hold. */
-  record Lock(FileChannel channel) implements AutoCloseable {
-    @Override
-    public void close() throws IOException {
-      channel.close();
-    }
-  }
-
   /** Creates the folder if necessary, and checks whose it is. */
   public void create() throws IOException {
-    Files.createDirectories(path.getParent());
-    if (!Files.isDirectory(path)) {
-      Files.createDirectories(path, attributes("rwx------"));
-    }
+    Durable.createFolders(path.getParent());
+    Durable.createFolders(path, Durable.permissions("rwx------"));
     check(path);
   }
 
@@ -85,26 +72,11 @@ public record PrivateFolder(Path path, long owner) {
     create();
   }
 
-  /** Keeps other processes out until the result is closed. One thread of a process at a time. */
+  /** Creates the folder if necessary, and keeps other users out until the result is closed. */
   public Closeable exclusive() throws IOException {
-    return lock()::close;
-  }
-
-  /** Creates the folder if necessary, and waits until no other process holds the lock. */
-  Lock lock() throws IOException {
     create();
-    FileChannel channel =
-        FileChannel.open(
-            path.resolve("lock"),
-            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-            attributes("rw-------"));
-    try {
-      channel.lock();
-      return new Lock(channel);
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
+    return ProcessLock.acquire(
+        path.resolve("lock"), ProcessLock.Mode.EXCLUSIVE, Durable.ownerOnly());
   }
 
   /**
@@ -141,25 +113,13 @@ public record PrivateFolder(Path path, long owner) {
     return read(name).map(bytes -> new String(bytes, UTF_8));
   }
 
-  /** Replaces a file at once. */
+  /** Replaces a file at once, and returns when the disk has it. */
   public void writeText(String name, String text) throws IOException {
     write(name, text.getBytes(UTF_8));
   }
 
   void write(String name, byte[] bytes) throws IOException {
-    Path aside = Files.createTempFile(path, "new-", "", attributes("rw-------"));
-    try {
-      try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.WRITE)) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        while (buffer.hasRemaining()) {
-          channel.write(buffer);
-        }
-        channel.force(true);
-      }
-      Files.move(aside, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(aside);
-    }
+    Durable.writePrivate(path.resolve(name), bytes);
   }
 
   /** Sets the folder's modification time to now. */
@@ -190,13 +150,5 @@ public record PrivateFolder(Path path, long owner) {
                 + place);
       }
     }
-  }
-
-  private static FileAttribute<?>[] attributes(String permissions) {
-    return POSIX
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-        }
-        : new FileAttribute<?>[0];
   }
 }

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.UserException;
+import dev.garrison.testing.Syncs;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,10 +25,23 @@ class PrivateFolderTest {
   @BeforeEach
   void write() throws IOException {
     folder = new PrivateFolder(parent.resolve("secrets"));
-    try (PrivateFolder.Lock lock = folder.lock()) {
+    try (Closeable lock = folder.exclusive()) {
       folder.write("key", SECRET);
     }
     assertArrayEquals(SECRET, folder.read("key").orElseThrow());
+  }
+
+  @Test
+  void aWriteSyncsTheFileAndEveryFolderThatGainedAName() throws Throwable {
+    PrivateFolder fresh = new PrivateFolder(parent.resolve("a/b"));
+    assertEquals(
+        List.of("", "a", "a/b/new-N", "a/b"),
+        Syncs.under(
+            parent,
+            () -> {
+              fresh.create();
+              fresh.writeText("members.json", "{}");
+            }));
   }
 
   @Test
@@ -38,7 +54,7 @@ class PrivateFolderTest {
             + Files.getOwner(folder.path())
             + ", who may know it; make your own by deploying, or copy it as yourself";
     assertEquals(message, assertThrows(UserException.class, () -> others.read("key")).getMessage());
-    assertEquals(message, assertThrows(UserException.class, others::lock).getMessage());
+    assertEquals(message, assertThrows(UserException.class, others::exclusive).getMessage());
   }
 
   @Test

@@ -10,12 +10,12 @@ import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -145,7 +145,7 @@ public final class Distribution implements AutoCloseable {
       return;
     }
     if (!Files.isDirectory(base)) {
-      Files.createDirectories(
+      Durable.createFolders(
           base, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
     Path aside = Files.createTempDirectory(base, "new-");
@@ -156,7 +156,7 @@ public final class Distribution implements AutoCloseable {
         Files.copy(file.getValue(), copy);
       }
       Files.writeString(aside.resolve(SUMS), sums);
-      Files.move(aside, place, StandardCopyOption.ATOMIC_MOVE);
+      Durable.publish(aside, place);
     } catch (IOException e) {
       MoreFiles.deleteRecursively(aside, RecursiveDeleteOption.ALLOW_INSECURE);
       // Another job may have been faster

@@ -4,18 +4,15 @@ import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.UserBytes;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
@@ -71,11 +68,9 @@ final class CompressedRecords {
     try {
       Files.createDirectories(copy.getParent());
       Path part = Download.createPart(copy);
-      try (InputStream in = inflate(file);
-          FileChannel out = FileChannel.open(part, StandardOpenOption.WRITE)) {
-        in.transferTo(Channels.newOutputStream(out));
-        out.force(true);
-        Files.move(part, copy, StandardCopyOption.ATOMIC_MOVE);
+      try (InputStream in = inflate(file)) {
+        MoreFiles.asByteSink(part).writeFrom(in);
+        Durable.publish(part, copy);
       } finally {
         Files.deleteIfExists(part);
       }

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Reason;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.HttpProxy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -13,7 +14,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ final class Download {
             .orElse(e);
       }
       checksum.check(part);
-      Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+      Durable.publish(part, target);
       logger.info("downloaded {}", target);
     } finally {
       Files.deleteIfExists(part);

@@ -9,12 +9,12 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.internal.Downloads;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.internal.Draws;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -128,7 +128,7 @@ public final class FlowerFiles {
       Path part = Files.createTempDirectory(folder, "." + PHOTOS);
       try {
         TarArchive.unpack(archive, part);
-        Files.move(part.resolve(PHOTOS), photos, StandardCopyOption.ATOMIC_MOVE);
+        Durable.publish(part.resolve(PHOTOS), photos);
       } catch (IOException e) {
         // Another node with the same home may have been faster
         if (!photos(folder).equals(Optional.of(photos))) {

@@ -1,14 +1,10 @@
 package dev.garrison.runner.internal;
 
 import dev.garrison.core.Reason;
+import dev.garrison.core.internal.ProcessLock;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -24,22 +20,13 @@ public final class FolderLock implements AutoCloseable {
 
   private static final Logger LOG = LogManager.getLogger();
 
-  /**
-   * The folders that this process has locked. Static, because the operating system's locks also
-   * belong to the process: it loses its lock on a file as soon as it closes any channel to that
-   * file, so it must not open a second one.
-   */
-  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
-
   /** A sweep locks thousands of folders; one warning of local locks is enough. */
   private static final AtomicBoolean WARNED = new AtomicBoolean();
 
-  private final Path folder;
-  private final FileChannel channel;
+  private final ProcessLock lock;
 
-  private FolderLock(Path folder, FileChannel channel) {
-    this.folder = folder;
-    this.channel = channel;
+  private FolderLock(ProcessLock lock) {
+    this.lock = lock;
   }
 
   /**
@@ -62,44 +49,17 @@ public final class FolderLock implements AutoCloseable {
                     option);
               });
     }
-    if (!HELD.add(real)) {
-      return Optional.empty();
-    }
-    boolean locked = false;
-    try {
-      FileChannel channel =
-          FileChannel.open(real.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      locked = tryLock(folder, channel);
-      if (locked) {
-        return Optional.of(new FolderLock(real, channel));
-      }
-      channel.close();
-      return Optional.empty();
-    } finally {
-      if (!locked) {
-        HELD.remove(real);
-      }
-    }
-  }
-
-  private static boolean tryLock(Path folder, FileChannel channel) {
-    try {
-      return channel.tryLock() != null;
-    } catch (OverlappingFileLockException e) {
-      // This process has locked the folder under another name
-      return false;
-    } catch (IOException e) {
-      LOG.warn("{}: cannot be locked ({}); let no other run use it", folder, Reason.of(e));
-      return true;
-    }
+    return ProcessLock.tryAcquire(
+            real.resolve(FILE),
+            ProcessLock.Mode.EXCLUSIVE,
+            e ->
+                LOG.warn(
+                    "{}: cannot be locked ({}); let no other run use it", folder, Reason.of(e)))
+        .map(FolderLock::new);
   }
 
   @Override
   public void close() throws IOException {
-    try {
-      channel.close();
-    } finally {
-      HELD.remove(folder);
-    }
+    lock.close();
   }
 }

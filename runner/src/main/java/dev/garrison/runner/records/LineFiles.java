@@ -3,6 +3,7 @@ package dev.garrison.runner.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.primitives.Longs;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.runner.internal.NamedFileStream;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -31,10 +32,7 @@ final class LineFiles {
    * last line.
    */
   static BufferedWriter append(Path file) throws IOException {
-    Path parent = file.toAbsolutePath().getParent();
-    if (!Files.isDirectory(parent)) {
-      Files.createDirectories(parent);
-    }
+    Durable.createFolders(file.toAbsolutePath().getParent());
     if (Files.exists(file)) {
       dropCutLine(file);
     }

@@ -6,6 +6,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.internal.DurableFiles;
 import java.io.DataInputStream;
@@ -65,7 +66,7 @@ public record RecordedStep(
   /** Writes the step into a run's folder, whole or not at all; returns the file. */
   public Path write(Path run) throws IOException {
     Path file =
-        Files.createDirectories(run.resolve(FOLDER))
+        Durable.createFolders(run.resolve(FOLDER))
             .resolve("step-" + (proposals.step() + 1) + ".gz");
     // Closing the folder first also covers the files of earlier releases
     restrict(file.getParent(), "rwx------");

@@ -1,11 +1,11 @@
 package dev.garrison.runner.records;
 
 import com.google.common.collect.Maps;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.runner.internal.NamedFileStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class SummaryFile implements AutoCloseable {
    */
   public SummaryFile(Path folder, Optional<Path> run, long lastStep) throws IOException {
     earlierEnds = run.isPresent() ? EventFiles.cutBack(folder, run.get(), lastStep) : Map.of();
-    Files.createDirectories(folder);
+    Durable.createFolders(folder);
     String name =
         "%s%010d.%05d.%d.v2"
             .formatted(

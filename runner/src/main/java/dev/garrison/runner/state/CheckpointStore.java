@@ -7,6 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.runner.internal.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ public final class CheckpointStore {
    * @throws IOException if it cannot be written; the existing checkpoints are untouched
    */
   public synchronized void save(Checkpoint checkpoint) throws IOException {
-    Files.createDirectories(folder);
+    Durable.createFolders(folder);
     List<CheckpointName> before = list();
     removeLeftovers(before);
     CheckpointName name =

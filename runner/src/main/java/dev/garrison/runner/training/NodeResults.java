@@ -13,9 +13,7 @@ import dev.garrison.runner.figures.GraphFigure;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.trainers.PeerModels;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.DoubleSummaryStatistics;
 import java.util.Locale;
 import java.util.Map;
@@ -76,9 +74,7 @@ final class NodeResults {
           one.accuracy().ifPresent(text::append);
           text.append('\n');
         });
-    Path temporary = DurableFiles.temporary(file);
-    Files.writeString(temporary, text);
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.write(file, text.toString());
   }
 
   private static void draw(Path name, String title, PeerGraph graph, Map<Integer, Evaluation> all)

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.Batch;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -54,7 +55,7 @@ final class Predictions {
   static void write(Path file, Experiment experiment, Replica replica, Parameters model) {
     Path temporary = DurableFiles.temporary(file.toAbsolutePath());
     try {
-      Files.createDirectories(temporary.getParent());
+      Durable.createFolders(temporary.getParent());
       try (BufferedWriter out = Files.newBufferedWriter(temporary)) {
         Predictions all = new Predictions(out, experiment.schema().label(), experiment.test());
         out.write(all.header());

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.DurableFiles;
@@ -78,7 +79,9 @@ final class RunFolder implements AutoCloseable {
     Path dir = wanted;
     for (int i = 2; true; i++) {
       try {
-        return Files.createDirectory(dir);
+        Files.createDirectory(dir);
+        Durable.syncFolder(dir.toAbsolutePath().getParent());
+        return dir;
       } catch (FileAlreadyExistsException e) {
         dir = wanted.resolveSibling(wanted.getFileName() + "-" + i);
       }
@@ -88,7 +91,7 @@ final class RunFolder implements AutoCloseable {
   private static void createFolder(Path dir) throws IOException {
     // Java 17 fails to create a folder that exists as a symbolic link.
     if (!Files.isDirectory(dir)) {
-      Files.createDirectories(dir);
+      Durable.createFolders(dir);
     }
   }
 

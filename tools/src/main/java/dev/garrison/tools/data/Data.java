@@ -8,6 +8,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.internal.DurableFiles;
@@ -91,7 +92,7 @@ public final class Data {
         throw UserException.option(
             "write-schema", file, "exists with other content; delete it, or name another file");
       }
-      MoreFiles.createParentDirectories(file);
+      Durable.createFolders(file.toAbsolutePath().getParent());
       DurableFiles.write(file.toAbsolutePath(), json);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -4,11 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.provenance.Build;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -48,12 +47,12 @@ public final class EarlierResults {
    * other writers out.
    */
   public static void copy(List<Path> sources, Path target) throws IOException {
-    Path temporary = DurableFiles.temporary(target);
+    Path temporary = Durable.temporary(target);
     if (Files.exists(temporary, LinkOption.NOFOLLOW_LINKS)) {
       MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
     }
     copyInto(sources, temporary);
-    DurableFiles.move(temporary, target);
+    Durable.publish(temporary, target);
   }
 
   private static void copyInto(List<Path> sources, Path folder) throws IOException {
@@ -64,9 +63,6 @@ public final class EarlierResults {
         copyInto(MoreFiles.listFiles(source), copy);
       } else if (Files.isRegularFile(source)) {
         Files.copy(source, copy, StandardCopyOption.COPY_ATTRIBUTES);
-        try (FileChannel channel = FileChannel.open(copy)) {
-          channel.force(true);
-        }
       }
     }
   }

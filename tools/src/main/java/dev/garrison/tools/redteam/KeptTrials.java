@@ -1,7 +1,5 @@
 package dev.garrison.tools.redteam;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
@@ -10,6 +8,8 @@ import com.google.common.collect.Lists;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.DurableLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.tools.internal.EarlierResults;
@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -143,7 +142,7 @@ final class KeptTrials implements AutoCloseable {
   synchronized void prepare(ScoresFile empty) {
     scores = scores.or(() -> Optional.of(empty));
     try {
-      Files.createDirectories(dir);
+      Durable.createFolders(dir);
     } catch (IOException e) {
       throw new UserException("--report-dir " + dir + ": cannot be made: " + Reason.of(e), e);
     }
@@ -183,11 +182,9 @@ final class KeptTrials implements AutoCloseable {
         added.add(trial);
         DetailsFile.write(dir, ImmutableList.copyOf(Iterables.concat(found, added)));
       }
-      Files.write(
-          file,
-          CsvTables.run(trial).getBytes(UTF_8),
-          StandardOpenOption.APPEND,
-          StandardOpenOption.DSYNC);
+      try (DurableLog log = new DurableLog(file)) {
+        log.append(CsvTables.run(trial));
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("--report-dir " + dir + ": cannot be written: " + e, e);
     }

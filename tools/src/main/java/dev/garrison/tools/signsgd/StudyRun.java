@@ -3,6 +3,7 @@ package dev.garrison.tools.signsgd;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
@@ -73,7 +74,7 @@ final class StudyRun {
    */
   static FolderLock lock(Path folder) throws IOException {
     Path place = folder.resolveSibling(".locks").resolve(folder.getFileName());
-    return FolderLock.tryLock(Files.createDirectories(place))
+    return FolderLock.tryLock(Durable.createFolders(place))
         .orElseThrow(
             () ->
                 new UserException(

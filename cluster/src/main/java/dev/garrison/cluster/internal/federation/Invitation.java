@@ -2,7 +2,6 @@ package dev.garrison.cluster.internal.federation;
 
 import com.google.common.base.Preconditions;
 import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
 import com.google.common.net.HostAndPort;
 import com.google.gson.JsonObject;
 import dev.garrison.cluster.tls.PrivateFolder;
@@ -10,6 +9,7 @@ import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.core.internal.UserText;
@@ -90,7 +90,7 @@ public record Invitation(
     json.addProperty("token", token);
     json.addProperty("expires", expires.toString());
     json.addProperty("authority", authority);
-    MoreFiles.createParentDirectories(file);
+    Durable.createFolders(file.toAbsolutePath().getParent());
     new PrivateFolder(file.toAbsolutePath().getParent())
         .writeText(file.getFileName().toString(), SiteFiles.text(json));
   }

@@ -4,11 +4,11 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.io.MoreFiles;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.Escape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
@@ -60,7 +60,7 @@ public final class Approvals {
       try (SiteLog log = new SiteLog(home)) {
         log.event(SiteLog.Event.APPROVED, "task " + id);
       }
-      Files.move(file(id, PENDING), file(id, APPROVED), StandardCopyOption.ATOMIC_MOVE);
+      Durable.move(file(id, PENDING), file(id, APPROVED));
     } else if (!id.matches("[0-9a-f]{32}") || !isApproved(id)) {
       throw new UserException(
           "no task \"%s\" is waiting; leave the identifier out to read the one that is"
@@ -89,7 +89,7 @@ public final class Approvals {
   /** Forgets a task, so that the same one needs approval again. */
   void remove(String id) throws IOException {
     for (String ending : List.of(PENDING, APPROVED, SCHEMA)) {
-      Files.deleteIfExists(file(id, ending));
+      Durable.delete(file(id, ending));
     }
   }
 

@@ -3,16 +3,16 @@ package dev.garrison.cluster.internal.site;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.ProcessLock;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import org.apache.logging.log4j.LogManager;
 
 /** What the readers and writers of a home's records share. */
@@ -42,9 +42,13 @@ final class HomeFiles {
   /** Creates an empty private file unless it exists. It never replaces one that is in use. */
   static Path touch(PrivateFolder home, String name) throws IOException {
     Path file = home.path().resolve(name);
-    if (file.toFile().createNewFile()
-        && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    if (!Files.exists(file)) {
+      Files.newByteChannel(
+              file,
+              Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+              Durable.ownerOnly())
+          .close();
+      Durable.syncFolder(home.path());
     }
     return file;
   }
@@ -72,22 +76,14 @@ final class HomeFiles {
   }
 
   private static Closeable acquire(PrivateFolder home, boolean alone) throws IOException {
-    FileChannel channel =
-        FileChannel.open(touch(home, "running"), StandardOpenOption.READ, StandardOpenOption.WRITE);
-    boolean held = false;
-    try {
-      held = channel.tryLock(0, Long.MAX_VALUE, !alone) != null;
-    } catch (OverlappingFileLockException inThisProcess) {
-      held = !alone;
-    } finally {
-      if (!held) {
-        channel.close();
-      }
-    }
-    if (!held) {
-      throw UserException.option(
-          "home", home.path(), "another site is running with it; stop that one first");
-    }
-    return channel;
+    return ProcessLock.tryAcquire(
+            home.path().resolve("running"),
+            alone ? ProcessLock.Mode.EXCLUSIVE : ProcessLock.Mode.SHARED,
+            ProcessLock.Fallback.NONE,
+            Durable.ownerOnly())
+        .orElseThrow(
+            () ->
+                UserException.option(
+                    "home", home.path(), "another site is running with it; stop that one first"));
   }
 }

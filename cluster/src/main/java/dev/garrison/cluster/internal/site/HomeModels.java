@@ -6,6 +6,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelFile;
@@ -14,10 +15,8 @@ import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.internal.sites.SiteData;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -100,11 +99,11 @@ public final class HomeModels {
     try {
       export(draft.resolve(JOINT), experiment, model);
       task.write(Files.createDirectory(draft.resolve(TASK)));
-      sync(draft);
+      Durable.sync(draft);
       // In this order, a crash never leaves a model beside the task of another
       archive(FINE_TUNED, JOINT, TASK);
-      Files.move(draft.resolve(TASK), home.resolve(TASK));
-      return Files.move(draft.resolve(JOINT), home.resolve(JOINT));
+      Durable.move(draft.resolve(TASK), home.resolve(TASK));
+      return Durable.move(draft.resolve(JOINT), home.resolve(JOINT));
     } finally {
       MoreFiles.deleteRecursively(draft, RecursiveDeleteOption.ALLOW_INSECURE);
     }
@@ -114,9 +113,9 @@ public final class HomeModels {
     Path draft = Files.createTempDirectory(home, "new-");
     try {
       export(draft.resolve(FINE_TUNED), experiment, model);
-      sync(draft);
+      Durable.sync(draft);
       archive(FINE_TUNED);
-      return Files.move(draft.resolve(FINE_TUNED), home.resolve(FINE_TUNED));
+      return Durable.move(draft.resolve(FINE_TUNED), home.resolve(FINE_TUNED));
     } finally {
       MoreFiles.deleteRecursively(draft, RecursiveDeleteOption.ALLOW_INSECURE);
     }
@@ -137,16 +136,6 @@ public final class HomeModels {
     }
   }
 
-  private static void sync(Path dir) throws IOException {
-    for (Path file : MoreFiles.fileTraverser().breadthFirst(dir)) {
-      if (Files.isRegularFile(file)) {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-          channel.force(true);
-        }
-      }
-    }
-  }
-
   private void archive(String... names) throws IOException {
     int number = 1;
     while (Files.exists(home.resolve("earlier/" + number))) {
@@ -154,9 +143,9 @@ public final class HomeModels {
     }
     for (String name : names) {
       if (Files.exists(home.resolve(name))) {
-        Files.move(
+        Durable.move(
             home.resolve(name),
-            Files.createDirectories(home.resolve("earlier/" + number)).resolve(name));
+            Durable.createFolders(home.resolve("earlier/" + number)).resolve(name));
       }
     }
   }

@@ -11,6 +11,7 @@ import dev.garrison.cluster.tls.Enrolment;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
@@ -136,7 +137,7 @@ final class SiteHome {
     for (Path entry : MoreFiles.listFiles(folder.path())) {
       String name = entry.getFileName().toString();
       if (name.matches("v1-[0-9a-f]{16}") && Files.isDirectory(entry)) {
-        Files.move(entry, entry.resolveSibling(name.replace("v1-", "v2-")));
+        Durable.move(entry, entry.resolveSibling(name.replace("v1-", "v2-")));
         names.add(name);
       }
     }

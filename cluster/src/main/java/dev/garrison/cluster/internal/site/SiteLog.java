@@ -1,16 +1,14 @@
 package dev.garrison.cluster.internal.site;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.base.Ascii;
 import com.google.common.io.MoreFiles;
 import com.google.gson.JsonObject;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.DurableLog;
 import dev.garrison.core.internal.StoredFormat;
 import java.io.Closeable;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,9 +48,7 @@ final class SiteLog implements Closeable {
   }
 
   private final Path file;
-
-  /** Unlike a channel, a stream is not closed by an interrupt. */
-  private final FileOutputStream out;
+  private final DurableLog out;
 
   private String run = "";
   private boolean torn;
@@ -67,7 +63,7 @@ final class SiteLog implements Closeable {
     file = HomeFiles.touch(home, FILE);
     long size = Files.size(file);
     torn = size > 0 && MoreFiles.asByteSource(file).slice(size - 1, 1).read()[0] != '\n';
-    out = new FileOutputStream(file.toFile(), true);
+    out = new DurableLog(file);
   }
 
   /** Names the run of the following lines; empty if the server gives it no identity. */
@@ -102,8 +98,7 @@ final class SiteLog implements Closeable {
 
   private void append(JsonObject line) {
     try {
-      out.write(((torn ? "\n" : "") + line + "\n").getBytes(UTF_8));
-      out.getFD().sync();
+      out.append((torn ? "\n" : "") + line + "\n");
       torn = false;
     } catch (IOException e) {
       torn = true;

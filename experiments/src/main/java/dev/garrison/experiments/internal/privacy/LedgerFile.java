@@ -1,25 +1,19 @@
 package dev.garrison.experiments.internal.privacy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.zip.CRC32;
 
 /**
@@ -90,25 +84,7 @@ final class LedgerFile {
     }
     json.addProperty("checksum", checksum(values));
     Path temporary = file.resolveSibling(file.getFileName() + ".new");
-    try (FileChannel out = openPrivate(temporary)) {
-      ByteBuffer bytes = UTF_8.encode(json + "\n");
-      while (bytes.hasRemaining()) {
-        out.write(bytes);
-      }
-      out.force(true);
-    }
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
-      folder.force(true);
-    }
-  }
-
-  /** Opens an empty file that only its owner may read. */
-  static FileChannel openPrivate(Path file) throws IOException {
-    return FileChannel.open(
-        file,
-        Set.of(CREATE, WRITE, TRUNCATE_EXISTING),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Durable.writePrivate(file, temporary, (json + "\n").getBytes(UTF_8));
   }
 
   private static List<Number> values(PrivacyAccount account) {

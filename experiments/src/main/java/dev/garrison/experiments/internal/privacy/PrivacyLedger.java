@@ -4,15 +4,14 @@ import static com.google.common.base.Preconditions.checkState;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.ProcessLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The {@link PrivacyAccount} in a site's home, held by one process at a time. A charge is on the
@@ -25,27 +24,25 @@ public final class PrivacyLedger implements AutoCloseable {
   /** The ledger's name in a home. */
   public static final String FILE_NAME = "privacy.json";
 
-  /** Closing any channel of a file drops the process's lock on it, so no second one is opened. */
-  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
-
   private final Path file;
-  private final Path lockFile;
-  private FileChannel lock;
+  private final ProcessLock lock;
   private PrivacyAccount account;
   private boolean closed;
 
   private PrivacyLedger(Path home, Optional<PrivacyBudget> budget) {
     file = home.resolve(FILE_NAME);
     try {
-      lockFile = home.toRealPath().resolve("privacy.lock");
+      lock =
+          ProcessLock.tryAcquire(
+                  home.resolve("privacy.lock"),
+                  ProcessLock.Mode.EXCLUSIVE,
+                  ProcessLock.Fallback.NONE,
+                  Durable.ownerOnly())
+              .orElseThrow(this::inUse);
     } catch (IOException e) {
       throw failure(e);
     }
-    if (!HELD.add(lockFile)) {
-      throw inUse();
-    }
     try {
-      acquire();
       if (budget.isPresent() && !exists(home)) {
         store(PrivacyAccount.of(budget.get()));
       } else {
@@ -135,17 +132,6 @@ public final class PrivacyLedger implements AutoCloseable {
     account = next;
   }
 
-  private void acquire() {
-    try {
-      lock = LedgerFile.openPrivate(lockFile);
-      if (lock.tryLock() == null) {
-        throw inUse();
-      }
-    } catch (IOException e) {
-      throw failure(e);
-    }
-  }
-
   private UserException inUse() {
     return new UserException(file + ": another site is using this privacy ledger; stop it first");
   }
@@ -161,13 +147,9 @@ public final class PrivacyLedger implements AutoCloseable {
     }
     closed = true;
     try {
-      if (lock != null) {
-        lock.close();
-      }
+      lock.close();
     } catch (IOException e) {
       throw failure(e);
-    } finally {
-      HELD.remove(lockFile);
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.base.Preconditions;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
@@ -13,14 +15,13 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
@@ -124,12 +125,6 @@ final class SplitMemory {
             request.testShare(),
             request.dataSeed(),
             Base64.getEncoder().encodeToString(rows.array()));
-    Path aside = Files.createTempFile(file.toAbsolutePath().getParent(), "new-", "");
-    try {
-      Files.writeString(aside, GSON.toJson(stored) + "\n", StandardOpenOption.DSYNC);
-      Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(aside);
-    }
+    Durable.writePrivate(file, (GSON.toJson(stored) + "\n").getBytes(UTF_8));
   }
 }

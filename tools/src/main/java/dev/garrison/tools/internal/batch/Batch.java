@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import com.google.common.io.MoreFiles;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.core.internal.ProcessLock;
 import dev.garrison.runner.internal.console.ProgressDisplay;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.sweep.store.Engine;
@@ -14,7 +15,6 @@ import dev.garrison.tools.sweep.store.Supervisor;
 import dev.garrison.tools.sweep.store.SweepWorker;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -106,7 +106,7 @@ public final class Batch {
         stop,
         end,
         () -> {
-          FileChannel probe = engine.isLocal() ? null : LockProbe.hold(list);
+          ProcessLock probe = engine.isLocal() ? null : LockProbe.hold(list);
           try (probe;
               Supervisor supervisor = new Supervisor(commands, runs, retries, progress::println)) {
             supervisor.run(end);

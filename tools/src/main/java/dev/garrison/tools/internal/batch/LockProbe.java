@@ -1,6 +1,7 @@
 package dev.garrison.tools.internal.batch;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.ProcessLock;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -13,21 +14,15 @@ import java.nio.file.StandardOpenOption;
 public final class LockProbe {
   private LockProbe() {}
 
-  /** Locks the probe of a list of runs, until the channel is closed. */
-  static FileChannel hold(Path list) throws IOException {
-    FileChannel channel = open(list);
-    try {
-      channel.lock(0, Long.MAX_VALUE, true);
-      return channel;
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
+  /** Locks the probe of a list of runs, until the result is closed. */
+  static ProcessLock hold(Path list) throws IOException {
+    return ProcessLock.acquire(file(list), ProcessLock.Mode.SHARED);
   }
 
   /** Refuses to work on a list unless its sweep's lock is seen. */
   public static void check(Path list) throws IOException {
-    try (FileChannel channel = open(list)) {
+    try (FileChannel channel =
+        FileChannel.open(file(list), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       // A byte of its own, or two processes of one machine could take each other for the sweep
       if (channel.tryLock(ProcessHandle.current().pid(), 1, false) != null) {
         throw new UserException(
@@ -39,11 +34,7 @@ public final class LockProbe {
     }
   }
 
-  private static FileChannel open(Path list) throws IOException {
-    return FileChannel.open(
-        list.resolveSibling("." + list.getFileName() + ".lock"),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.READ,
-        StandardOpenOption.WRITE);
+  private static Path file(Path list) {
+    return list.resolveSibling("." + list.getFileName() + ".lock");
   }
 }

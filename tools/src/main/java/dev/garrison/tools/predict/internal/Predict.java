@@ -10,6 +10,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.internal.DurableFiles;
@@ -131,7 +132,7 @@ public final class Predict {
     temporary.toFile().deleteOnExit();
     try {
       if (!Files.isDirectory(temporary.getParent())) {
-        Files.createDirectories(temporary.getParent());
+        Durable.createFolders(temporary.getParent());
       }
       long rows;
       try (Writer out = Files.newBufferedWriter(temporary)) {

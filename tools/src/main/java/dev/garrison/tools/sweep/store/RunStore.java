@@ -4,13 +4,13 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.io.MoreFiles;
+import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.ProcessLock;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 
@@ -40,15 +40,12 @@ public record RunStore(Path folder) {
     return new StoredRun(folder.resolve(key));
   }
 
-  /** Writes while no other process does so here. One thread of a process at a time. */
+  /** Writes while no other process or thread does so here. */
   public void alone(Writing writing) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder);
-    }
-    try (FileChannel channel =
-        FileChannel.open(
-            folder.resolve(FolderLock.FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      channel.lock();
+    Durable.createFolders(folder);
+    ProcessLock lock =
+        ProcessLock.acquire(folder.resolve(FolderLock.FILE), ProcessLock.Mode.EXCLUSIVE);
+    try (lock) {
       writing.run();
     }
   }

@@ -2,6 +2,7 @@ package dev.garrison.tools.sweep.store;
 
 import com.google.common.io.MoreFiles;
 import com.google.gson.JsonObject;
+import dev.garrison.core.internal.Durable;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
@@ -145,7 +146,7 @@ public record StoredRun(Path folder) {
 
   /** Not the runner's own lock, which it takes and gives up by itself. */
   Optional<FolderLock> claim() throws IOException {
-    return FolderLock.tryLock(Files.createDirectories(folder.resolve(".claim")));
+    return FolderLock.tryLock(Durable.createFolders(folder.resolve(".claim")));
   }
 
   void finish(Result result) throws IOException {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.ProcessLock;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class LockProbeTest {
   @Test
   void aProcessThatDoesNotSeeTheSweepsLockRefuses(@TempDir Path store) throws IOException {
     Path list = store.resolve("list");
-    FileChannel held = LockProbe.hold(list);
+    ProcessLock held = LockProbe.hold(list);
     try (held) {
       // How a JVM sees a lock of its own
       assertThrows(OverlappingFileLockException.class, () -> LockProbe.check(list));
