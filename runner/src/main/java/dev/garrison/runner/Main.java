@@ -203,7 +203,7 @@ public final class Main {
     warnOfProblems(registry);
     try (training) {
       RunResult result = training.run();
-      System.out.print(result.report(training.scores(result)));
+      System.out.print(training.report(result));
       training.requireProgress(result);
       return 0;
     } catch (RuntimeException | Error e) {

@@ -89,6 +89,7 @@ class RunTest {
             "model.ckpt-30.data-00000-of-00001",
             "model.ckpt-30.index",
             "model.pb",
+            "outcome.json",
             "plots/accuracy.png",
             "plots/accuracy.svg",
             "plots/loss.png",

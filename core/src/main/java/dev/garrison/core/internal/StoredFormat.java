@@ -38,7 +38,10 @@ public enum StoredFormat {
   /** A schema's JSON. One without annotations is written as version 1. */
   SCHEMA(2),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
-  SITES(1);
+  SITES(1),
+  /** A run's {@code outcome.json}. */
+  @Internal
+  OUTCOME(1);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

@@ -69,7 +69,7 @@ public final class PeerMain {
         up = true;
         endWithDeployer(stop);
         RunResult result = training.run();
-        String report = result.report(training.scores(result));
+        String report = training.report(result);
         deployer.println("@garrison done " + summary(report));
       }
       return 0;

@@ -1,7 +1,9 @@
 package dev.garrison.runner.internal;
 
 import com.google.common.base.Ascii;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -48,7 +50,32 @@ public record Degradation(Kind kind, String why) {
                             stored.get("why").getAsString())));
   }
 
-  /** The one whose {@link #line} is in a run's summary, if any. */
+  /** Judges a run by how many of its steps made no update. */
+  @Internal
+  public static Optional<Degradation> ofSkips(JsonObject identity, long skipped, long steps) {
+    // Kardam's filter rejects many honest gradients by design, so only a stall counts there
+    boolean filters =
+        identity.get("pre-aggregators") instanceof JsonArray stages
+            && stages.asList().stream()
+                .anyMatch(
+                    stage -> stage.getAsJsonObject().get("name").getAsString().equals("kardam"));
+    if (filters ? 20 * skipped <= 19 * steps : 2 * skipped <= steps) {
+      return Optional.empty();
+    }
+    String what =
+        skipped == steps
+            ? "every step was skipped, so the model is unchanged"
+            : skipped + " of " + steps + " steps were skipped";
+    return Optional.of(
+        new Degradation(
+            Kind.SKIPPED,
+            what + ": the rule had too few usable proposals; take more workers or a smaller --f"));
+  }
+
+  /**
+   * The one whose {@link #line} is in a summary, if any. Only for the released {@code RunResult},
+   * which has no other place for it.
+   */
   public static Optional<Degradation> in(String summary) {
     return Arrays.stream(Kind.values())
         .flatMap(

@@ -4,6 +4,7 @@ import com.google.common.math.LongMath;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
 import dev.garrison.experiments.internal.tensors.Tensors;
@@ -101,6 +102,18 @@ public final class PrivacyClaim {
   private double exact(long steps) {
     return new SampledGaussian(settings.rate(), settings.noise())
         .epsilon(LongMath.saturatedMultiply(steps, localSteps), settings.delta());
+  }
+
+  /** The δ at which ε holds. */
+  @Internal
+  public double delta() {
+    return settings.delta();
+  }
+
+  /** Whether the noise follows from the seed, and so protects nobody. */
+  @Internal
+  public boolean isSimulated() {
+    return simulated;
   }
 
   /** The ε after some steps, rounded up. */

@@ -1,25 +1,23 @@
 package dev.garrison.runner.pages;
 
 import com.google.common.io.MoreFiles;
-import com.google.common.primitives.Ints;
 import com.google.gson.JsonObject;
 import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
-import dev.garrison.runner.internal.AttackNotes;
-import dev.garrison.runner.internal.Degradation;
-import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.scores.DataNames;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.provenance.Provenance;
-import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.records.RunCurves;
 import dev.garrison.runner.records.internal.RunStatus;
+import dev.garrison.runner.suspects.Suspects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The page of one run, made from its files. One thread. */
@@ -39,26 +38,24 @@ public final class RunPage {
   private final JsonObject identity;
   private final boolean earlierFormat;
   private final boolean hasSites;
-  private final Optional<Degradation> degradation;
+  private final RunOutcome outcome;
   private final Optional<RunStatus> status;
-  private int steps;
-  private long skipped;
 
-  private RunPage(Path dir, Optional<RunStatus> status) throws IOException {
+  private RunPage(Path dir, RunOutcome outcome, Optional<RunStatus> status) {
     this.status = status;
     this.dir = dir;
     SavedRun saved = SavedRun.read(dir);
     this.run = saved.json();
     this.identity = saved.identity();
-    this.degradation = Degradation.of(saved);
+    this.outcome = outcome;
     this.earlierFormat = saved.format() < StoredFormat.RUN.current();
     this.hasSites = Files.exists(dir.resolve(Tenure.FILE));
-    MetricsFile.read(
-        dir.resolve("metrics.csv"),
-        row -> {
-          steps = Ints.saturatedCast(row.step());
-          skipped += row.skipped() ? 1 : 0;
-        });
+  }
+
+  /** The page of a run that has just concluded. */
+  @Internal
+  public static Html showing(RunOutcome outcome, Path dir) throws IOException {
+    return new RunPage(dir, outcome, Optional.empty()).page();
   }
 
   /** The page of a run as it is now; empty if none has begun in the folder. */
@@ -71,15 +68,13 @@ public final class RunPage {
    */
   public static Optional<Html> of(Path dir, Optional<RunStatus> status) throws IOException {
     return Stream.of(SavedRun.FILE, "metrics.csv").allMatch(name -> Files.exists(dir.resolve(name)))
-        ? Optional.of(new RunPage(dir, status).page())
+        ? Optional.of(new RunPage(dir, RunOutcome.read(dir), status).page())
         : status.map(StatusSection::page);
   }
 
   /** The sentences in which a run's page names its suspects; none if it has none. */
   public static List<String> suspects(Path dir) throws IOException {
-    return SuspectsSection.of(dir, SavedRun.read(dir).identity())
-        .map(SuspectsSection::lines)
-        .orElse(List.of());
+    return RunOutcome.read(dir).findings().map(Suspects::lines).orElse(List.of());
   }
 
   /** A user's trainer has a rule in its identity even if it was given none. */
@@ -100,7 +95,8 @@ public final class RunPage {
                         : hasSites ? identity.get("nb-workers") + " seats" : "no attack"));
     status.ifPresent(some -> StatusSection.add(page, some));
     RunCurves curves = RunCurves.read(dir.resolve("metrics.csv"), Optional.of(dir.resolve("eval")));
-    degradation
+    outcome
+        .degradation()
         .filter(found -> curves.diverged().isEmpty())
         .ifPresent(found -> page.alarm("This run did not do its work: " + found.why() + "."));
     curves
@@ -109,13 +105,11 @@ public final class RunPage {
     Optional<VerdictSection> verdict =
         curves.diverged().isPresent()
             ? Optional.empty()
-            : Optional.of(new VerdictSection(dir, identity, steps));
+            : Optional.of(new VerdictSection(outcome, identity));
     verdict.ifPresent(section -> section.addTo(page));
-    PrivacyClaim.of(identity)
-        .ifPresent(claim -> page.paragraph(Html.text("Privacy: " + claim.text(steps) + ".")));
-    attackNotes(page);
-
-    Optional<SuspectsSection> workers = SuspectsSection.of(dir, identity);
+    remarks(page);
+    Optional<SuspectsSection> workers =
+        outcome.findings().map(found -> new SuspectsSection(found, dir, identity));
     workers.ifPresent(section -> section.findings(page));
     page.paragraph(Html.text(progress()));
     verdict.ifPresent(section -> section.evidence(page));
@@ -148,18 +142,20 @@ public final class RunPage {
     return identity.getAsJsonObject(plugin).get("name").getAsString();
   }
 
-  private void attackNotes(Html page) throws IOException {
-    try {
-      List<String> lines = AttackNotes.read(dir).lines();
-      if (run.has(Provenance.ENDED) && !lines.isEmpty()) {
-        page.paragraph(Html.text("Attack: " + String.join("; ", lines) + "."));
-      }
-    } catch (UserException e) {
-      page.note(e.getMessage());
+  private void remarks(Html page) {
+    outcome.warnings().forEach(text -> page.warning(VerdictSection.sentence(text)));
+    outcome.problems().forEach(page::note);
+    BiConsumer<String, String> line =
+        (topic, text) -> page.paragraph(Html.text(VerdictSection.sentence(topic + ": " + text)));
+    outcome.privacyStatement().ifPresent(text -> line.accept("privacy", text));
+    if (!outcome.attackNotes().isEmpty()) {
+      line.accept("attack", String.join("; ", outcome.attackNotes()));
     }
+    outcome.notes().forEach(line);
   }
 
   private String progress() throws IOException {
+    long skipped = outcome.skippedSteps();
     Instant started = Instant.parse(run.get("started").getAsString());
     boolean ended = run.has(Provenance.ENDED);
     Instant last =
@@ -171,7 +167,7 @@ public final class RunPage {
                 ended
                     ? "Ended at"
                     : status.isPresent() ? "Recorded up to" : "Running, or killed, at",
-                steps)
+                outcome.step())
         + (skipped > 0 ? "Steps skipped without an update: %d. ".formatted(skipped) : "")
         + "It ran from %s for %s, on %s."
             .formatted(

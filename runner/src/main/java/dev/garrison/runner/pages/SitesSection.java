@@ -3,6 +3,8 @@ package dev.garrison.runner.pages;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dev.garrison.cluster.internal.federation.Tenure;
+import dev.garrison.runner.suspects.Participant;
+import dev.garrison.runner.suspects.Roster;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -19,7 +21,7 @@ final class SitesSection {
 
   SitesSection(Roster roster) {
     this.roster = roster;
-    this.scored = ScoreEvidence.latestStep(roster.participants());
+    this.scored = roster.scoredStep();
   }
 
   /** Adds a row for every site. */

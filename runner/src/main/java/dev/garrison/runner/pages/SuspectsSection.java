@@ -3,11 +3,13 @@ package dev.garrison.runner.pages;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
-import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.records.internal.ProposalStatsFile;
-import java.io.IOException;
+import dev.garrison.runner.suspects.Concern;
+import dev.garrison.runner.suspects.Finding;
+import dev.garrison.runner.suspects.Participant;
+import dev.garrison.runner.suspects.Roster;
+import dev.garrison.runner.suspects.Suspects;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -24,29 +26,12 @@ final class SuspectsSection {
   private final Suspects suspects;
   private final WorkersSection workers;
   private final boolean measured;
-  private Optional<String> unreadScores = Optional.empty();
 
-  private SuspectsSection(Path dir, JsonObject identity) throws IOException {
-    roster = new Roster(dir, identity, rehearsedScores(dir));
-    suspects = new Suspects(roster, dir);
+  SuspectsSection(Suspects suspects, Path dir, JsonObject identity) {
+    this.suspects = suspects;
+    roster = suspects.roster();
     workers = new WorkersSection(roster, identity);
     measured = Files.exists(dir.resolve(ProposalStatsFile.NAME));
-  }
-
-  /** Empty for a killed run of format 1, which lacks the workers' counts. */
-  static Optional<SuspectsSection> of(Path dir, JsonObject identity) throws IOException {
-    return Files.exists(dir.resolve("workers.csv"))
-        ? Optional.of(new SuspectsSection(dir, identity))
-        : Optional.empty();
-  }
-
-  private List<Scorecard.Site> rehearsedScores(Path dir) throws IOException {
-    try {
-      return Scorecard.read(dir).map(Scorecard::sites).orElse(List.of());
-    } catch (UserException e) {
-      unreadScores = Optional.of("Scores are not compared: " + e.getMessage());
-      return List.of();
-    }
   }
 
   /** Sentences that name the suspects; none if there are none. */
@@ -59,9 +44,7 @@ final class SuspectsSection {
     page.lead(suspects.headline());
     lines().forEach(line -> page.paragraph(Html.text(line)));
     if (roster.hasRealSites()) {
-      new ScoreEvidence(roster.participants())
-          .worst()
-          .ifPresent(line -> page.paragraph(Html.text(line)));
+      suspects.worstSite().ifPresent(line -> page.paragraph(Html.text(line)));
     }
     boolean unusual =
         suspects.all().stream()
@@ -86,14 +69,12 @@ final class SuspectsSection {
     }
     long few =
         roster.participants().stream()
-            .filter(
-                one ->
-                    suspects.concern(one).isEmpty() && !suspects.proposals().suffices(one.stats()))
+            .filter(one -> suspects.concern(one).isEmpty() && !suspects.wasCompared(one))
             .count();
     return few == 0
         ? ""
         : "For %s of the %ss, fewer than %s proposals could be compared with those of two others, which is too few to judge direction and influence. "
-            .formatted(few, roster.noun(), ProposalEvidence.LEAST_PROPOSALS);
+            .formatted(few, roster.noun(), Suspects.LEAST_PROPOSALS);
   }
 
   /** Adds the figure of workers against steps, if it has anything to show. */
@@ -119,7 +100,6 @@ final class SuspectsSection {
     if (measured || !suspects.all().isEmpty()) {
       proposals(page);
     }
-    unreadScores.ifPresent(page::note);
     if (roster.hasRealSites()) {
       new SitesSection(roster).table(page);
     } else {

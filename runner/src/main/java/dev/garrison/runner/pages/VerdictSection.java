@@ -1,83 +1,45 @@
 package dev.garrison.runner.pages;
 
-import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
-import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
-import dev.garrison.runner.internal.scores.Scores;
-import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationLine;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What a run's page says first: whether the model is any good. */
 final class VerdictSection {
   private final boolean ofMedians;
-  private final long steps;
-  private final Optional<EvaluationLine> line;
-  private final List<String> problems = new ArrayList<>();
+  private final RunOutcome outcome;
   private final Scorecard card;
+  private final Map<String, Double> values;
 
-  /** By their keys in {@code eval}. A running or killed run has only its latest evaluation. */
-  private final Map<String, Double> values = new HashMap<>();
-
-  /** Reads the scores of a run that has made so many steps. */
-  VerdictSection(Path dir, JsonObject identity, long steps) throws IOException {
-    this.steps = steps;
+  VerdictSection(RunOutcome outcome, JsonObject identity) {
+    this.outcome = outcome;
     ofMedians = DataNames.areOnlyAtSites(identity);
-    line = Streams.findLast(EvaluationFile.read(dir.resolve("eval")).stream());
-    card = read(dir);
-    line.ifPresent(last -> values.putAll(last.metrics()));
-    card.test()
-        .filter(scores -> !card.isPooled())
-        .ifPresent(scores -> values.putAll(scores.values()));
-    values.putAll(card.named());
+    card = outcome.scorecard();
+    values = outcome.scores();
   }
 
-  /** Earlier releases kept only the counts per class. */
-  private Scorecard read(Path dir) throws IOException {
-    Optional<Scores> counted = Optional.empty();
-    try {
-      counted = ClassScores.read(dir).filter(counts -> counts.step() == steps).map(Scores::of);
-    } catch (UserException e) {
-      problems.add(e.getMessage());
-    }
-    Scorecard fallback = Scorecard.of(steps, counted, Optional.empty());
-    try {
-      return Scorecard.read(dir).orElse(fallback);
-    } catch (UserException e) {
-      problems.add(e.getMessage());
-      return fallback;
-    }
-  }
-
-  /** Adds the verdict, the main scores beside their baselines, and the warnings. */
+  /** Adds the verdict, and the main scores beside their baselines. */
   void addTo(Html page) {
-    ScoreLines.useless(card.useless()).ifPresent(text -> page.alarm(sentence(text)));
-    if (card.test().isEmpty() && values.getOrDefault(Scores.USELESS, 0.0) > 0) {
+    ScoreLines.useless(outcome.verdictReasons()).ifPresent(text -> page.alarm(sentence(text)));
+    if (card.test().isEmpty() && outcome.verdict() == RunOutcome.Verdict.USELESS) {
       page.alarm(
           "So far this model is useless: it does not beat a constant answer, or never predicts a class.");
     }
     headline().ifPresent(page::lead);
-    if (ofMedians && !values.containsKey(Scores.USELESS)) {
+    if (ofMedians && outcome.verdict() == RunOutcome.Verdict.UNKNOWN) {
       page.note(
           "Each site counts once in the median, whatever its size. It is no score on the pooled examples, and the server cannot compare it with a constant answer; --test-data gives it examples of its own.");
     }
     ScoreLines.worstSite(card).ifPresent(text -> page.paragraph(Html.text(sentence(text))));
-    Stream.concat(card.warnings().stream(), ScoreLines.doubts(card).stream())
-        .forEach(text -> page.warning(sentence(text)));
-    problems.forEach(page::note);
   }
 
   private Optional<String> headline() {
@@ -95,11 +57,11 @@ final class VerdictSection {
       plain("Test loss %.4g.", Metric.LOSS.key()).ifPresent(parts::add);
     }
     plain("Attack success %.4f.", EvaluationLine.ATTACK_SUCCESS).ifPresent(parts::add);
-    long step =
-        card.test().isPresent() ? card.step() : line.map(EvaluationLine::step).orElse(steps);
+    long step = outcome.scoredStep().orElse(outcome.step());
     return parts.isEmpty()
         ? Optional.empty()
-        : Optional.of((step == steps ? "" : "At step " + step + ": ") + String.join(" ", parts));
+        : Optional.of(
+            (step == outcome.step() ? "" : "At step " + step + ": ") + String.join(" ", parts));
   }
 
   private Optional<Double> find(String key) {
@@ -124,7 +86,7 @@ final class VerdictSection {
         .orElse("a constant answer");
   }
 
-  private static String sentence(String clause) {
+  static String sentence(String clause) {
     return clause.isEmpty()
         ? ""
         : Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";

@@ -8,6 +8,11 @@ import com.google.common.primitives.Doubles;
 import com.google.common.xml.XmlEscapers;
 import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.runner.suspects.Concern;
+import dev.garrison.runner.suspects.Finding;
+import dev.garrison.runner.suspects.Participant;
+import dev.garrison.runner.suspects.Roster;
+import dev.garrison.runner.suspects.Suspects;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -63,7 +68,7 @@ final class WorkersFigure {
   byte[] draw() {
     int x = legend(left, "no finding", ORDINARY);
     for (Concern concern : Concern.values()) {
-      x = legend(x, concern.label, concern.colour);
+      x = legend(x, concern.label, colour(concern));
     }
     int y = TOP;
     for (Participant one : shown) {
@@ -109,21 +114,21 @@ final class WorkersFigure {
                 colour);
     one.stats().forEach(row -> window.accept(row, ORDINARY));
     for (Finding finding : Lists.reverse(suspects.about(one))) {
-      finding.rows().forEach(row -> window.accept(row, finding.concern().colour));
+      finding.rows().forEach(row -> window.accept(row, colour(finding.concern())));
     }
     int width = (steps - 1) / PARTS + 1;
     for (int start = 0; start < steps; start += width) {
       int end = Math.min(steps, start + width);
       int missed = one.missing().get(start, end).cardinality();
       if (missed > 0) {
-        bar(start, end, y, (double) missed / (end - start), Concern.ABSENT.colour);
+        bar(start, end, y, (double) missed / (end - start), colour(Concern.ABSENT));
       }
     }
   }
 
   /** Half for the median worker's distance to the aggregate, and where nobody can be compared. */
   private double level(ProposalStats row) {
-    double ratio = row.distance() / suspects.proposals().usual(row).distance();
+    double ratio = suspects.relativeDistance(row);
     return row.nonFinite() > 0
         ? 1
         : Double.isNaN(ratio) ? 0.5 : (1 + Math.log(ratio) / Math.log(FULL)) / 2;
@@ -162,5 +167,14 @@ final class WorkersFigure {
 
   private static String name(Participant one) {
     return Ascii.truncate(one.name(), LONGEST_NAME, "…");
+  }
+
+  private static String colour(Concern concern) {
+    return switch (concern) {
+      case OPPOSED_OR_OVERSIZED -> "#c1121f";
+      case DEFECTIVE -> "#7b2cbf";
+      case UNUSUAL -> "#e69f00";
+      case ABSENT -> "#333333";
+    };
   }
 }

@@ -14,6 +14,7 @@ import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
@@ -29,6 +30,7 @@ import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.OneDnnSetting;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
@@ -53,6 +55,7 @@ public final class TrainerParts implements AutoCloseable {
   private final RunConfig sending;
   private final Transport transport;
   private final StopSignal stop;
+  private final RunNotes notes = new RunNotes();
   private Experiment experiment;
   private Replica replica;
 
@@ -113,6 +116,12 @@ public final class TrainerParts implements AutoCloseable {
   /** The same, but its workers are the senders of {@link #copies}, one for every row. */
   public RunConfig sending() {
     return sending;
+  }
+
+  /** Takes warnings and lines for the run's outcome. */
+  @Internal
+  public RunNotes notes() {
+    return notes;
   }
 
   /** Connects to the workers. */

@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import com.google.gson.JsonObject;
 import dev.garrison.core.Reason;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Degradation;
@@ -18,9 +19,6 @@ import java.util.Optional;
 
 /** Decides whether a run did its work. */
 final class Degradations {
-  private static final String REMEDY =
-      ": the rule had too few usable proposals; take more workers or a smaller --f";
-
   private Degradations() {}
 
   /**
@@ -31,7 +29,8 @@ final class Degradations {
    * @param stopped whether it ended before its last step
    */
   static Optional<Degradation> of(
-      RunConfig config, Trainer trainer, long made, long skipped, boolean stopped) {
+      RunConfig config, PreparedRun run, long made, long skipped, boolean stopped) {
+    Trainer trainer = run.trainer;
     if (stopped && made == 0 && (trainer.step() == 0 || config.peers().isPresent())) {
       return Optional.of(
           new Degradation(
@@ -42,14 +41,14 @@ final class Degradations {
                       : "give the command again")));
     }
     return (trainer instanceof Degradable own ? own.degradation() : Optional.<Degradation>empty())
-        .or(() -> ofSkips(config, skipped, made))
+        .or(() -> Degradation.ofSkips(run.identity, skipped, made))
         .or(
             () ->
                 config
                     .outputs()
                     .runDir()
                     .filter(dir -> made < trainer.step())
-                    .flatMap(dir -> ofRecords(config, dir, trainer.step())));
+                    .flatMap(dir -> ofRecords(run.identity, dir, trainer.step())));
   }
 
   /** Describes the failure that ended a run. */
@@ -60,7 +59,7 @@ final class Degradations {
   }
 
   /** Judges a run that had all its steps before this command, also one of an earlier release. */
-  static Optional<Degradation> stored(RunConfig config, Path dir, long step) {
+  static Optional<Degradation> stored(JsonObject identity, Path dir, long step) {
     return SavedRun.findIntact(dir)
         // A longer run may have ended badly after this checkpoint, or for reasons outside its model
         .filter(
@@ -68,10 +67,10 @@ final class Degradations {
                 run.get(json -> json.has("last-step") && json.get("last-step").getAsLong() == step))
         .flatMap(Degradation::of)
         .filter(found -> found.kind() != Kind.FAILED && found.kind() != Kind.NEVER_STARTED)
-        .or(() -> ofRecords(config, dir, step));
+        .or(() -> ofRecords(identity, dir, step));
   }
 
-  private static Optional<Degradation> ofRecords(RunConfig config, Path dir, long step) {
+  private static Optional<Degradation> ofRecords(JsonObject identity, Path dir, long step) {
     Path file = dir.resolve(RunRecorder.METRICS);
     LongSummaryStatistics skips = new LongSummaryStatistics();
     try {
@@ -81,20 +80,6 @@ final class Degradations {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return ofSkips(config, skips.getSum(), step);
-  }
-
-  private static Optional<Degradation> ofSkips(RunConfig config, long skipped, long steps) {
-    // Kardam's filter rejects many honest gradients by design, so only a stall counts there
-    boolean filters =
-        config.preAggregators().stream().anyMatch(spec -> spec.name().equals("kardam"));
-    if (filters ? 20 * skipped <= 19 * steps : 2 * skipped <= steps) {
-      return Optional.empty();
-    }
-    String what =
-        skipped == steps
-            ? "every step was skipped, so the model is unchanged"
-            : skipped + " of " + steps + " steps were skipped";
-    return Optional.of(new Degradation(Kind.SKIPPED, what + REMEDY));
+    return Degradation.ofSkips(identity, skips.getSum(), step);
   }
 }

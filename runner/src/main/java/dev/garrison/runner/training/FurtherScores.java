@@ -136,6 +136,11 @@ final class FurtherScores {
     return latest;
   }
 
+  /** The step of the model that has the {@link #latest} scores. */
+  synchronized long step() {
+    return card.step();
+  }
+
   /** The best finite value of each score so far. */
   synchronized ImmutableMap<String, Double> best() {
     return ImmutableMap.copyOf(best);

@@ -9,7 +9,7 @@ import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.pages.Html;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.provenance.Provenance;
 import java.io.IOException;
@@ -137,6 +137,7 @@ final class RunFolder implements AutoCloseable {
 
   /** Deletes the run in a folder; called after {@link #open}. */
   static void clear(Path dir) {
+    forgetOutcome(dir);
     try {
       RunFiles.delete(dir);
     } catch (IOException e) {
@@ -163,17 +164,39 @@ final class RunFolder implements AutoCloseable {
     }
   }
 
+  /** Deletes the outcome of a run that is about to change. */
+  static void forgetOutcome(Path dir) {
+    try {
+      Files.deleteIfExists(dir.resolve(RunOutcome.FILE));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /**
-   * Adds to {@code run.json} that the run is over.
+   * Writes the outcome, then adds to {@code run.json} that the run is over, and writes the page.
    *
    * @param step updates made so far
+   * @param outcome empty if the run's records could not be read
    */
-  static void conclude(Path dir, long step, Optional<Degradation> degradation) {
-    description(dir).ifPresent(json -> describe(dir, Provenance.ended(json, step, degradation)));
+  static void conclude(
+      Path dir, long step, Optional<Degradation> degradation, Optional<RunOutcome> outcome) {
+    Optional<String> ended =
+        description(dir).map(json -> Provenance.ended(json, step, degradation));
+    if (ended.isEmpty()) {
+      return;
+    }
     try {
-      Optional<Html> page = RunPage.of(dir);
-      if (page.isPresent()) {
-        DurableFiles.write(dir.resolve(RunPage.FILE), page.get().toString());
+      try {
+        if (outcome.isPresent()) {
+          outcome.get().write(dir, ended.get());
+        }
+      } finally {
+        describe(dir, ended.get());
+      }
+      if (outcome.isPresent()) {
+        DurableFiles.write(
+            dir.resolve(RunPage.FILE), RunPage.showing(outcome.get(), dir).toString());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -7,21 +7,25 @@ import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.scores.ScoreLines;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.WorkerTotals;
+import dev.garrison.runner.suspects.Suspects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The result of a run.
+ * The result of a command that trains. {@link RunOutcome} has all that its run concluded.
  *
  * @param step updates made, including those before it was resumed
  * @param evaluation of the final parameters, or of the best ones with {@code --keep-best}
@@ -76,19 +80,6 @@ public record RunResult(
     return Degradation.in(timing).map(found -> found.kind().label());
   }
 
-  RunResult noting(String line) {
-    return new RunResult(
-        step,
-        evaluation,
-        bestAccuracy,
-        text,
-        stepsPerSecond,
-        skipped,
-        dir,
-        timing + line + "\n",
-        workers);
-  }
-
   /** What a program prints at the end of the run. */
   public String report() {
     return report(Map.of());
@@ -96,7 +87,15 @@ public record RunResult(
 
   /** The same, with the main ones of the {@link Training#scores}. */
   public String report(Map<String, Double> scores) {
-    return timing + faults() + pageLine(dir) + line(scores) + "\n";
+    return timing + faults() + pageLine(dir) + line(scores, degraded()) + "\n";
+  }
+
+  String report(Map<String, Double> scores, RunOutcome outcome) {
+    return timing
+        + faults()
+        + pageLine(dir, folder -> outcome.findings().map(Suspects::lines).orElse(List.of()))
+        + line(scores, outcome.degraded())
+        + "\n";
   }
 
   /** The name and value of the attack's success in a format; empty if the scores have none. */
@@ -109,18 +108,29 @@ public record RunResult(
 
   /** The line that points to a run's page; empty if it has none. */
   static String pageLine(Optional<Path> dir) {
+    return pageLine(dir, RunResult::suspects);
+  }
+
+  private static String pageLine(Optional<Path> dir, Function<Path, List<String>> suspects) {
     return dir.map(folder -> folder.resolve(RunPage.FILE))
         .filter(Files::exists)
-        .map(page -> suspects(dir.orElseThrow()) + "report: " + page + "\n")
+        .map(
+            page ->
+                suspects.apply(dir.orElseThrow()).stream()
+                        .map(line -> "suspects: " + Escape.oneLine(line) + "\n")
+                        .collect(Collectors.joining())
+                    + "report: "
+                    + page
+                    + "\n")
         .orElse("");
   }
 
   /** The result line for scripts, without the further scores that the console adds. */
   public String line() {
-    return line(Map.of());
+    return line(Map.of(), degraded());
   }
 
-  private String line(Map<String, Double> further) {
+  private String line(Map<String, Double> further, Optional<String> degraded) {
     StringBuilder line = new StringBuilder("result: step=" + step);
     line.append(scores(evaluation)).append(success(further, " %s=%.4f"));
     if (text) {
@@ -138,16 +148,14 @@ public record RunResult(
       line.append(" " + PrivacyClaim.KEY + "=")
           .append(PrivacyBounds.text(further.get(PrivacyClaim.KEY)));
     }
-    degraded().ifPresent(kind -> line.append(" " + Degradation.KEY + "=" + kind));
+    degraded.ifPresent(kind -> line.append(" " + Degradation.KEY + "=" + kind));
     dir.ifPresent(folder -> line.append(" dir=").append(folder));
     return line.toString();
   }
 
-  private static String suspects(Path dir) {
+  private static List<String> suspects(Path dir) {
     try {
-      return RunPage.suspects(dir).stream()
-          .map(line -> "suspects: " + Escape.oneLine(line) + "\n")
-          .collect(Collectors.joining());
+      return RunPage.suspects(dir);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,6 +4,7 @@ import dev.garrison.cluster.internal.WithheldLoss;
 import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
@@ -15,17 +16,16 @@ import dev.garrison.runner.trainers.PeerModels;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
-import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Evaluator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -41,16 +41,11 @@ final class RunSession {
   private static final Duration SETTLING = Duration.ofSeconds(10);
 
   private final RunConfig config;
-  private final TrainerParts parts;
-  private final RunVerdict verdict;
-  private final ModelSelection selection;
-  private final Optional<RunObserver> observer;
-  private final AttackTracker attack;
-  private final FurtherScores further;
+  private final PreparedRun run;
+  private final Conclusion conclusion;
   private final StopSignal stop;
   private final long firstStep;
   private final long last;
-  private final boolean restored;
   private final TimingReport timing;
   private final RunRecorder records;
   private final Optional<ProposalRecorder> proposals;
@@ -73,47 +68,27 @@ final class RunSession {
   /**
    * Opens the run's files.
    *
-   * @param config with the run's actual outputs
-   * @param trainer at the run's first step; closed by the caller
-   * @param evaluator closed by the caller
-   * @param here scores the last step if another node evaluates it
+   * @param outputs the run's actual outputs
    * @param store where checkpoints go; empty if none are saved
-   * @param identity the run's identity, stored in checkpoints
-   * @param restored whether the run resumes from a checkpoint of its first step
-   * @param last the run's last step, or a non-positive number if it has no end
    */
   RunSession(
-      RunConfig config,
-      TrainerParts parts,
-      Trainer trainer,
-      Evaluator evaluator,
-      LocalEvaluator here,
-      AttackTracker attack,
-      FurtherScores further,
-      RunVerdict verdict,
-      ModelSelection selection,
-      StopSignal stop,
-      Optional<RunObserver> observer,
-      ProgressView progress,
+      PreparedRun run,
+      Outputs outputs,
       Optional<CheckpointStore> store,
-      String identity,
-      boolean restored,
-      long last) {
-    this.config = config;
-    this.parts = parts;
-    this.verdict = verdict;
-    this.selection = selection;
-    this.observer = observer;
-    this.attack = attack;
-    this.further = further;
-    this.stop = stop;
+      ProgressView progress,
+      Conclusion conclusion) {
+    this.run = run;
+    this.config = run.config.from(run.firstStep).writing(outputs);
+    this.conclusion = conclusion;
+    this.stop = run.parts.stop();
     this.progress = progress;
-    this.last = last;
-    this.restored = restored;
-    this.trainer = trainer;
+    this.last = run.lastStep();
+    this.trainer = run.trainer;
     this.timing = new TimingReport();
+    conclusion.trains(outputs.runDir(), timing);
     this.firstStep = trainer.step();
-    this.records = new RunRecorder(config, firstStep, restored, trainer, attack, verdict.trend());
+    this.records =
+        new RunRecorder(config, firstStep, run.restored, trainer, run.attack, run.verdict.trend());
     this.proposals =
         config
             .behaviour()
@@ -122,44 +97,44 @@ final class RunSession {
                 recording ->
                     new ProposalRecorder(
                         config.outputs().runDir().orElseThrow(), recording, firstStep));
-    Optional<NodeLog> nodes = NodeLog.of(config, parts, trainer, progress);
+    Optional<NodeLog> nodes = NodeLog.of(config, run.parts, trainer, progress);
     this.nodeLog = nodes;
     this.evaluations =
         new Evaluations(
-            evaluator,
+            run.evaluator,
             config.evaluation(),
             config.behaviour().evaluationWait(),
             // With an observer, checkpoints wait for all of them
-            observer.isPresent()
+            run.observer.isPresent()
                 ? Evaluations.LEAST_ROOM
-                : Evaluations.room(parts.replica().dimension()),
+                : Evaluations.room(run.parts.replica().dimension()),
             firstStep,
             (step, parameters, result) -> {
               if (step == last) {
-                here.catchUp(step, parameters);
+                run.here.catchUp(step, parameters);
               }
-              Map<String, Double> more = further.at(step, parameters);
+              Map<String, Double> more = run.further.at(step, parameters);
               record(step, parameters, result, more);
               if (step > 0 && nodes.filter(NodeLog::showsProgress).isEmpty()) {
                 progress.evaluation(
                     step, RunResult.quality(result) + RunResult.success(more, "  %s %.4f"));
               }
             });
-    this.latest = new LatestState(trainer, selection, store.isPresent());
+    this.latest = new LatestState(trainer, run.selection, store.isPresent());
     this.checkpoints =
         new Checkpoints(
             store,
             latest,
-            identity,
+            run.identity.toString(),
             config.checkpoint(),
             firstStep,
-            restored,
+            run.restored,
             step -> {
               // An observer needs every evaluation up to the checkpoint
               evaluations.settle(
-                  observer.isPresent() ? ChronoUnit.FOREVER.getDuration() : SETTLING);
+                  run.observer.isPresent() ? ChronoUnit.FOREVER.getDuration() : SETTLING);
               records.settle(SETTLING);
-              return observer.map(looking -> looking.maySave(step)).orElse(true);
+              return run.observer.map(looking -> looking.maySave(step)).orElse(true);
             });
   }
 
@@ -194,27 +169,27 @@ final class RunSession {
               degradation
                   .map(Degradation::why)
                   .ifPresentOrElse(
-                      parts.transport()::completeDegraded, parts.transport()::complete));
+                      run.parts.transport()::completeDegraded, run.parts.transport()::complete));
     }
   }
 
   private boolean isComplete() {
     return attempts.failure().isEmpty()
-        && ((last > 0 && trainer.step() >= last) || selection.stopsAt(trainer.step()));
+        && ((last > 0 && trainer.step() >= last) || run.endsEarlyAt(trainer.step()));
   }
 
   private void deliver(Moment left) {
     try (ResultModel chosen = ResultModel.of(left)) {
-      parts.transport().deliver(chosen.step(), chosen.model());
+      run.parts.transport().deliver(chosen.step(), chosen.model());
     }
   }
 
   private void steps() {
-    if (!restored) {
+    if (!run.restored) {
       checkpoints.start();
     }
-    if (!restored
-        || (records.owesEvaluation() && !(selection.keepsBest() && trainer.step() == last))) {
+    if (!run.restored
+        || (records.owesEvaluation() && !(run.selection.keepsBest() && trainer.step() == last))) {
       evaluations.start(trainer.parameters());
     }
     latest.step();
@@ -225,13 +200,14 @@ final class RunSession {
       long before = trainer.step();
       more = trainer.advance(this::note);
       if (trainer.step() > before) {
-        selection.step(trainer.step(), trainer::parameters, !more);
-        more &= !selection.stopsAt(trainer.step());
+        run.selection.step(trainer.step(), trainer::parameters, !more);
+        more &= !run.endsEarlyAt(trainer.step());
       }
       latest.step();
-      if (more || !selection.keepsBest()) {
+      if (more || !run.selection.keepsBest()) {
         evaluations.step(trainer.step(), trainer::parameters);
       }
+      config.outputs().runDir().ifPresent(run.verdict::update);
       checkpoints.step(trainer.step());
       Timeline.note("step", start);
     }
@@ -240,8 +216,8 @@ final class RunSession {
   private void record(
       long step, Parameters parameters, Evaluation result, Map<String, Double> more) {
     records.evaluation(step, result, more);
-    observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
-    observer.ifPresent(
+    run.observer.ifPresent(looking -> looking.evaluated(step, parameters, result));
+    run.observer.ifPresent(
         looking -> looking.scored(step, EvaluationLine.of(0, step, result).with(more).metrics()));
   }
 
@@ -249,7 +225,7 @@ final class RunSession {
   private boolean note(StepReport report, Supplier<Map<String, Float>> details) {
     boolean over = stop.isAsked() || (last > 0 && report.step() >= last);
     timing.add(report);
-    boolean mayBeLast = over || selection.stopsAt(report.step());
+    boolean mayBeLast = over || run.endsEarlyAt(report.step());
     records.step(report, details, mayBeLast);
     proposals.ifPresent(recorder -> recorder.step(report.step(), trainer));
     progress.step(report.step(), report.loss());
@@ -291,7 +267,7 @@ final class RunSession {
 
   private void evaluate(Moment left, ResultModel chosen) {
     Evaluation result =
-        selection.keepsBest()
+        run.selection.keepsBest()
             ? evaluateKept(left.step(), chosen)
             : evaluations.finish(left.step(), left.model());
     if (Evaluator.isScored(result)
@@ -305,9 +281,10 @@ final class RunSession {
     }
     evaluation = Optional.of(result);
     ofNodes = nodes();
-    verdict.conclude(further.complete(chosen.step(), chosen.model()), chosen.step() == last);
+    run.verdict.conclude(
+        run.further.complete(chosen.step(), chosen.model()), chosen.step() == last);
     noteAttack(left);
-    config.outputs().runDir().ifPresent(verdict::write);
+    config.outputs().runDir().ifPresent(run.verdict::write);
   }
 
   /**
@@ -315,16 +292,16 @@ final class RunSession {
    */
   private Evaluation evaluateKept(long step, ResultModel kept) {
     Evaluation result = evaluations.evaluateNow(kept.step(), kept.model());
-    further.keep(kept);
+    run.further.keep(kept);
     if (config.evaluation().isEnabled() && Evaluator.isScored(result)) {
-      record(step, kept.model(), result, further.latest());
+      record(step, kept.model(), result, run.further.latest());
     }
     return result;
   }
 
   private void noteAttack(Moment left) {
-    attack.evaluated(left.step(), further.latest());
-    notes = attack.notes(trainer.attackRemarks());
+    run.attack.evaluated(left.step(), run.further.latest());
+    notes = run.attack.notes(trainer.attackRemarks());
     try {
       if (config.outputs().runDir().isPresent()) {
         notes.write(config.outputs().runDir().get());
@@ -349,7 +326,7 @@ final class RunSession {
       return "";
     }
     try {
-      return NodeResults.of(peers.get(), parts.replica(), parts.experiment(), config);
+      return NodeResults.of(peers.get(), run.parts.replica(), run.parts.experiment(), config);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -362,15 +339,16 @@ final class RunSession {
   private void export() {
     if (end.isPresent()
         && (end.get().step() >= config.resuming().untilStep()
-            || selection.stopsAt(end.get().step()))) {
+            || run.endsEarlyAt(end.get().step()))) {
       try (ResultModel chosen = ResultModel.of(end.get())) {
-        config.outputs().exportDir().ifPresent(dir -> parts.export(dir, chosen.model()));
+        config.outputs().exportDir().ifPresent(dir -> run.parts.export(dir, chosen.model()));
         config
             .outputs()
             .predictions()
             .ifPresent(
                 file ->
-                    Predictions.write(file, parts.experiment(), parts.replica(), chosen.model()));
+                    Predictions.write(
+                        file, run.parts.experiment(), run.parts.replica(), chosen.model()));
       }
     }
   }
@@ -398,17 +376,27 @@ final class RunSession {
                 () ->
                     Degradations.of(
                         config,
-                        trainer,
+                        run,
                         trainer.step() - firstStep,
                         timing.skipped(),
                         unfinished && stop.isAsked()));
   }
 
   private void conclude() {
-    config
-        .outputs()
-        .runDir()
-        .ifPresent(dir -> RunFolder.conclude(dir, trainer.step(), degradation));
+    Optional<Path> folder = config.outputs().runDir();
+    boolean failed = failure().isPresent();
+    // After an abandoned step, the final state may be an earlier one
+    long step = end.filter(left -> !failed).map(Moment::step).orElse(trainer.step());
+    attempts.go(() -> folder.ifPresent(run.verdict::update));
+    attempts.go(
+        () ->
+            conclusion.reach(
+                step,
+                failed ? evaluation : evaluation.or(evaluations::latest),
+                notes,
+                degradation));
+    folder.ifPresent(
+        dir -> RunFolder.conclude(dir, trainer.step(), degradation, conclusion.outcome()));
   }
 
   /** The failure that ended the run or occurred during shutdown, if any. */
@@ -418,25 +406,14 @@ final class RunSession {
 
   /** The result of a run that succeeded. */
   RunResult result() {
-    return new RunResult(
-        // After an abandoned step, the final state may be an earlier one
-        end.map(Moment::step).orElse(trainer.step()),
+    return conclusion.result(
         evaluation.or(evaluations::latest).orElseThrow(),
         evaluations.bestAccuracy(),
-        parts.tellsText(),
-        timing.stepsPerSecond(),
-        timing.skipped(),
-        config.outputs().runDir(),
         proposals.map(ProposalRecorder::text).orElse("")
             + (config.behaviour().trace() ? timing.text() : timing.brief())
             + trainer.note()
             + ofNodes
-            + selection.note(trainer.step())
-            + verdict.text()
-            + notes.lines().stream()
-                .map(line -> "attack: " + line + "\n")
-                .collect(Collectors.joining())
-            + degradation.map(Degradation::line).orElse(""),
+            + run.selection.note(trainer.step()),
         records.workers());
   }
 

@@ -1,10 +1,13 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.Streams;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.internal.ClassScores;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.internal.scores.LossTrend;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
@@ -17,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
 
 /** Puts a run's final scores and its warnings together, for the console and the run's folder. */
 final class RunVerdict {
@@ -25,7 +29,9 @@ final class RunVerdict {
   private final boolean mayBalance;
   private final LossTrend trend = new LossTrend();
   private Optional<String> note = Optional.empty();
-  private Scorecard card;
+  private final RunNotes notes;
+  private Scorecard card = Scorecard.empty(-1);
+  private List<String> written = List.of();
 
   RunVerdict(TrainerParts parts, List<String> warnings) {
     this.warnings = List.copyOf(warnings);
@@ -36,7 +42,16 @@ final class RunVerdict {
             && parts.experiment().train().shape().targets() == 1
             && !(parts.experiment() instanceof Federated)
             && !parts.config().experiment().name().equals(ExperimentObject.class.getName());
-    card = Scorecard.empty(-1).withWarnings(warnings);
+    notes = parts.notes();
+  }
+
+  /** Keeps the warnings about the earlier steps of a run that resumes. */
+  void resume(Path dir) {
+    try {
+      Scorecard.read(dir).ifPresent(earlier -> earlier.lasting().forEach(notes::warn));
+    } catch (IOException | UserException e) {
+      LogManager.getLogger().warn("any warnings about earlier steps are lost: {}", Reason.of(e));
+    }
   }
 
   /** What is known before training. */
@@ -52,9 +67,7 @@ final class RunVerdict {
   /** Takes the final scores. A run that stopped early gets no advice to train longer. */
   void conclude(Scorecard scores, boolean complete) {
     note = complete ? trend.note() : Optional.empty();
-    card =
-        scores.withWarnings(
-            Streams.concat(remedy(scores).stream(), warnings.stream(), note.stream()).toList());
+    card = scores;
   }
 
   /** Advice for a model that never predicts a class with under half the examples of the largest. */
@@ -72,13 +85,26 @@ final class RunVerdict {
 
   /** Has only the warnings until the run concludes. */
   Scorecard card() {
-    return card;
+    List<String> lasting = notes.warnings();
+    return card.withWarnings(
+        Streams.concat(remedy(card).stream(), warnings.stream(), lasting.stream(), note.stream())
+            .toList(),
+        lasting);
+  }
+
+  /** Writes the card again if warnings have been added. */
+  void update(Path dir) {
+    if (!notes.warnings().equals(written)) {
+      write(dir);
+    }
   }
 
   /** Writes the card, and the counts per class if it has them. */
   void write(Path dir) {
     try {
-      card.write(dir);
+      Scorecard all = card();
+      all.write(dir);
+      written = all.lasting();
       List<ClassScores.Score> classes = card.test().map(Scores::classes).orElse(List.of());
       if (!classes.isEmpty()) {
         new ClassScores(card.step(), classes).write(dir);
@@ -89,14 +115,14 @@ final class RunVerdict {
   }
 
   /** The lines before the result. */
-  String text() {
+  String text(Scorecard scores) {
     String medians =
-        card.isPooled()
+        scores.isPooled()
             ? "sites: the result begins with the medians of the sites' scores; all other scores are on their pooled test examples\n"
             : "sites: the result has the medians of the scores that the sites report, whatever their sizes\n";
     return note.map(text -> "note: " + text + "\n").orElse("")
         + (ofMedians ? medians : "")
-        + ScoreLines.of(card)
-        + remedy(card).map(text -> "note: " + text + "\n").orElse("");
+        + ScoreLines.of(scores)
+        + remedy(scores).map(text -> "note: " + text + "\n").orElse("");
   }
 }

@@ -3,17 +3,20 @@ package dev.garrison.runner.training;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.state.internal.StoredModel;
 import java.util.Optional;
 
 /** A finished run with its model, see {@link Training#fit}. Any thread. */
 public final class TrainedRun implements AutoCloseable {
   private final RunResult result;
+  private final RunOutcome outcome;
   private final Optional<String> obstacle;
   private final Optional<TrainedModel> model;
 
-  TrainedRun(RunResult result, Experiment experiment, Parameters parameters) {
+  TrainedRun(RunResult result, RunOutcome outcome, Experiment experiment, Parameters parameters) {
     this.result = result;
+    this.outcome = outcome;
     this.obstacle = ModelFiles.obstacle(experiment);
     this.model =
         obstacle.isPresent()
@@ -24,6 +27,11 @@ public final class TrainedRun implements AutoCloseable {
   /** The run's scores and folder. */
   public RunResult result() {
     return result;
+  }
+
+  /** All that the run concluded. */
+  public RunOutcome outcome() {
+    return outcome;
   }
 
   /**

@@ -1,2 +1,2 @@
-/** The parameter server: the training loop and its background work. */
+/** A run from its configuration to its outcome: its folder, steps, records and checkpoints. */
 package dev.garrison.runner.training;

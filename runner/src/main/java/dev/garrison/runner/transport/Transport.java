@@ -3,8 +3,10 @@ package dev.garrison.runner.transport;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.PluginKind;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.nio.file.Path;
 import java.util.Map;
@@ -78,6 +80,10 @@ public interface Transport {
 
   /** The run's folder is ready for the transport's own files. */
   default void recordIn(Path dir) {}
+
+  /** Tells where to add to the run's outcome, before {@link #open}. */
+  @Internal
+  default void reportTo(RunNotes notes) {}
 
   /**
    * Further scores that the workers have reported, if the latest evaluation was of this step. Any

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.experiments.Evaluation;
@@ -13,6 +14,7 @@ import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.records.internal.ProposalStatsFile;
+import dev.garrison.runner.suspects.Suspects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,9 +96,9 @@ class SuspectsSectionTest {
 
   /** The simulation's list names an innocent seat, and must not matter. */
   private SuspectsSection section() throws IOException {
-    return SuspectsSection.of(
-            folder, JsonParser.parseString("{\"byzantine-ids\": [1]}").getAsJsonObject())
-        .orElseThrow();
+    JsonObject identity = JsonParser.parseString("{\"byzantine-ids\": [1]}").getAsJsonObject();
+    return new SuspectsSection(
+        Suspects.read(folder, identity, List.of()).orElseThrow(), folder, identity);
   }
 
   @Test

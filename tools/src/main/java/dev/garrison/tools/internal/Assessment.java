@@ -8,7 +8,6 @@ import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.records.EvaluationLine;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,16 +91,7 @@ public record Assessment(
     for (Metric metric : Metric.values()) {
       own.baseline(metric).ifPresent(value -> constants.put(metric.key(), value));
     }
-    // Each class that occurs has two keys, for recall and precision. Only the commonest is
-    // answered.
-    List<Long> sizes =
-        own.classes().stream().map(ClassScores.Score::examples).filter(size -> size > 0).toList();
-    List<String> keys = own.named().keySet().stream().filter(Metric::isOfClass).toList();
-    for (int k = 0; 2 * k < keys.size(); k++) {
-      double recall = k == sizes.indexOf(Collections.max(sizes)) ? 1 : 0;
-      constants.put(keys.get(2 * k), recall);
-      constants.put(keys.get(2 * k + 1), recall * sizes.get(k) / own.examples());
-    }
+    constants.putAll(own.classBaselines());
     return constants;
   }
 

@@ -32,7 +32,7 @@ public final class RunHere {
   private static void make(Training training) {
     try {
       RunResult result = training.run();
-      System.out.print(result.report(training.scores(result)));
+      System.out.print(training.report(result));
       training.requireProgress(result);
     } catch (RuntimeException | Error e) {
       training.ending().ifPresent(ending -> System.out.print(ending.report()));

@@ -7,6 +7,7 @@ import com.google.common.collect.Streams;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.records.EvaluationLine;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class Scorecard {
     }
   }
 
-  /** The file's contents; scores that a run lacks are null. */
+  /** The file's contents; scores and lasting warnings that a run lacks are null. */
   private record Stored(
       int format,
       long step,
@@ -57,8 +58,10 @@ public final class Scorecard {
       boolean pooled,
       Scores test,
       Scores validation,
-      List<Site> sites) {
+      List<Site> sites,
+      List<String> lasting) {
     Stored {
+      lasting = lasting == null || lasting.isEmpty() ? null : List.copyOf(lasting);
       Preconditions.checkArgument(format == FORMAT, "format: %s", format);
       warnings = List.copyOf(warnings);
       sites = List.copyOf(sites);
@@ -81,6 +84,7 @@ public final class Scorecard {
             false,
             test.orElse(null),
             validation.map(Scores::withoutDiagnostics).orElse(null),
+            List.of(),
             List.of()));
   }
 
@@ -99,14 +103,34 @@ public final class Scorecard {
             test().isEmpty(),
             test().orElse(parts.pooled()),
             stored.validation(),
-            Streams.zip(names.stream(), parts.each().stream(), Site::new).toList()));
+            Streams.zip(names.stream(), parts.each().stream(), Site::new).toList(),
+            lasting()));
   }
 
   /** This card with other warnings. */
   public Scorecard withWarnings(List<String> warnings) {
+    return withWarnings(warnings, lasting());
+  }
+
+  /** The same, and says which of them are {@link #lasting}. */
+  @Internal
+  public Scorecard withWarnings(List<String> warnings, List<String> lasting) {
     return new Scorecard(
         new Stored(
-            FORMAT, step(), warnings, isPooled(), stored.test(), stored.validation(), sites()));
+            FORMAT,
+            step(),
+            warnings,
+            isPooled(),
+            stored.test(),
+            stored.validation(),
+            sites(),
+            lasting));
+  }
+
+  /** The warnings about events during training, which still hold after a resume. */
+  @Internal
+  public List<String> lasting() {
+    return Objects.requireNonNullElse(stored.lasting(), List.of());
   }
 
   /** The step of the scored model. */

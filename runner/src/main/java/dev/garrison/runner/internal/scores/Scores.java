@@ -1,6 +1,7 @@
 package dev.garrison.runner.internal.scores;
 
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.internal.ClassScores;
 import java.util.Comparator;
@@ -97,6 +98,42 @@ public record Scores(
     Map<String, Double> named = new LinkedHashMap<>(values);
     named.remove(Metric.ACCURACY.key());
     named.remove(Metric.LOSS.key());
+    classesByKey()
+        .forEach(
+            (key, one) -> {
+              named.put(Metric.RECALL + key, one.recall());
+              named.put(Metric.PRECISION + key, one.predicted() == 0 ? 0 : one.precision());
+            });
+    if (!constant.isEmpty()) {
+      named.put(USELESS, useless().isEmpty() ? 0.0 : 1.0);
+    }
+    return named;
+  }
+
+  /**
+   * Each class's recall and precision if the commonest is always answered, by the keys of {@link
+   * #named}.
+   */
+  @Internal
+  public Map<String, Double> classBaselines() {
+    Map<String, ClassScores.Score> byKey = classesByKey();
+    String answer =
+        byKey.keySet().stream()
+            .max(Comparator.comparingLong(key -> byKey.get(key).examples()))
+            .orElse("");
+    Map<String, Double> baselines = new LinkedHashMap<>();
+    byKey.forEach(
+        (key, one) -> {
+          double recall = key.equals(answer) ? 1 : 0;
+          baselines.put(Metric.RECALL + key, recall);
+          baselines.put(Metric.PRECISION + key, recall * one.examples() / examples);
+        });
+    return baselines;
+  }
+
+  /** The classes that occur, by the ends of their keys. */
+  private Map<String, ClassScores.Score> classesByKey() {
+    Map<String, ClassScores.Score> byKey = new LinkedHashMap<>();
     if (classes.size() <= NAMED_CLASSES) {
       List<String> keys =
           classes.stream().map(one -> UNFIT_FOR_KEYS.matcher(one.name()).replaceAll("_")).toList();
@@ -105,18 +142,12 @@ public record Scores(
           Set.copyOf(keys).size() == keys.size()
               && keys.stream().noneMatch(key -> key.endsWith(Metric.LOSS.key()));
       for (int k = 0; k < keys.size(); k++) {
-        ClassScores.Score one = classes.get(k);
-        String key = usable ? keys.get(k) : Integer.toString(k);
-        if (one.examples() > 0) {
-          named.put(Metric.RECALL + key, one.recall());
-          named.put(Metric.PRECISION + key, one.predicted() == 0 ? 0 : one.precision());
+        if (classes.get(k).examples() > 0) {
+          byKey.put(usable ? keys.get(k) : Integer.toString(k), classes.get(k));
         }
       }
     }
-    if (!constant.isEmpty()) {
-      named.put(USELESS, useless().isEmpty() ? 0.0 : 1.0);
-    }
-    return named;
+    return byKey;
   }
 
   Scores withoutDiagnostics() {

@@ -18,6 +18,7 @@ import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -167,7 +168,7 @@ public final class SweepWorker {
       StoredRun.Result result = score(training);
       new AttackNotes(training.attackRemarks(), List.of(), "").write(run.folder());
       if (!result.diverged()) {
-        training.scorecard().write(run.folder());
+        training.outcome().scorecard().write(run.folder());
       }
       finish(run, result);
     } catch (UserException e) {
@@ -181,6 +182,7 @@ public final class SweepWorker {
     long start = System.nanoTime();
     try {
       RunResult result = training.run();
+      RunOutcome outcome = training.outcome();
       Map<String, Double> scores = new TreeMap<>(training.scores(result));
       training
           .bestScores()
@@ -188,11 +190,14 @@ public final class SweepWorker {
       scores.put(StoredRun.Result.DEFENCE_MS, training.defenceMillis());
       scores.values().removeIf(value -> !Double.isFinite(value));
       result.bestAccuracy().ifPresent(best -> scores.put(StoredRun.Result.BEST, best));
-      scores.put(StoredRun.Result.SKIPPED, (double) result.skipped());
-      if (result.degraded().filter(Degradation.Kind.SKIPPED.label()::equals).isPresent()) {
+      scores.put(StoredRun.Result.SKIPPED, (double) outcome.skippedSteps());
+      if (outcome
+          .degradation()
+          .filter(found -> found.kind() == Degradation.Kind.SKIPPED)
+          .isPresent()) {
         scores.put(StoredRun.Result.SKIPPED_MOST, 1.0);
       }
-      return StoredRun.Result.since(start, result.step(), scores);
+      return StoredRun.Result.since(start, outcome.step(), scores);
     } catch (DivergedException e) {
       return StoredRun.Result.since(start, training.ending().orElseThrow().step(), Map.of());
     }
@@ -225,7 +230,7 @@ public final class SweepWorker {
         RunResult result = training.run();
         step = result.step();
         scores = training.scores(result);
-        System.out.print(result.report(scores));
+        System.out.print(training.report(result));
       } catch (DivergedException e) {
         System.out.println(e.getMessage());
         step = training.ending().orElseThrow().step();

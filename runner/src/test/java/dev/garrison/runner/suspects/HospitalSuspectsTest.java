@@ -1,10 +1,11 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import static dev.garrison.runner.pages.HeartTables.HOSPITALS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ListMultimap;
+import dev.garrison.runner.pages.HeartTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;

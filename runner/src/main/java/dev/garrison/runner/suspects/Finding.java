@@ -1,5 +1,6 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.records.internal.ProposalStats;
 import java.util.List;
 import java.util.Locale;
@@ -11,18 +12,19 @@ import java.util.Locale;
  * @param evidence a clause with the figures
  * @param rows the records that show it, if it comes from any
  */
-record Finding(Concern concern, String evidence, List<ProposalStats> rows) {
+@Internal
+public record Finding(Concern concern, String evidence, List<ProposalStats> rows) {
   Finding(Concern concern, String evidence) {
     this(concern, evidence, List.of());
   }
 
   /** A value to three digits; empty for NaN. */
-  static String number(double value) {
+  public static String number(double value) {
     return Double.isNaN(value) ? "" : value == 0 ? "0" : String.format(Locale.ROOT, "%.3g", value);
   }
 
   /** A value to two decimals; empty for NaN. */
-  static String decimals(double value) {
+  public static String decimals(double value) {
     return Double.isNaN(value) ? "" : String.format(Locale.ROOT, "%.2f", value);
   }
 }

@@ -1,7 +1,7 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
-import static dev.garrison.runner.pages.Finding.decimals;
-import static dev.garrison.runner.pages.Finding.number;
+import static dev.garrison.runner.suspects.Finding.decimals;
+import static dev.garrison.runner.suspects.Finding.number;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.runner.records.internal.ProposalStats;

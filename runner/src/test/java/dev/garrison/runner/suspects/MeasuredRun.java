@@ -1,4 +1,4 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;

@@ -1,4 +1,4 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import dev.garrison.cluster.internal.federation.Tenure;
 import java.util.Comparator;

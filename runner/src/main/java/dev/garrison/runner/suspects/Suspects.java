@@ -1,10 +1,15 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import com.google.common.base.CaseFormat;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.gson.JsonObject;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.records.internal.ProposalStats;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +23,11 @@ import java.util.stream.Collectors;
  * Gathers the findings about all participants, and puts them into words. It uses only what the run
  * observed, never the list of simulated attackers, so it says what it would say on a real cluster.
  */
-final class Suspects {
+@Internal
+public final class Suspects {
+  /** The number of measured proposals that {@link #wasCompared} needs. */
+  public static final int LEAST_PROPOSALS = ProposalEvidence.LEAST_PROPOSALS;
+
   private static final int MOST_LINES = 6;
   private static final int MOST_NAMES = 20;
 
@@ -29,7 +38,18 @@ final class Suspects {
   private final ProposalEvidence proposals;
   private final IdentityHashMap<Participant, List<Finding>> findings = new IdentityHashMap<>();
 
-  Suspects(Roster roster, Path dir) throws IOException {
+  /**
+   * Examines a run's folder; empty if it lacks the workers' counts, as a killed run of format 1
+   * does.
+   */
+  public static Optional<Suspects> read(
+      Path dir, JsonObject identity, List<Scorecard.Site> rehearsed) throws IOException {
+    return Files.exists(dir.resolve("workers.csv")) && Files.exists(dir.resolve("metrics.csv"))
+        ? Optional.of(new Suspects(new Roster(dir, identity, rehearsed), dir))
+        : Optional.empty();
+  }
+
+  private Suspects(Roster roster, Path dir) throws IOException {
     this.roster = roster;
     this.proposals = new ProposalEvidence(roster.stats());
     List<Participant> all = roster.participants();
@@ -72,22 +92,37 @@ final class Suspects {
     return unheard ? Optional.of("none of its proposals arrived") : Optional.empty();
   }
 
-  ProposalEvidence proposals() {
-    return proposals;
+  public Roster roster() {
+    return roster;
+  }
+
+  /** Whether enough of its proposals were compared with others to judge direction and influence. */
+  public boolean wasCompared(Participant one) {
+    return proposals.suffices(one.stats());
+  }
+
+  /** A row's distance to the aggregate, as a multiple of the median worker's. */
+  public double relativeDistance(ProposalStats row) {
+    return row.distance() / proposals.usual(row).distance();
+  }
+
+  /** A sentence on the site with the worst score. */
+  public Optional<String> worstSite() {
+    return new ScoreEvidence(roster.participants()).worst();
   }
 
   /** The findings about a participant, the gravest first. */
-  List<Finding> about(Participant one) {
+  public List<Finding> about(Participant one) {
     return findings.get(one);
   }
 
   /** The gravest concern about a participant. */
-  Optional<Concern> concern(Participant one) {
+  public Optional<Concern> concern(Participant one) {
     return about(one).stream().findFirst().map(Finding::concern);
   }
 
   /** Those with findings, the gravest first. */
-  List<Participant> all() {
+  public List<Participant> all() {
     return roster.participants().stream()
         .filter(one -> concern(one).isPresent())
         .sorted(Comparator.comparing(one -> concern(one).orElseThrow()))
@@ -95,7 +130,7 @@ final class Suspects {
   }
 
   /** How many look faulty, unusual and absent. */
-  String headline() {
+  public String headline() {
     List<Concern> concerns = all().stream().flatMap(one -> concern(one).stream()).toList();
     long faulty = concerns.stream().filter(Concern::isFault).count();
     StringBuilder text =
@@ -118,12 +153,12 @@ final class Suspects {
   }
 
   /** The evidence about one participant. */
-  String evidence(Participant one) {
+  public String evidence(Participant one) {
     return about(one).stream().map(Finding::evidence).collect(Collectors.joining("; "));
   }
 
   /** A few sentences that name the suspects, the first ones with their evidence. */
-  List<String> lines() {
+  public List<String> lines() {
     ListMultimap<String, String> names = LinkedListMultimap.create();
     for (Participant one : all()) {
       String label = concern(one).orElseThrow().label;

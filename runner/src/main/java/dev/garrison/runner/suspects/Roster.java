@@ -1,4 +1,4 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -13,6 +13,7 @@ import dev.garrison.cluster.internal.federation.SiteFiles;
 import dev.garrison.cluster.internal.federation.SiteStatus;
 import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Scorecard;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
 /**
  * Reads from a run's folder who took part. A seat's records count for whoever had it at that step.
  */
-final class Roster {
+@Internal
+public final class Roster {
   private static final ImmutableList<String> EVENTS =
       ImmutableList.of("missing", "late", "malformed", "excluded");
 
@@ -152,39 +154,44 @@ final class Roster {
   }
 
   /** The number of steps for which a site has held its seat. */
-  long stepsHeld(Tenure tenure) {
+  public long stepsHeld(Tenure tenure) {
     return Math.max(0, Math.min(steps, tenure.until().orElse(steps)) - tenure.from());
   }
 
-  List<Participant> participants() {
+  public List<Participant> participants() {
     return participants;
   }
 
   /** The rows of all participants, by window. */
-  List<ProposalStats> stats() {
+  public List<ProposalStats> stats() {
     return stats;
   }
 
-  int steps() {
+  public int steps() {
     return steps;
   }
 
-  boolean hasRealSites() {
+  public boolean hasRealSites() {
     return sites.isPresent();
   }
 
+  /** The step of the latest scores that a real site has reported. */
+  public long scoredStep() {
+    return ScoreEvidence.latestStep(participants);
+  }
+
   /** What a participant is called. */
-  String noun() {
+  public String noun() {
     return hasRealSites() || rehearsed ? "site" : "worker";
   }
 
   /** What is known of real sites beside their seats. */
-  List<SiteStatus> statuses() {
+  public List<SiteStatus> statuses() {
     return sites.map(SiteStatus::all).orElse(List.of());
   }
 
   /** The invited sites that have not joined. */
-  List<String> awaited() {
+  public List<String> awaited() {
     return sites.stream()
         .flatMap(json -> json.get("awaited").items().stream())
         .map(UserJson::text)

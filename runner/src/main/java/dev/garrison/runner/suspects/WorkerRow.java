@@ -1,7 +1,8 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
+import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ import java.util.Map;
  *
  * @param cells by column, in the file's order
  */
-record WorkerRow(Map<String, String> cells) {
+@Internal
+public record WorkerRow(Map<String, String> cells) {
   private static final Splitter COMMAS = Splitter.on(',');
 
   static List<WorkerRow> read(Path file) throws IOException {
@@ -30,12 +32,12 @@ record WorkerRow(Map<String, String> cells) {
     return rows;
   }
 
-  int id() {
+  public int id() {
     return Integer.parseInt(cells.get("worker"));
   }
 
   /** The value of a column; 0 if the run has no such column. */
-  long count(String column) {
+  public long count(String column) {
     return Long.parseLong(cells.getOrDefault(column, "0"));
   }
 }

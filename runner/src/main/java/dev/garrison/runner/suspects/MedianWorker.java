@@ -1,4 +1,4 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multimaps;

@@ -1,6 +1,7 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import dev.garrison.cluster.internal.federation.Tenure;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.records.internal.ProposalStats;
 import java.util.BitSet;
@@ -18,7 +19,8 @@ import java.util.Optional;
  * @param stats what it sent, in order
  * @param scores the model's latest scores on a site's own test examples
  */
-record Participant(
+@Internal
+public record Participant(
     String name,
     Optional<Tenure> tenure,
     WorkerRow counts,
@@ -27,7 +29,7 @@ record Participant(
     List<ProposalStats> stats,
     Optional<Evaluation> scores) {
   /** Whether it is a site that has lost its seat. */
-  boolean isRevoked() {
+  public boolean isRevoked() {
     return tenure.filter(held -> held.until().isPresent()).isPresent();
   }
 }

@@ -1,4 +1,4 @@
-package dev.garrison.runner.pages;
+package dev.garrison.runner.suspects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

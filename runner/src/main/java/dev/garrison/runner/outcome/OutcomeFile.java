@@ -1,0 +1,155 @@
+package dev.garrison.runner.outcome;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Preconditions;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.annotations.SerializedName;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.internal.SavedRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+
+/** The format of {@code outcome.json}, which docs/outputs.md describes. */
+final class OutcomeFile {
+  private static final Gson GSON =
+      new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().serializeNulls().create();
+
+  /**
+   * The file repeats this time from {@code run.json}, since an earlier release that resumes the run
+   * leaves the file behind.
+   */
+  private static final String ENDED = "ended";
+
+  private OutcomeFile() {}
+
+  static String text(RunOutcome outcome, JsonObject description) {
+    JsonObject json = StoredFormat.OUTCOME.newObject();
+    if (description.has(ENDED)) {
+      json.add(ENDED, description.get(ENDED));
+    }
+    json.addProperty("has-ended", outcome.hasEnded());
+    json.addProperty("step", outcome.step());
+    json.addProperty("skipped-steps", outcome.skippedSteps());
+    json.add("scored-step", number(outcome.scoredStep()));
+    json.add("kept-step", number(outcome.keptStep()));
+    json.add(Degradation.KEY, outcome.degradation().map(Degradation::toJson).orElse(null));
+    json.addProperty("verdict", Ascii.toLowerCase(outcome.verdict().name()));
+    json.add("verdict-reasons", GSON.toJsonTree(outcome.verdictReasons()));
+    json.add("warnings", GSON.toJsonTree(outcome.warnings()));
+    json.add("attack-notes", GSON.toJsonTree(outcome.attackNotes()));
+    json.add("notes", GSON.toJsonTree(outcome.notes()));
+    json.add(
+        "privacy", outcome.privacy().map(claim -> privacy(claim, outcome.step())).orElse(null));
+    json.add("scores", numbers(outcome.scores()));
+    json.add("baselines", numbers(outcome.baselines()));
+    json.add(
+        "suspects",
+        outcome.workers().isEmpty()
+            ? JsonNull.INSTANCE
+            : GSON.toJsonTree(outcome.suspects().stream().map(WorkerOutcome::name).toList()));
+    json.add(
+        "workers", GSON.toJsonTree(outcome.workers().stream().map(OutcomeFile::worker).toList()));
+    return GSON.toJson(json) + "\n";
+  }
+
+  private static JsonObject privacy(PrivacyClaim claim, long step) {
+    JsonObject json = new JsonObject();
+    json.add(PrivacyClaim.KEY, number(claim.epsilon(step)));
+    json.addProperty("delta", claim.delta());
+    json.addProperty("simulated", claim.isSimulated());
+    json.addProperty("statement", claim.text(step));
+    return json;
+  }
+
+  private static JsonObject worker(WorkerOutcome worker) {
+    JsonObject json = new JsonObject();
+    json.addProperty("name", worker.name());
+    json.add("id", number(worker.id().stream().asLongStream().findFirst()));
+    json.addProperty("revoked", worker.isRevoked());
+    json.addProperty("compared", worker.wasCompared());
+    json.addProperty("finding", worker.finding().orElse(null));
+    json.addProperty("faulty", worker.isFaulty());
+    json.addProperty("evidence", worker.evidence());
+    json.add("influence", number(worker.influence().orElse(Double.NaN)));
+    json.add("scores", numbers(worker.scores()));
+    return json;
+  }
+
+  private static JsonObject numbers(Map<String, Double> values) {
+    JsonObject json = new JsonObject();
+    values.forEach((key, value) -> json.add(key, number(value)));
+    return json;
+  }
+
+  private static JsonElement number(double value) {
+    return Double.isFinite(value) ? new JsonPrimitive(value) : JsonNull.INSTANCE;
+  }
+
+  private static JsonElement number(OptionalLong value) {
+    return value.isPresent() ? new JsonPrimitive(value.getAsLong()) : JsonNull.INSTANCE;
+  }
+
+  /**
+   * Takes the facts that no other file has for certain, if the file exists and belongs to this end
+   * of the run.
+   *
+   * @throws UserException if it is damaged or has a newer format; then nothing is taken
+   */
+  static void read(Path dir, SavedRun run, OutcomeBuilder facts) throws IOException {
+    Path file = dir.resolve(RunOutcome.FILE);
+    Stored stored;
+    try {
+      stored =
+          Objects.requireNonNull(
+              GSON.fromJson(new String(Files.readAllBytes(file), UTF_8), Stored.class));
+    } catch (NoSuchFileException none) {
+      return;
+    } catch (RuntimeException e) {
+      // Gson wraps what a record's constructor throws in a plain RuntimeException
+      throw new UserException(
+          RunOutcome.FILE + " is damaged, or was written by a newer Garrison.", e);
+    }
+    if (stored.ended().equals(run.get(json -> json.get(ENDED)))) {
+      facts.step = stored.step();
+      facts.skipped = stored.skipped();
+      stored.notes().forEach(facts::note);
+      if (stored.scoredStep() != null) {
+        facts.scores(stored.scoredStep(), stored.scores());
+      }
+    }
+  }
+
+  private record Stored(
+      int format,
+      JsonPrimitive ended,
+      long step,
+      @SerializedName("skipped-steps") long skipped,
+      @SerializedName("scored-step") Long scoredStep,
+      Map<String, Double> scores,
+      Map<String, String> notes) {
+    Stored {
+      Preconditions.checkArgument(format == StoredFormat.OUTCOME.current() && ended != null);
+      scores =
+          ImmutableMap.copyOf(
+              Maps.transformValues(scores, value -> Objects.requireNonNullElse(value, Double.NaN)));
+      notes = ImmutableMap.copyOf(notes);
+    }
+  }
+}

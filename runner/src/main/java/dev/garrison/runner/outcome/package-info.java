@@ -1,0 +1,2 @@
+/** What a run concludes, as one value. */
+package dev.garrison.runner.outcome;

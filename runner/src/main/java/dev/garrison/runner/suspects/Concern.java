@@ -1,0 +1,23 @@
+package dev.garrison.runner.suspects;
+
+import dev.garrison.core.internal.Internal;
+
+/** What may be wrong with a worker, the gravest first. */
+@Internal
+public enum Concern {
+  OPPOSED_OR_OVERSIZED("opposed or oversized"),
+  DEFECTIVE("defective"),
+  UNUSUAL("unusual"),
+  ABSENT("absent");
+
+  public final String label;
+
+  Concern(String label) {
+    this.label = label;
+  }
+
+  /** Whether an honest worker with unlike data or a bad connection hardly ever causes it. */
+  public boolean isFault() {
+    return this == OPPOSED_OR_OVERSIZED || this == DEFECTIVE;
+  }
+}

@@ -1,0 +1,88 @@
+package dev.garrison.runner.training;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.transport.Evaluator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/** Answers a command whose run already has all its steps. */
+record CompletedRun(PreparedRun run) {
+  /**
+   * Such a run has all its steps, but may lack its last evaluation, its figures and its page. A
+   * cluster is not woken for that.
+   */
+  boolean wasKilledAtItsEnd() {
+    return run.config.cluster().isEmpty()
+        && run.config.peers().isEmpty()
+        && run.config.outputs().exportDir().isEmpty()
+        && run.config
+            .outputs()
+            .runDir()
+            .flatMap(SavedRun::findIntact)
+            .filter(SavedRun::hasEnded)
+            .isEmpty();
+  }
+
+  /** Scores the model again, and writes only missing outputs. */
+  RunResult result(ResultModel chosen, Conclusion conclusion) {
+    Evaluation evaluation =
+        recorded().filter(line -> !run.selection.keepsBest()).orElseGet(() -> evaluateHere(chosen));
+    if (run.selection.keepsBest()) {
+      run.further.keep(chosen);
+    }
+    run.verdict.conclude(run.further.complete(chosen.step(), chosen.model()), false);
+    run.config
+        .outputs()
+        .exportDir()
+        .filter(dir -> !Files.exists(dir))
+        .ifPresent(dir -> run.parts.export(dir, chosen.model()));
+    run.config
+        .outputs()
+        .predictions()
+        .filter(file -> !Files.exists(file))
+        .ifPresent(
+            file ->
+                Predictions.write(
+                    file, run.parts.experiment(), run.parts.replica(), chosen.model()));
+    conclusion.recall(
+        evaluation,
+        run.config
+            .outputs()
+            .runDir()
+            .flatMap(dir -> Degradations.stored(run.identity, dir, run.firstStep)));
+    return conclusion.result(
+        evaluation,
+        evaluation.accuracy(),
+        run.selection.stopsAt(run.firstStep)
+            ? "the run has already " + run.selection.note(run.firstStep)
+            : "--until-step %d: the run is at step %d already\n"
+                .formatted(run.config.resuming().untilStep(), run.firstStep),
+        ImmutableList.of());
+  }
+
+  private Optional<Evaluation> recorded() {
+    try {
+      return run.config.outputs().evaluationFile().isEmpty()
+          ? Optional.empty()
+          : EvaluationFile.read(run.config.outputs().evaluationFile().get()).stream()
+              .filter(line -> line.step() == run.firstStep)
+              .reduce((one, later) -> later)
+              .flatMap(EvaluationLine::evaluation);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Evaluation evaluateHere(ResultModel chosen) {
+    return run.parts.experiment().test() instanceof AbsentExamples
+        ? Evaluator.UNSCORED
+        : run.here.evaluate(chosen.step(), chosen.model());
+  }
+}

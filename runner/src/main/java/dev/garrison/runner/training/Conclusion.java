@@ -1,0 +1,129 @@
+package dev.garrison.runner.training;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.internal.AttackNotes;
+import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.outcome.OutcomeBuilder;
+import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.records.WorkerTotals;
+import dev.garrison.runner.transport.Evaluator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.BiConsumer;
+
+/**
+ * Turns what a command knows at its end into the run's outcome, and that into its result. One
+ * thread.
+ */
+final class Conclusion {
+  private final PreparedRun run;
+  private Optional<RunOutcome> outcome = Optional.empty();
+  private Optional<Path> dir = Optional.empty();
+
+  /** Empty if the run had all its steps before this command. */
+  private Optional<TimingReport> timing = Optional.empty();
+
+  Conclusion(PreparedRun run) {
+    this.run = run;
+  }
+
+  /** Says that this command trains, and where. */
+  void trains(Optional<Path> folder, TimingReport steps) {
+    dir = folder;
+    timing = Optional.of(steps);
+  }
+
+  /** Concludes a run that had all its steps before this command. */
+  void recall(Evaluation evaluation, Optional<Degradation> degradation) {
+    dir = run.config.outputs().runDir();
+    reach(run.firstStep, Optional.of(evaluation), AttackNotes.NONE, degradation);
+  }
+
+  /** Concludes a run whose records are closed. One that failed may lack a final evaluation. */
+  void reach(
+      long step,
+      Optional<Evaluation> evaluation,
+      AttackNotes attack,
+      Optional<Degradation> degradation) {
+    try {
+      OutcomeBuilder facts = new OutcomeBuilder(run.identity, dir, step, skipped());
+      evaluation
+          .filter(Evaluator::isScored)
+          .ifPresent(last -> facts.scores(run.further.step(), scores(last)));
+      facts.scorecard(run.verdict.card());
+      facts.attack(attack);
+      run.parts.notes().lines().forEach(facts::note);
+      degradation.ifPresent(facts::degraded);
+      if (timing.isEmpty()) {
+        facts.inherit();
+      }
+      outcome = Optional.of(facts.build());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  Optional<RunOutcome> outcome() {
+    return outcome;
+  }
+
+  private long skipped() {
+    return timing.map(TimingReport::skipped).orElse(0L);
+  }
+
+  private Map<String, Double> scores(Evaluation evaluation) {
+    return EvaluationLine.of(0, 0, evaluation).with(run.further.latest()).metrics();
+  }
+
+  /**
+   * The scores of the result line. Unlike the outcome's, they never fall back on an earlier
+   * evaluation.
+   */
+  ImmutableMap<String, Double> scores(RunResult result) {
+    ImmutableMap.Builder<String, Double> all =
+        ImmutableMap.<String, Double>builder().putAll(scores(result.evaluation()));
+    PrivacyClaim.of(run.identity)
+        .ifPresent(claim -> all.put(PrivacyClaim.KEY, claim.epsilon(result.step())));
+    return all.buildOrThrow();
+  }
+
+  /**
+   * The outcome as a result.
+   *
+   * @param opening the summary's lines on what this command did
+   */
+  RunResult result(
+      Evaluation evaluation,
+      OptionalDouble bestAccuracy,
+      String opening,
+      ImmutableList<WorkerTotals> workers) {
+    RunOutcome reached = outcome.orElseThrow();
+    StringBuilder summary =
+        new StringBuilder(opening).append(run.verdict.text(reached.scorecard()));
+    BiConsumer<String, String> line = (topic, text) -> summary.append(topic + ": " + text + "\n");
+    if (timing.isPresent()) {
+      reached.attackNotes().forEach(text -> line.accept("attack", text));
+    }
+    reached.notes().forEach(line);
+    reached.degradation().map(Degradation::line).ifPresent(summary::append);
+    reached.privacyStatement().ifPresent(text -> line.accept("privacy", text));
+    return new RunResult(
+        reached.step(),
+        evaluation,
+        bestAccuracy,
+        run.parts.tellsText(),
+        timing.map(TimingReport::stepsPerSecond).orElse(0.0),
+        skipped(),
+        dir,
+        summary.toString(),
+        workers);
+  }
+}

@@ -1,0 +1,199 @@
+package dev.garrison.runner.training;
+
+import com.google.gson.JsonObject;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.ModelExport;
+import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.runner.config.Outputs;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.KernelFallbacks;
+import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.provenance.Provenance;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.transport.Evaluator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The parts of a run, brought to its first step. Nothing is written before {@link #begin}. One
+ * thread.
+ */
+final class PreparedRun implements AutoCloseable {
+  final RunConfig config;
+  final Optional<RunObserver> observer;
+  final TrainerParts parts;
+  final Trainer trainer;
+  final RunFolder folder;
+  private final Optional<CheckpointStore> store;
+  private final Provenance provenance;
+  final JsonObject identity;
+  final long firstStep;
+  final boolean restored;
+  final LocalEvaluator here;
+  final Evaluator evaluator;
+  final AttackTracker attack;
+  final FurtherScores further;
+  final RunVerdict verdict;
+  final ModelSelection selection;
+
+  PreparedRun(
+      Optional<RunObserver> observer, TrainerParts parts, Trainer trainer, RunFolder folder) {
+    RunConfig config = parts.config();
+    PluginRegistry registry = parts.registry();
+    this.config = config.inStepsBy(trainer.epoch()::stepsFor);
+    this.observer = observer;
+    this.parts = parts;
+    this.trainer = trainer;
+    this.folder = folder;
+
+    this.attack = new AttackTracker(parts);
+    this.selection = ModelSelection.of(parts, trainer);
+    this.here = new LocalEvaluator(parts.experiment(), parts.replica());
+    this.further = new FurtherScores(parts, trainer, attack.measured(), here);
+    this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
+    folder.claim();
+    Resumption resumption = new Resumption(registry, this.config, trainer);
+    boolean saving = config.checkpoint().isEnabled();
+    Optional<Checkpoint> latest =
+        config.resuming().overwrite() ? Optional.empty() : store.flatMap(resumption::latest);
+    if (!config.resuming().overwrite() && (latest.isEmpty() || !saving)) {
+      latest.ifPresent(Checkpoint::close);
+      folder.refuseResults(saving);
+    }
+    latest.ifPresent(selection::restore);
+    this.restored = latest.isPresent();
+    this.firstStep = latest.map(Checkpoint::step).orElse(0L);
+    if (!isDone()) {
+      config
+          .outputs()
+          .exportDir()
+          .ifPresent(dir -> ModelExport.check(dir, parts.experiment().model()));
+    }
+    if (config.outputs().predictions().isPresent()
+        && ModelWithGradient.lacksOutputs(parts.experiment().model())) {
+      throw HostFlags.PREDICTIONS.refusal("this model tells its loss and no outputs; leave it out");
+    }
+    ModelFiles.check(config.outputs(), parts.experiment());
+    Optional<String> initialWeights =
+        restored ? RunStart.recorded(latest.get(), config) : RunStart.initialize(trainer, parts);
+    this.provenance =
+        new Provenance(registry, parts.experiment().fingerprint()).startingFrom(initialWeights);
+    this.identity = provenance.identity(config);
+    if (latest.isPresent()) {
+      try (Checkpoint checkpoint = latest.get()) {
+        resumption.restore(checkpoint, identity, observer.isPresent());
+      }
+    }
+    PrivacyClaim.of(identity).ifPresent(claim -> claim.checkLimit(config.options(), lastStep()));
+    this.verdict =
+        new RunVerdict(
+            parts,
+            Stream.concat(
+                    RareClassWarning.of(parts, trainer).stream(), selection.warning().stream())
+                .toList());
+    config.outputs().runDir().filter(dir -> restored).ifPresent(verdict::resume);
+    // Before the folder is written: the options for another machine may be wrong
+    this.evaluator = trainer.evaluator(here);
+  }
+
+  ResultModel resultModel() {
+    return ResultModel.of(selection.kept(), trainer.step(), trainer.parameters());
+  }
+
+  private Optional<CheckpointStore> store(Outputs outputs) {
+    return outputs
+        .runDir()
+        .map(
+            dir ->
+                new CheckpointStore(
+                    dir, outputs.checkpointKeep(), config.numerics().workerThreads()));
+  }
+
+  /** Whether the run had all its steps before this command. */
+  boolean isDone() {
+    long total = config.resuming().untilStep();
+    return (total > 0 && firstStep >= total) || endsEarlyAt(firstStep);
+  }
+
+  /** Whether the run is complete at a step, whatever its last step was to be. */
+  boolean endsEarlyAt(long step) {
+    return selection.stopsAt(step);
+  }
+
+  /** Not positive if the run has no end. */
+  long lastStep() {
+    long more = config.from(firstStep).maxSteps();
+    return isDone() ? firstStep : more > 0 ? firstStep + more : 0;
+  }
+
+  /** Makes the open folder this run's; returns where its checkpoints go, if it saves any. */
+  Optional<CheckpointStore> begin(Outputs outputs) {
+    if (config.resuming().overwrite()) {
+      outputs.runDir().ifPresent(RunFolder::clear);
+    }
+    Optional<CheckpointStore> checkpointStore = store.or(() -> store(outputs));
+    checkpointStore.ifPresent(this::refuseCheckpointsOfAnother);
+    observer.ifPresent(looking -> looking.begin(ObservedRun.of(parts, trainer)));
+    outputs.runDir().ifPresent(RunFolder::forgetOutcome);
+    outputs.runDir().ifPresent(this::describe);
+    outputs.runDir().ifPresent(parts.transport()::recordIn);
+    return checkpointStore.filter(there -> config.checkpoint().isEnabled());
+  }
+
+  void recordLaterFallbacks(Path dir) {
+    Set<String> own = parts.replica().kernelFallbacks();
+    Set<String> others = trainer.kernelFallbacks();
+    if (!own.isEmpty() || !others.isEmpty()) {
+      RunFolder.description(dir)
+          .map(json -> KernelFallbacks.added(json, Optional.of(json), own, others))
+          .ifPresent(json -> RunFolder.describe(dir, json));
+    }
+  }
+
+  private void describe(Path dir) {
+    Optional<String> before = restored ? RunFolder.description(dir) : Optional.empty();
+    RunFolder.describe(
+        dir,
+        KernelFallbacks.added(
+            provenance.json(config, parts.replica().dimension(), firstStep, before),
+            before,
+            parts.replica().kernelFallbacks(),
+            trainer.kernelFallbacks()));
+    ModelFiles.write(dir, parts.experiment());
+    verdict.write(dir);
+  }
+
+  /**
+   * Refuses checkpoints in a folder that did not exist before: another run may have used it since.
+   */
+  private void refuseCheckpointsOfAnother(CheckpointStore there) {
+    try {
+      if (!restored && !there.isEmpty()) {
+        throw Resumption.inRunDir(
+            config,
+            "another run has saved there meanwhile; give the command again to resume from that, or"
+                + " name another folder");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    // Finish all writing before another run may lock the folder.
+    try (folder;
+        parts;
+        trainer) {
+      evaluator.close();
+    }
+  }
+}
