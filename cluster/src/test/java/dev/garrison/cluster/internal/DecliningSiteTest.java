@@ -184,4 +184,21 @@ class DecliningSiteTest {
       TestFederation.assertRefused("the run is over, but most steps were skipped", honest);
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 0"})
+  @Tag("gate")
+  void aStepThatItKeepsDecliningCanBeSkipped(boolean asynchronous, int left) throws Exception {
+    try (TestFederation sites = new TestFederation(dir);
+        SitePool pool = pool(sites, TestFederation.LONG, asynchronous)) {
+      pool.skipDeclinedSteps();
+      Future<Boolean> honest = sites.join(sites.invite("honest"));
+      Site site = new Site(sites, Integer.MAX_VALUE, false);
+      assertEquals(left, proposals(pool));
+      // It is asked further while the other site computes
+      assertTrue(site.asked.size() >= 4, site.asked::toString);
+      pool.complete();
+      assertTrue(honest.get());
+    }
+  }
 }

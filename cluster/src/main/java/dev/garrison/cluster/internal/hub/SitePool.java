@@ -24,6 +24,7 @@ import dev.garrison.cluster.internal.federation.SiteScores;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.wire.PeerText;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
@@ -143,6 +144,12 @@ public final class SitePool implements SeatedPool {
    */
   public void plan(OptionalLong steps, int localSteps) {
     handshake.plan(steps, localSteps);
+  }
+
+  /** See {@link RemotePool#skipDeclinedSteps}. */
+  @Internal
+  public void skipDeclinedSteps() {
+    pool.skipDeclinedSteps();
   }
 
   /**

@@ -162,6 +162,9 @@ public final class SiteTransport implements Transport {
                           some ->
                               new ArrivalWindow(
                                   some.buffer(), some.beforeTheRule(config)::weight))));
+      if (!HostFlags.MIN_SITES.isGiven(config.options())) {
+        pool.skipDeclinedSteps();
+      }
       return pool;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

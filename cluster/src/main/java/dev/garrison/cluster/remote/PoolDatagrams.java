@@ -1,0 +1,99 @@
+package dev.garrison.cluster.remote;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
+import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.udp.DatagramCounts;
+import dev.garrison.cluster.udp.DatagramReceiver;
+import dev.garrison.cluster.udp.UdpOptions;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** The socket at which a pool receives proposals as datagrams, if it does. Any thread. */
+final class PoolDatagrams implements AutoCloseable {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private final Optional<UdpOptions> udp;
+  private final Codec codec;
+  private final Optional<DatagramReceiver> receiver;
+
+  PoolDatagrams(Optional<UdpOptions> udp, Codec codec) {
+    this.udp = udp;
+    this.codec = codec;
+    this.receiver = udp.map(options -> openReceiver());
+  }
+
+  private DatagramReceiver openReceiver() {
+    try {
+      return DatagramReceiver.open(new InetSocketAddress(0).getAddress(), codec);
+    } catch (IOException e) {
+      throw UserException.option("udp", "no socket to receive datagrams on: " + Reason.of(e))
+          .because(e);
+    }
+  }
+
+  private boolean isSender(int worker) {
+    return worker < udp.map(UdpOptions::workers).orElse(0);
+  }
+
+  Optional<DatagramAssembler> assembler(int worker, int dimension) {
+    return receiver
+        .filter(some -> isSender(worker))
+        .map(
+            some ->
+                new DatagramAssembler(worker, some, udp.orElseThrow().fill(), codec, dimension));
+  }
+
+  Optional<DatagramSession> session(int node, Set<Integer> hosted) {
+    ImmutableSet<Integer> senders = ImmutableSet.copyOf(Sets.filter(hosted, this::isSender));
+    return receiver
+        .filter(some -> !senders.isEmpty())
+        .map(some -> new DatagramSession(some, node, senders, udp.orElseThrow().rate()));
+  }
+
+  long bytes() {
+    return receiver.map(DatagramReceiver::bytes).orElse(0L);
+  }
+
+  ImmutableList<WorkerCounts> addTo(List<WorkerCounts> all) {
+    ImmutableSortedMap<Integer, DatagramCounts> datagrams =
+        receiver.map(DatagramReceiver::counts).orElse(ImmutableSortedMap.of());
+    return IntStream.range(0, all.size())
+        .mapToObj(
+            worker ->
+                datagrams.containsKey(worker)
+                    ? with(all.get(worker), datagrams.get(worker))
+                    : all.get(worker))
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static WorkerCounts with(WorkerCounts counts, DatagramCounts datagrams) {
+    return new WorkerCounts(
+        counts.onTime(),
+        counts.late(),
+        counts.missing(),
+        counts.malformed() + datagrams.malformed(),
+        datagrams.expected(),
+        datagrams.lost());
+  }
+
+  @Override
+  public void close() {
+    receiver.ifPresent(
+        some -> {
+          some.strays().warning().ifPresent(LOG::warn);
+          some.close();
+        });
+  }
+}

@@ -1,0 +1,167 @@
+package dev.garrison.cluster.remote;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
+import dev.garrison.cluster.MedianResponseTime;
+import dev.garrison.cluster.RowBuffers;
+import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.StepRequest;
+import dev.garrison.cluster.StepResults;
+import dev.garrison.cluster.WorkerResult;
+import dev.garrison.cluster.WorkerTallies;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.Payload;
+import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.wire.proto.Evaluated;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+
+/** A pool's workers, with the links to their nodes. Only the training loop asks them for steps. */
+final class RemoteWorkers {
+  private final RunSetup run;
+  private final Codec codec;
+  private final PendingAnswers board;
+  private final WorkerTallies tallies;
+  private final RowBuffers<Payload> rows;
+  private final Map<Integer, ProposalReceiver> receptions = new LinkedHashMap<>();
+  private final ImmutableList<NodeLink> links;
+
+  /** Does not dial yet. {@code opening} gives the first message to the node of some workers. */
+  RemoteWorkers(
+      List<Route> nodes,
+      RunSetup run,
+      Function<ImmutableSet<Integer>, OpenMessage> opening,
+      PoolDatagrams datagrams,
+      PendingAnswers board,
+      ScheduledExecutorService timer) {
+    this.run = run;
+    this.board = board;
+    this.codec = run.codec().codec();
+    int count = run.workers().count();
+    int length = codec.length(run.dimension());
+    this.tallies = new WorkerTallies(count);
+    this.rows = new RowBuffers<>(() -> codec.payload(length));
+    for (int id = 0; id < count; id++) {
+      if (!run.workers().silent().contains(id)) {
+        Optional<DatagramAssembler> assembler = datagrams.assembler(id, run.dimension());
+        receptions.put(
+            id,
+            new ProposalReceiver(
+                id, length, run.stateSize(), codec, rows, tallies, board, assembler));
+      }
+    }
+    NodeLink.Listener listener =
+        new NodeLink.Listener() {
+          @Override
+          public void changed() {
+            board.poke();
+          }
+
+          @Override
+          public void evaluated(Evaluated evaluated) {}
+        };
+    ImmutableList.Builder<NodeLink> all = ImmutableList.builder();
+    for (int node = 0; node < Math.min(nodes.size(), count); node++) {
+      ImmutableMap<Integer, ProposalReceiver> hosted = hostedBy(node, nodes.size());
+      if (!hosted.isEmpty()) {
+        OpenMessage open = opening.apply(hosted.keySet());
+        Optional<DatagramSession> port = datagrams.session(node, hosted.keySet());
+        all.add(new NodeLink(nodes.get(node), open, codec, hosted, tallies, port, timer, listener));
+      }
+    }
+    this.links = all.build();
+  }
+
+  private ImmutableMap<Integer, ProposalReceiver> hostedBy(int node, int nodes) {
+    return ImmutableMap.copyOf(Maps.filterKeys(receptions, worker -> worker % nodes == node));
+  }
+
+  ImmutableList<NodeLink> links() {
+    return links;
+  }
+
+  Collection<ProposalReceiver> receptions() {
+    return receptions.values();
+  }
+
+  Optional<ProposalReceiver> reception(int worker) {
+    return Optional.ofNullable(receptions.get(worker));
+  }
+
+  WorkerTallies tallies() {
+    return tallies;
+  }
+
+  PendingAnswers board() {
+    return board;
+  }
+
+  /** How many of a step's proposals must come from workers, since no adversary forges them. */
+  int unforged(StepRequest request, int proposals) {
+    long forged = run.workers().silent().stream().filter(request::includes).count();
+    return (int) Math.max(1, proposals - forged);
+  }
+
+  /** Starts a step, and the measurement of its time. */
+  MedianResponseTime begin(StepRequest request) {
+    links.forEach(NodeLink::cutIfStuck);
+    receptions.values().forEach(one -> one.begin(request.includes(one.worker())));
+    MedianResponseTime half =
+        new MedianResponseTime(asks().values().stream().mapToInt(List::size).sum());
+    board.begin(half);
+    return half;
+  }
+
+  /** Requests the step from every idle worker of every ready node; returns whether it asked any. */
+  boolean ask(ParameterUpdate what) {
+    boolean any = false;
+    for (Map.Entry<NodeLink, List<ProposalReceiver>> entry : asks().entrySet()) {
+      List<ProposalReceiver> asked = entry.getValue();
+      asked.forEach(reception -> reception.expect(what.step()));
+      if (entry.getKey().ask(what, asked.stream().map(ProposalReceiver::worker).toList())) {
+        any = true;
+      } else {
+        asked.forEach(ProposalReceiver::lost);
+      }
+    }
+    return any;
+  }
+
+  /** Sends the new parameters to nodes that keep them but have no idle worker. */
+  void askIdle(ParameterUpdate what) {
+    Set<NodeLink> asked = asks().keySet();
+    if (codec.packsSigns()) {
+      links.stream()
+          .filter(link -> link.isReady() && !asked.contains(link))
+          .forEach(link -> link.ask(what, List.of()));
+    }
+  }
+
+  private Map<NodeLink, List<ProposalReceiver>> asks() {
+    Map<NodeLink, List<ProposalReceiver>> asks = new LinkedHashMap<>();
+    for (NodeLink link : links) {
+      List<ProposalReceiver> open =
+          link.receptions().values().stream().filter(ProposalReceiver::isOpen).toList();
+      if (link.isReady() && !open.isEmpty()) {
+        asks.put(link, open);
+      }
+    }
+    return asks;
+  }
+
+  StepResults results(Collection<WorkerResult> answers) {
+    return new StepResults(ImmutableList.copyOf(answers), rows::give);
+  }
+
+  void drop(WorkerResult answer) {
+    rows.give(answer.proposal());
+  }
+}
