@@ -1,7 +1,6 @@
 package dev.garrison.core.cli;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
@@ -21,17 +20,6 @@ import org.apache.commons.cli.UnrecognizedOptionException;
 
 /** One command line: options with their values, and words that stand for themselves. Immutable. */
 public final class Arguments extends OptionValues {
-  /** Options added after a release, which leave the abbreviations of older ones their meaning. */
-  private static final ImmutableSet<String> ADDED =
-      ImmutableSet.of(
-          "class-weights",
-          "early-stopping",
-          "keep-best",
-          "privacy",
-          "stalled-after",
-          "validation-delta",
-          "validation-share");
-
   private final ImmutableList<String> operands;
 
   private Arguments(CommandLine line) {
@@ -90,17 +78,8 @@ public final class Arguments extends OptionValues {
           DefaultParser.builder()
               .setStripLeadingAndTrailingQuotes(false)
               .get()
-              .parse(options, words);
+              .parse(new StableAbbreviations(options), words);
     } catch (AmbiguousOptionException e) {
-      List<String> older =
-          e.getMatchingOptions().stream().filter(name -> !ADDED.contains(name)).toList();
-      for (int k = 0; older.size() == 1 && k < words.length; k++) {
-        if ((words[k] + "=").startsWith(e.getOption() + "=")) {
-          String[] spelled = words.clone();
-          spelled[k] = "--" + older.get(0) + words[k].substring(e.getOption().length());
-          return line(options, spelled);
-        }
-      }
       throw new UserException(
           e.getOption() + ": ambiguous; could be " + String.join(", ", e.getMatchingOptions()), e);
     } catch (UnrecognizedOptionException e) {

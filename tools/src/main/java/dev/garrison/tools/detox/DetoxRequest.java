@@ -7,11 +7,8 @@ import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.tools.internal.Abbreviations;
 import dev.garrison.tools.translated.OwnWords;
 import java.util.Optional;
-import java.util.Set;
-import org.apache.commons.cli.Options;
 
 /**
  * The request of one {@code bin/detox} command line.
@@ -58,9 +55,8 @@ record DetoxRequest(
    * @throws UserException naming the option, its value and what was expected
    */
   static Optional<DetoxRequest> parse(BatchOf usual, String... words) {
-    Options options = DetoxOptions.all();
-    Arguments arguments =
-        Arguments.parse(options, Abbreviations.expand(options, Set.of(BatchOf.OPTION), words));
+
+    Arguments arguments = Arguments.parse(DetoxOptions.all(), words);
     if (arguments.has("help")) {
       return Optional.empty();
     }

@@ -5,7 +5,12 @@ import java.util.List;
 import java.util.Set;
 import org.apache.commons.cli.Options;
 
-/** Keeps abbreviations working that a later option would make ambiguous. */
+/**
+ * Keeps abbreviations working that a later option would make ambiguous.
+ *
+ * @deprecated {@code Arguments.parse} does this by itself
+ */
+@Deprecated
 public final class Abbreviations {
   private Abbreviations() {}
 

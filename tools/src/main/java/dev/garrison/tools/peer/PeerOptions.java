@@ -6,7 +6,6 @@ import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.tools.internal.Abbreviations;
 import org.apache.commons.cli.Options;
 
 /** The command line of {@code bin/peer}: ECL-ISVR's, and a few more options. */
@@ -37,18 +36,6 @@ final class PeerOptions {
   private static final ImmutableSet<String> FLAGS =
       ImmutableSet.of("cpu", "skip_plots", "async_step", "amsgrad");
 
-  /** Options that give way to an earlier one with the same beginning. */
-  private static final ImmutableSet<String> LATER =
-      ImmutableSet.of(
-          "betas",
-          "data_init_seed",
-          "dampening",
-          "eps",
-          "group_channels",
-          "model_init_seed",
-          "momentum",
-          "swap_timeout");
-
   private static final String HEADER =
       "Trains as one node of a network without a server. First prints the equivalent"
           + " garrison train command.\n\nOPTIMIZER is PdmmISVR, AdmmISVR or DSgd; or sgd or"
@@ -67,8 +54,7 @@ final class PeerOptions {
   }
 
   static Arguments parse(String... words) {
-    Options options = all();
-    return Arguments.parse(options, OPERANDS, Abbreviations.expand(options, LATER, words));
+    return Arguments.parse(all(), OPERANDS, words);
   }
 
   static Options all() {
