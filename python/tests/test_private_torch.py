@@ -75,30 +75,28 @@ def oracle(model, examples, loss, clip, collate=default_collate):
 
 
 @pytest.mark.parametrize(
-    ("make", "loss", "batched"),
+    ("make", "loss"),
     [
-        pytest.param(Net, losses, True, id="plain"),
-        pytest.param(lambda: Net(tied=True), losses, True, id="tied"),
-        pytest.param(lambda: Net(refusing), losses, True, id="fails on a row"),
-        pytest.param(lambda: nn.DataParallel(Net()), losses, True, id="wrapped"),
-        pytest.param(Net, weighted_mean, False, id="weighted mean"),
-        pytest.param(lambda: Net(centred_in_training), losses, False, id="mixes"),
-        pytest.param(behind_zeros, losses, False, id="mixes behind zeros"),
-        pytest.param(lambda: Net(lambda net, x: x @ net.first.weight), losses, False, id="reused"),
-        pytest.param(lambda: Net(lambda net, x: x.relu_()), losses, False, id="in place"),
+        pytest.param(Net, losses, id="plain"),
+        pytest.param(lambda: Net(tied=True), losses, id="tied"),
+        pytest.param(lambda: Net(refusing), losses, id="fails on a row"),
+        pytest.param(lambda: nn.DataParallel(Net()), losses, id="wrapped"),
+        pytest.param(Net, weighted_mean, id="weighted mean"),
+        pytest.param(lambda: Net(centred_in_training), losses, id="mixes"),
+        pytest.param(behind_zeros, losses, id="mixes behind zeros"),
+        pytest.param(lambda: Net(lambda net, x: x @ net.first.weight), losses, id="reused"),
+        pytest.param(lambda: Net(lambda net, x: x.relu_()), losses, id="in place"),
         pytest.param(
             lambda: nn.Sequential(Net(), nn.BatchNorm1d(4).eval()),
             losses,
-            False,
             id="fixed statistics",
         ),
     ],
 )
-def test_the_sum_equals_the_oracle_and_no_row_moves_it_further_than_the_norm(make, loss, batched):
+def test_the_sum_equals_the_oracle_and_no_row_moves_it_further_than_the_norm(make, loss):
     model, data = make(), points(35)
     expected = oracle(model, data, loss, 1.2)
     learner = TorchLearner(model, data, loss)
-    assert (learner.batch_size > 1) == batched
     assert not learner.clipped_sum([], 1.2).any()
     # The gradients are in single precision
     for value in 0, 1e30, 3e38, math.inf, math.nan:
@@ -119,30 +117,15 @@ def pooled(model, batch):
 def test_the_servers_weights_do_not_let_a_long_row_change_others_through_padding():
     model, data = nn.Embedding(2, 1, padding_idx=0), [torch.tensor([1])] * 20
     learner = TorchLearner(model, data, pooled, padded)
-    assert learner.batch_size > 1
     learner.load({"weight": np.array([[-9], [1]], "f4")})
     data += [torch.tensor([1, 1]), "unreadable"]
     moved = learner.clipped_sum(range(22), 1) - learner.clipped_sum(range(20), 1)
     assert np.linalg.norm(moved) == pytest.approx(1)
 
 
-def test_the_trial_finds_padding_that_only_a_zero_embedding_hides():
-    def loss(model, texts):
-        return pooled(model, padded([torch.ones(len(text), dtype=int) for text in texts]))
-
-    model = nn.Embedding(2, 1, padding_idx=0)
-    before = model.weight.clone()
-    assert TorchLearner(model, ["a" * length for length in range(1, 9)], loss).batch_size == 1
-    assert torch.equal(model.weight, before)
-
-
 def test_dropout_ignores_the_members_seed_and_the_model_is_left_as_it_was():
     model = nn.Sequential(nn.Dropout(), Net()).eval()
     learner, state = TorchLearner(model, points(30), losses), torch.get_rng_state()
-    assert (
-        learner.batch_size > 1
-        and TorchLearner(model, points(30), losses, batched=False).batch_size == 1
-    )
     torch.set_rng_state(state)
     assert (learner.clipped_sum(range(30), 1) != learner.clipped_sum(range(30), 1)).any()
     assert torch.equal(state, torch.get_rng_state()) and not model.training
@@ -201,7 +184,7 @@ def test_a_tied_weight_listed_twice_gets_the_same_noise_and_a_local_one_is_refus
 
 
 @pytest.mark.long
-def test_lora_with_padded_dictionaries_is_batched_and_equals_the_oracle():
+def test_lora_with_padded_dictionaries_equals_the_oracle():
     import peft
     import transformers
 
@@ -226,7 +209,6 @@ def test_lora_with_padded_dictionaries_is_batched_and_equals_the_oracle():
         return cross_entropy(model(**batch).logits, batch["input_ids"][:, 0] % 2, reduction="none")
 
     learner = TorchLearner(model, data, loss, collate)
-    assert learner.batch_size > 1
     expected = oracle(model, data, loss, 0.1, collate)
     # The gradients are in single precision
     np.testing.assert_allclose(learner.clipped_sum(range(12), 0.1), expected, atol=1e-6)

@@ -3,7 +3,8 @@
 import json
 import logging
 import struct
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, nullcontext
 from typing import Any
 
 import numpy as np
@@ -28,6 +29,7 @@ class Results:
         self._run, self._step = "", 0
         self._is_scored = False
         self.scores: Scores = {}
+        self.around_evaluate: Callable[[], AbstractContextManager[None]] = nullcontext
 
     def receive(self, task: Task, step: int, model: Model) -> None:
         self._is_scored &= (task.run, step) == (self._run, self._step)
@@ -47,7 +49,8 @@ class Results:
 
     def score(self) -> Scores:
         if self._evaluate is not None:
-            self.scores = read_scores(self._evaluate(self.copy()))
+            with self.around_evaluate():
+                self.scores = read_scores(self._evaluate(self.copy()))
             self._is_scored = True
             shown = " ".join(f"{name}={value:.6g}" for name, value in self.scores.items())
             LOG.info("this site's scores at step %d: %s", self._step, shown)

@@ -1,14 +1,8 @@
 """Finds PyTorch models that carry something from one example to another."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
-from typing import Any
-
-import torch
 from torch import nn
 
 from garrison._errors import GarrisonError
-from garrison._sites.model.names import listed
 
 
 def fixed_normalizations(model: nn.Module) -> list[nn.Module]:
@@ -36,42 +30,3 @@ def fixed_normalizations(model: nn.Module) -> list[nn.Module]:
                 " give it the plain model"
             )
     return fixed
-
-
-@contextmanager
-def unchanged(model: nn.Module) -> Iterator[None]:
-    """Refuses a model that writes to its buffers or weights within the block."""
-
-    def marks() -> set[tuple[str, object]]:
-        weights = {(name, (w.data_ptr(), w._version)) for name, w in model.named_parameters()}
-        return {*weights, *((name, _hash(buffer)) for name, buffer in model.named_buffers())}
-
-    before = marks()
-    yield
-    if changed := sorted({name for name, _ in before ^ marks()}):
-        raise GarrisonError(
-            f"the model changes {listed(changed)} as it computes, so one example could affect the"
-            " others; take a model without such state"
-        )
-
-
-def _hash(tensor: torch.Tensor) -> int:
-    values = tensor.detach().to_dense().cpu().flatten().contiguous()
-    return hash(values.view(torch.uint8).numpy().tobytes())
-
-
-class WithoutDropout(torch.overrides.TorchFunctionMode):  # type: ignore[misc, unused-ignore]
-    """Unlike eval mode, it leaves all else that a model does in training."""
-
-    def __torch_function__(self, func: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
-        kwargs, functional = dict(kwargs or {}), nn.functional
-        if func in (
-            functional.dropout,
-            functional.dropout1d,
-            functional.dropout2d,
-            functional.dropout3d,
-        ):
-            kwargs["training"] = False
-        elif func is functional.scaled_dot_product_attention and "dropout_p" in kwargs:
-            kwargs["dropout_p"] = 0.0
-        return func(*args, **kwargs)

@@ -1,118 +1,123 @@
-"""A PyTorch model's gradients example by example: with Opacus's hooks, or with one call each."""
+"""A PyTorch model's gradients, each from the same state and with the same kernels."""
 
+import inspect
 import os
-import random
-import secrets
-import warnings
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+import signal
+import sys
+import traceback
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 from typing import Any
 
-import numpy as np
 import torch
-from opacus import GradSampleModule
 
 from garrison._errors import GarrisonError
-from garrison._simulations.examples import leaves
+from garrison._sites.privacy.torch_batches import Collate, batch_of
+from garrison._sites.privacy.torch_checks import fixed_normalizations
+from garrison._sites.privacy.torch_seeds import forked_generators, seed_all
+from garrison._sites.privacy.torch_state import SavedState
 
 
 class ExampleGradients:
-    """Both ways return one row per example, with the trained weights side by side."""
+    """Call `compute` within `training`, and restore the state after each call."""
 
     def __init__(
         self,
         model: torch.nn.Module,
         dataset: Any,
         loss: Callable[[Any, Any], torch.Tensor],
-        collate: Callable[[list[Any]], Any],
+        collate: Collate | None,
     ) -> None:
-        self._model, self._dataset, self._loss, self._collate = model, dataset, loss, collate
+        self.model, self._dataset, self._loss, self._collate = model, dataset, loss, collate
+        self._fixed = fixed_normalizations(model)
         self.weights = [weight for weight in model.parameters() if weight.requires_grad]
         if not self.weights:
             raise GarrisonError("all of the model's weights are frozen; give some requires_grad")
-        self._device = self.weights[0].device
+        self._device, sizes = self.weights[0].device, [weight.numel() for weight in self.weights]
+        self._gradient = torch.empty(sum(sizes), dtype=torch.float64, device="cpu")
+        parts = zip(self._gradient.split(sizes), self.weights, strict=True)
+        self._parts = [part.view(weight.shape) for part, weight in parts]
 
-    def alone(self, row: int) -> torch.Tensor:
-        with torch.enable_grad(), _secret_seeds(self._device):
-            loss = self._losses([row])
-            if not torch.is_tensor(loss) or loss.numel() != 1 or not loss.requires_grad:
+    def save_state(self) -> SavedState:
+        return SavedState({"": self.model, **_modules_of(self._loss)}, self._dataset)
+
+    @contextmanager
+    def training(self) -> Iterator[SavedState]:
+        with ExitStack() as stack:
+            stack.callback(torch.clear_autocast_cache)
+            for layer in self.model.modules():
+                stack.callback(setattr, layer, "training", layer.training)
+            self.model.train()
+            self.model.zero_grad()
+            for layer in self._fixed:
+                layer.eval()
+            stack.enter_context(forked_generators(self._device))
+            _fix_kernels(stack)
+            state = self.save_state()
+            stack.callback(state.restore)
+            yield state
+
+    def compute(self, rows: Sequence[int], state: SavedState, key: bytes = b"") -> torch.Tensor:
+        """The trained weights' gradients side by side, in a vector that the next call overwrites.
+
+        Only the trial gives several rows, or a key from which the seeds follow.
+        """
+        seed_all(key or os.urandom(32), self._device, state.generators)
+        torch.clear_autocast_cache()
+        with torch.enable_grad(), _without_exit():
+            batch = batch_of([self._dataset[row] for row in rows], self._collate, self._device)
+            loss = self._loss(self.model, batch)
+            if not (
+                torch.is_tensor(loss) and loss.numel() in (1, len(rows)) and loss.requires_grad
+            ):
                 raise GarrisonError(
                     "loss: expected a differentiable tensor with one value per example; reduce"
                     " over the other dimensions, and do not call item() or detach()"
                 )
-            parts = torch.autograd.grad(loss.sum(), self.weights, materialize_grads=True)
-        return torch.cat([part.to_dense().reshape(1, -1).cpu() for part in parts], 1).double()
-
-    def together(self, rows: Sequence[int]) -> torch.Tensor:
-        """Is right only if the model and the loss keep a batch's examples apart."""
-        with torch.enable_grad(), _secret_seeds(self._device), self._hooks():
-            losses = self._losses(rows)
-            if losses.shape not in ((len(rows),), (len(rows), 1)):
-                raise GarrisonError('the loss is not per example; use reduction="none"')
-            losses.sum().backward()
-            return torch.cat([_samples(weight, len(rows)) for weight in self.weights], 1).double()
-
-    def shapes(self, row: int) -> tuple[tuple[int, ...], ...]:
-        """Those of the tensors in a batch of this one example."""
-        with _secret_seeds(self._device):
-            batch = self._collate([self._dataset[row]])
-        return tuple(tuple(getattr(leaf, "shape", ())) for leaf in leaves(batch))
-
-    def _losses(self, rows: Sequence[int]) -> torch.Tensor:
-        batch = self._collate([self._dataset[row] for row in rows])
-        return self._loss(
-            self._model, batch if self._device.type == "cpu" else _to(batch, self._device)
-        )
-
-    @contextmanager
-    def _hooks(self) -> Iterator[None]:
-        """Leaves nothing of one batch for the next, even if it fails halfway."""
-        owners = [*self._model.modules(), *self.weights]
-        before = [set(vars(owner)) for owner in owners]
-        try:
-            with warnings.catch_warnings():
-                warnings.filterwarnings("ignore", "Full backward hook is firing")
-                GradSampleModule(self._model, loss_reduction="sum")
-                yield
-        finally:
-            for hook in vars(self._model).get("autograd_grad_sample_hooks", ()):
-                hook.remove()
-            for owner, names in zip(owners, before, strict=True):
-                for name in vars(owner).keys() - names:
-                    del vars(owner)[name]
-            self._model.zero_grad()
+            found = torch.autograd.grad(loss.sum(), self.weights, materialize_grads=True)
+        for part, gradient in zip(self._parts, found, strict=True):
+            part.copy_(gradient.detach().to_dense().cpu())
+        return self._gradient
 
 
-def _samples(weight: Any, count: int) -> torch.Tensor:
-    if weight.grad is None:
-        return torch.zeros(count, weight.numel())
-    if getattr(weight.grad_sample, "shape", None) != (count, *weight.shape):
-        raise GarrisonError(
-            "a weight is used outside its layer, or the batch is not the first axis"
-        )
-    return weight.grad_sample.reshape(count, -1).cpu()
+def _fix_kernels(stack: ExitStack) -> None:
+    """Compilers and tuners choose kernels by the examples that they have seen before."""
+    stack.enter_context(torch.jit.optimized_execution(False))
+    if torch.backends.cudnn.benchmark:
+        torch.backends.cudnn.benchmark = False
+        stack.callback(setattr, torch.backends.cudnn, "benchmark", True)
+    if "torch._dynamo" in sys.modules and hasattr(torch.compiler, "set_stance"):
+        stack.enter_context(torch.compiler.set_stance("force_eager"))
 
 
-def _to(batch: Any, device: torch.device) -> Any:
-    if hasattr(batch, "to"):
-        return batch.to(device)
-    if isinstance(batch, Mapping):
-        return {key: _to(value, device) for key, value in batch.items()}
-    if isinstance(batch, list | tuple):
-        return getattr(batch, "_make", type(batch))(_to(item, device) for item in batch)
-    return batch
+def _modules_of(loss: Any) -> dict[str, torch.nn.Module]:
+    """The modules that a loss is or refers to directly, such as a criterion or a teacher."""
+    owner = getattr(loss, "__self__", loss)
+    named = {"loss": owner, **getattr(owner, "__dict__", {})}
+    if isinstance(loss, partial):
+        named |= {f"argument {k}": value for k, value in enumerate(loss.args)}
+        named |= loss.keywords | _modules_of(loss.func)
+    elif inspect.isfunction(function := getattr(loss, "__func__", loss)):
+        code = function.__code__
+        named |= {n: function.__globals__[n] for n in code.co_names if n in function.__globals__}
+        for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
+            # A variable that is not assigned yet holds no module
+            with suppress(ValueError):
+                named[name] = cell.cell_contents
+    return {name: value for name, value in named.items() if isinstance(value, torch.nn.Module)}
 
 
 @contextmanager
-def _secret_seeds(device: torch.device) -> Iterator[None]:
-    """Under a known seed, one added row would shift the dropout and augmentation of all others."""
-    python, numpy, on_cpu = random.getstate(), np.random.get_state(), device.type == "cpu"
-    with torch.random.fork_rng([] if on_cpu else [device], device_type=device.type):
-        (torch.default_generator if on_cpu else torch).manual_seed(secrets.randbits(63))
-        random.seed(os.urandom(32))
-        np.random.seed(np.frombuffer(os.urandom(32), np.uint32))
-        try:
-            yield
-        finally:
-            random.setstate(python)
-            np.random.set_state(numpy)
+def _without_exit() -> Iterator[None]:
+    """Code that exits on an infinite loss would reveal a row. A signal's handler may still exit."""
+    try:
+        yield
+    except SystemExit as error:
+        running = {frame.f_code for frame, _ in traceback.walk_tb(error.__traceback__)}
+        for number in signal.valid_signals():
+            handler = signal.getsignal(number)
+            forms = handler, getattr(handler, "func", None), type(handler).__call__
+            if any(getattr(form, "__code__", None) in running for form in forms):
+                raise
+        raise GarrisonError(f"the loss or the data set called exit({error.code!r})") from error
