@@ -190,6 +190,8 @@ class SimulatedWorkers:
 
 
 def _load(tensors: Sequence[Any], values: NDArray[np.float32]) -> None:
+    # Autocast would go on using its casts of the earlier weights
+    torch.clear_autocast_cache()
     start = 0
     for tensor in tensors:
         part = torch.from_numpy(values[start : (start := start + tensor.numel())])

@@ -136,6 +136,8 @@ def load_into(module: Any, tensors: Mapping[str, Any]) -> None:
         names[name]: t if torch.is_tensor(t) else torch.from_numpy(np.require(t, None, ["C", "W"]))
         for name, t in tensors.items()
     }
+    # Autocast would go on using its casts of the earlier weights
+    torch.clear_autocast_cache()
     try:
         module.load_state_dict(shared, strict=False)
     except RuntimeError as error:
