@@ -167,6 +167,7 @@ def train_privately(
     collate: Callable[[list[Any]], Any] | None = None,
     *,
     batched: bool = True,
+    groups: Iterable[Any] | None = None,
 ) -> None:
     """Takes part in a run with DP-SGD, and leaves the final weights in the model.
 
@@ -177,16 +178,16 @@ def train_privately(
     Args:
         site: A site that was given this model.
         model: A module without batch normalization, or with those layers in eval mode.
-        dataset: Has a length and an index. The guarantee is for one of its examples.
-        loss: Called as `loss(model, batch)`, it returns one loss per example. A mean or a sum works
-            too, but takes one call per example.
+        dataset: Has a length and an index. Without `groups`, the guarantee is for one example.
+        loss: Called as `loss(model, batch)` on a batch of one example, it returns that one's loss.
         collate: Makes a batch of a list of examples, as in a `DataLoader`.
-        batched: Whether examples may share a call, through Opacus's hooks, after a trial on seven
-            of them. False rules out that they affect each other in ways that the trial misses.
+        batched: Is ignored, since each example is always computed alone.
+        groups: A key for each example, such as its patient's number. The guarantee is then for all
+            examples with one key. The budget must name this unit, as in `unit:patient`.
 
     Raises:
-        GarrisonError: If privacy does not cover the model or the task, the budget is spent, or the
-            ledger is damaged or gone; and wherever iterating over the site would.
+        GarrisonError: If privacy does not cover the model, the loss or the task, the budget is
+            spent, or the ledger is damaged or gone; and wherever iterating over the site would.
     """
     with extra("privacy"):
         from garrison._sites.privacy.private_loop import PrivateLoop
@@ -194,4 +195,6 @@ def train_privately(
     given = site._offer.tensors
     if given is None or given.module is not model:
         raise GarrisonError("the site lacks this model; create it as Site(invitation, home, model)")
-    PrivateLoop(TorchLearner(model, dataset, loss, collate, batched)).train(site)
+    learner = TorchLearner(model, dataset, loss, collate, batched)
+    site._results.around_evaluate = learner.undoing_changes
+    PrivateLoop(learner, groups).train(site)

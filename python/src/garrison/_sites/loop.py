@@ -23,6 +23,8 @@ class Loop:
     """Whether it carries out the private stages, and charges the home's budget."""
     rows: int | None = None
     """How many examples it trains on."""
+    units = 0
+    """How many rows or groups a private loop samples from."""
 
     def using(self, home: Home) -> AbstractContextManager[None]:
         """Around all runs, while the site holds the home."""
@@ -66,7 +68,7 @@ def check_task(loop: Loop, home: Home, task: Task) -> None:
     # Under a budget, a refusal must not tell the server anything about the number of rows
     if task.pipeline.is_private and not home.has_budget():
         least = home.limits.min_batch
-        if task.pipeline[Poisson].rate * (loop.rows or 0) < least:
+        if task.pipeline[Poisson].rate * loop.units < least:
             raise GarrisonError(f"its batches are below this site's min-batch of {least}")
     if home.updates_left() == 0:
         raise Exhausted(

@@ -15,6 +15,7 @@ from garrison._sites.model.layout import Tensors
 from garrison._sites.model.names import listed
 from garrison._sites.network import wire
 from garrison._sites.privacy import noise
+from garrison._sites.privacy.groups import Groups, check_unit
 from garrison._sites.privacy.ledger import Ledger, open_ledger
 from garrison._sites.round import Round
 from garrison._sites.site import Site
@@ -44,8 +45,10 @@ class PrivateLoop(Loop):
 
     is_private = True
 
-    def __init__(self, learner: Learner) -> None:
+    def __init__(self, learner: Learner, groups: object = None) -> None:
         self._learner, self.rows = learner, learner.rows
+        self._groups = None if groups is None else Groups(groups, learner.rows)
+        self.units = len(self._groups) if self._groups else learner.rows
         self._ledger: Ledger | None = None
 
     def train(self, site: Site) -> None:
@@ -61,6 +64,8 @@ class PrivateLoop(Loop):
             if home.has_budget():
                 self._ledger = stack.enter_context(open_ledger(home.path))
                 home.mark_budget()
+                if not home.limits.evaluate_only:
+                    check_unit(self._ledger.account.unit, self._groups)
             else:
                 LOG.warning("the server decides the privacy loss; give Site a privacy_budget")
             yield
@@ -117,7 +122,8 @@ class PrivateLoop(Loop):
     def _gradient(self, task: Task, tensors: Tensors) -> NDArray[np.float64]:
         rate, stage = task.pipeline[Poisson].rate, task.pipeline[PrivateGradient]
         self._learner.load(tensors)
-        total = self._learner.clipped_sum(noise.sample(self._learner.rows, rate), stage.clip)
+        rows = self._groups.sample(rate) if self._groups else noise.sample(self.units, rate)
+        total = self._learner.clipped_sum(rows, stage.clip)
         noise.add_noise(total, stage.noise * stage.clip)
         declared = self._ledger.account.rows if self._ledger else 0
         total /= rate * declared if declared else stage.divisor
