@@ -1,5 +1,6 @@
 import copy
 import itertools
+import json
 import os
 import signal
 from concurrent.futures import ThreadPoolExecutor
@@ -13,7 +14,7 @@ from torch import nn
 from torch.nn.functional import cross_entropy
 from torch.utils.data import DataLoader, Subset, TensorDataset, default_collate
 
-from garrison import Attack, Diverged, GarrisonError, Rule, Site, advise, redteam, simulate
+from garrison import Attack, Diverged, GarrisonError, Outcome, Rule, Site, advise, redteam, simulate
 from garrison.torch import save, set_tensors
 
 long = pytest.mark.long
@@ -321,3 +322,26 @@ def test_says_which_arguments_it_ignores(capsys):
     assert "trigger= is ignored" in warnings
     assert "shuffle=False is ignored" in warnings
     assert "overwrite" not in warnings
+
+
+def test_the_outcome_is_the_folders_unless_that_is_stale_or_damaged():
+    options = {"aggregator": "median", "f": 1, "attack": "nan", "lr": 0.5, "max_step": 20}
+    run = simulate(net(), SETS, cross_entropy, test=TEST, byzantine_ids=[2], **options)
+    outcome = run.outcome
+    assert outcome == Outcome.read(run.folder)
+    assert {"step": outcome.step} | outcome.scores == run.history[-1]
+    assert (outcome.verdict, outcome.baselines["accuracy"]) == ("passed", 1 / 8)
+    assert (outcome.suspects, outcome.workers[2]["finding"]) == (["2"], "defective")
+    file = run.folder / "outcome.json"
+    stored = json.loads(file.read_text())
+    for key, message in ("ended", "no current"), ("format", "upgrade"), ("scores", "damaged"):
+        file.write_text(json.dumps(stored | {key: 2}))
+        with pytest.raises(GarrisonError, match=message):
+            Outcome.read(run.folder)
+
+
+@long
+def test_a_run_without_a_folder_has_an_outcome_that_clears_nobody():
+    options = {"aggregator": "median", "max_step": 1, "checkpoint_dir": "-"}
+    outcome = simulate(net(), SETS, cross_entropy, test=TEST, **options).outcome
+    assert (outcome.step, outcome.verdict, outcome.suspects) == (1, "useless", None)

@@ -8,6 +8,7 @@ from garrison._bridge.attack import Attack
 from garrison._bridge.rule import PreAggregator, Rule
 from garrison._errors import Diverged, GarrisonError, NotEnoughRows, extra
 from garrison._moved import MovedModules
+from garrison._simulations.outcome import Outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
 from garrison._simulations.simulation import advise, redteam, simulate
 
@@ -17,6 +18,7 @@ __all__ = [
     "Diverged",
     "GarrisonError",
     "NotEnoughRows",
+    "Outcome",
     "PreAggregator",
     "RedTeam",
     "Round",

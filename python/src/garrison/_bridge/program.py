@@ -30,6 +30,8 @@ class Program:
         self._interrupted = False
         self.text = ""
         """Its standard output."""
+        self.variables: dict[str, str] = {}
+        """What it gets beside this process's environment."""
 
     def run(self, answer: Callable[[str, Connection], None]) -> bool:
         """Answers its requests until it ends. False if it ended with a negative verdict."""
@@ -57,7 +59,7 @@ class Program:
         try:
             self._process = subprocess.Popen(
                 self._command,
-                env=os.environ | caller,
+                env=os.environ | self.variables | caller,
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.PIPE,

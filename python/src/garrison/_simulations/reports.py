@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from garrison._simulations.options import number
+from garrison._simulations.outcome import Outcome
 
 
 @dataclass(frozen=True)
@@ -23,6 +24,8 @@ class Simulation:
     """The fields of the result line."""
     folder: Path | None
     """The run's folder, with `report.html`. Without one, `history` and `steps` are empty."""
+    outcome: Outcome | None = field(default=None, repr=False)
+    """All that the run concluded. None only if an earlier release of Garrison made the run."""
 
 
 @dataclass(frozen=True)

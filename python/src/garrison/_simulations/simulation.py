@@ -13,6 +13,7 @@ from garrison._bridge.program import Program
 from garrison._errors import GarrisonError, extra
 from garrison._simulations import options as cli
 from garrison._simulations import reports
+from garrison._simulations.outcome import Outcome, read_outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
 
 _Function = Callable[..., Any]
@@ -69,14 +70,14 @@ def simulate(
         print('warn: trigger= is ignored without an attack like "backdoor"', file=sys.stderr)
     if (export := options.get("export_dir")) and Path(export).exists():
         raise GarrisonError(f"export_dir: {export} exists; name a new folder")
-    _, text, workers = _run(
+    _, text, workers, outcome = _run(
         "train", _Task(model, datasets, loss, test, trigger, collate_fn), options, Functions()
     )
     result, folder = reports.result_line(text)
     scores = options.get("evaluation_file") or (folder and folder / "eval")
     history = reports.evaluations(Path(scores)) if scores else []
     steps = reports.csv_rows(folder / "metrics.csv") if folder else []
-    return Simulation(workers.trained(), history, steps, result, folder)
+    return Simulation(workers.trained(), history, steps, result, folder, outcome)
 
 
 def redteam(
@@ -98,7 +99,7 @@ def redteam(
         names = ("redteam" if k == 1 else f"redteam-{k}" for k in itertools.count(1))
         options["report_dir"] = next(name for name in names if not Path(name).exists())
     folder = Path(options["report_dir"]).absolute()
-    passed, text, _ = _run(
+    passed, text, *_ = _run(
         "redteam", _Task(model, datasets, loss, test, trigger, collate_fn), options, Functions()
     )
     attacks = reports.csv_rows(folder / "redteam-attacks.csv")
@@ -130,7 +131,7 @@ def advise(
         return f"garrison.simulate(model, datasets, loss, {', '.join(listed)})\n"
 
     task = _Task(model, datasets, loss, test, trigger, collate_fn)
-    _, text, _ = _run("advise", task, options, functions, translate)
+    _, text, *_ = _run("advise", task, options, functions, translate)
     return Advice(best or None, reports.first_table(text), text)
 
 
@@ -140,8 +141,8 @@ def _run(
     options: dict[str, Any],
     functions: Functions,
     translate: Callable[[str], str] = str,
-) -> tuple[bool, str, Any]:
-    """The program's verdict and output, and the workers that it used."""
+) -> tuple[bool, str, Any, Outcome | None]:
+    """The program's verdict and output, the workers that it used, and a training's outcome."""
     with extra("torch"):
         from garrison._simulations.examples import Examples
         from garrison._simulations.simulated_workers import SimulatedWorkers, own_randomness
@@ -161,7 +162,10 @@ def _run(
             # The trained model comes back as the run's export
             words += ["--export-dir", f"{scratch}/export"]
         program = Program(words, translate)
-        return program.run(workers.answer), program.text, workers
+        file = Path(scratch, "outcome.json")
+        program.variables["GARRISON_PYTHON_OUTCOME"] = str(file)
+        passed = program.run(workers.answer)
+        return passed, program.text, workers, read_outcome(file) if file.exists() else None
 
 
 def _check(task: _Task) -> None:

@@ -20,6 +20,7 @@ import dev.garrison.runner.client.RemoteRun;
 import dev.garrison.runner.internal.LogTimes;
 import dev.garrison.runner.internal.NamedFileStream;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -28,6 +29,7 @@ import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -204,6 +206,7 @@ public final class Main {
     try (training) {
       RunResult result = training.run();
       System.out.print(training.report(result));
+      tellPython(training.outcome());
       training.requireProgress(result);
       return 0;
     } catch (RuntimeException | Error e) {
@@ -216,6 +219,18 @@ public final class Main {
       int status = said ? DIVERGED : failed(e, registry);
       training.ending().ifPresent(ending -> System.out.print(ending.report()));
       return status;
+    }
+  }
+
+  /** Python's {@code simulate} names a file for the outcome, since its run may have no folder. */
+  private static void tellPython(RunOutcome outcome) {
+    String file = System.getenv("GARRISON_PYTHON_OUTCOME");
+    try {
+      if (file != null) {
+        Files.writeString(Path.of(file), outcome.toJson());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -1,0 +1,108 @@
+"""What a run concludes, as read from `outcome.json`."""
+
+import json
+import math
+import os
+from dataclasses import dataclass, field, fields
+from pathlib import Path
+from typing import Any, Literal
+
+from garrison._errors import GarrisonError
+
+_FORMAT = 1
+
+
+@dataclass(frozen=True, init=False)
+class Outcome:
+    """What a run concluded. Later releases may add attributes."""
+
+    step: int
+    """The number of steps, including those before a resume."""
+    skipped_steps: int = field(repr=False)
+    """How many of them made no update."""
+    scored_step: int | None = field(repr=False)
+    """The step of the model that has the scores."""
+    kept_step: int | None = field(repr=False)
+    """The step of the model that `keep_best` chose."""
+    scores: dict[str, float] = field(repr=False)
+    """The scores, by the names that they have in `Simulation.history`."""
+    baselines: dict[str, float] = field(repr=False)
+    """The scores of the best constant answer, by the same names."""
+    verdict: Literal["passed", "useless", "unknown"]
+    """How the model compares with that answer."""
+    verdict_reasons: list[str] = field(repr=False)
+    """Why the model is useless."""
+    warnings: list[str]
+    """What may have harmed the training, and what the scores might hide."""
+    attack_notes: list[str] = field(repr=False)
+    """Remarks on a simulated attack."""
+    notes: dict[str, str] = field(repr=False)
+    """Further lines, by topic."""
+    suspects: list[str] | None
+    """The names of the workers with a finding. None without a folder, since nobody is examined."""
+    workers: list[dict[str, Any]] = field(repr=False)
+    """A row for each worker or site, with its `name`, `finding`, `influence` and `scores`."""
+    privacy: dict[str, Any] | None
+    """A private run's `epsilon` and `delta`, and whether they are only `simulated`."""
+    degraded: dict[str, str] | None
+    """The `kind` of failure and `why`, if the run did not do its work."""
+
+    @staticmethod
+    def read(folder: str | os.PathLike[str]) -> "Outcome":
+        """Reads the folder of a run that has ended. This needs no Java.
+
+        Raises:
+            GarrisonError: If the folder has no current `outcome.json`.
+        """
+        file = Path(folder, "outcome.json")
+        ended = _load(Path(folder, "run.json")).get("ended")
+        if not file.exists() or _load(file).get("ended") != ended:
+            raise GarrisonError(
+                f"{folder}: has no current outcome.json, since its run has not ended or an earlier"
+                " release made it; garrison watch shows such a run"
+            )
+        return read_outcome(file)
+
+
+def read_outcome(file: Path) -> Outcome:
+    stored = _load(file)
+    outcome = Outcome()
+    try:
+        if stored["format"] > _FORMAT:
+            raise GarrisonError(
+                f"{file}: has format {stored['format']}, and this release reads up to format"
+                f" {_FORMAT}; upgrade Garrison"
+            )
+        stored["baselines"] = _scores(stored["baselines"])
+        for scored in stored, *stored["workers"]:
+            scored["scores"] = _scores(scored["scores"])
+        if stored["privacy"] and stored["privacy"]["epsilon"] is None:
+            stored["privacy"]["epsilon"] = math.inf
+        for part in fields(outcome):
+            object.__setattr__(outcome, part.name, stored[part.name.replace("_", "-")])
+    except (AttributeError, KeyError, TypeError) as error:
+        raise _damaged(file) from error
+    return outcome
+
+
+def _scores(stored: dict[str, float | None]) -> dict[str, float]:
+    return {
+        key.replace("top1-X-acc", "accuracy"): math.nan if value is None else value
+        for key, value in stored.items()
+    }
+
+
+def _load(file: Path) -> dict[str, Any]:
+    try:
+        stored = json.loads(file.read_bytes())
+    except OSError as error:
+        raise GarrisonError(f"{file}: {error.strerror}; name the folder of a run") from error
+    except ValueError as error:
+        raise _damaged(file) from error
+    if not isinstance(stored, dict):
+        raise _damaged(file)
+    return stored
+
+
+def _damaged(file: Path) -> GarrisonError:
+    return GarrisonError(f"{file}: damaged; restore it, or name another folder")
