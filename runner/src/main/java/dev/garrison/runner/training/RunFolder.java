@@ -167,7 +167,7 @@ final class RunFolder implements AutoCloseable {
   /** Deletes the outcome of a run that is about to change. */
   static void forgetOutcome(Path dir) {
     try {
-      Files.deleteIfExists(dir.resolve(RunOutcome.FILE));
+      Durable.delete(dir.resolve(RunOutcome.FILE));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

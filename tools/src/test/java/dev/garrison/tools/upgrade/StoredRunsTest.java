@@ -16,6 +16,7 @@ import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -129,6 +131,33 @@ class StoredRunsTest {
     assertEquals(contents(run.original()), contents(run.dir()));
     run.again(0);
     assertResumedLikeItsRelease(run);
+  }
+
+  @Test
+  void everyStoredRunHasAnOutcomeWhoseReadingChangesNoFile() throws IOException {
+    Path releases = StoredFolder.copy("7340539/rfa", folder).original().getParent().getParent();
+    List<Path> runs;
+    try (Stream<Path> files = Files.walk(releases, 3)) {
+      runs =
+          files
+              .filter(file -> file.endsWith(SavedRun.FILE))
+              .map(Path::getParent)
+              .filter(dir -> Files.exists(dir.resolve("eval")))
+              .toList();
+    }
+    assertTrue(runs.size() >= 17, runs::toString);
+    for (Path dir : runs) {
+      Object before = contents(dir);
+      RunOutcome outcome = RunOutcome.read(dir);
+      EvaluationLine last = Iterables.getLast(EvaluationFile.read(dir.resolve("eval")));
+      assertTrue(outcome.hasEnded(), dir::toString);
+      assertEquals(last.step(), outcome.step(), dir::toString);
+      assertTrue(outcome.scores().entrySet().containsAll(last.metrics().entrySet()), dir::toString);
+      assertEquals(Optional.empty(), outcome.degraded(), dir::toString);
+      assertEquals(List.of(), outcome.problems(), dir::toString);
+      assertTrue(outcome.toJson().contains("\"influence\""), dir::toString);
+      assertEquals(before, contents(dir));
+    }
   }
 
   @Test
