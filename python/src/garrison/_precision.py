@@ -11,6 +11,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from garrison._origins import origins
+
 # The bit of a float32 that is the last of each type's significand
 _LAST_BIT = {"bfloat16": 1 << 16, "float16": 1 << 13}
 # So many different values that need this bit are neither chance nor round constants
@@ -24,6 +26,13 @@ class Widened(dict[str, NDArray[Any]]):
     types: Mapping[str, str] = {}
 
 
+def stated_types(tensors: Mapping[str, Any]) -> Mapping[str, str]:
+    """The narrower types from which this package converted some of the tensors."""
+    if isinstance(tensors, Widened):
+        return tensors.types
+    return {name: one.narrow_type for name, one in origins(tensors).items() if one.narrow_type}
+
+
 def as_loaded(
     sent: Mapping[str, NDArray[Any]], trained: Mapping[str, Any]
 ) -> dict[str, NDArray[Any]]:
@@ -34,7 +43,7 @@ def as_loaded(
 
 def narrow_types(sent: Mapping[str, np.dtype[Any]], trained: Mapping[str, Any]) -> dict[str, str]:
     """The types of those tensors that the client holds in a narrower one than was sent."""
-    stated = trained.types if isinstance(trained, Widened) else {}
+    stated = stated_types(trained)
     types, unknown = {}, {}
     for name, ours in sent.items():
         theirs = np.asarray(trained[name])

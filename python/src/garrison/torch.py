@@ -12,8 +12,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, extra
-from garrison._sites.model.description import arrays_of, load_into, tensors_of
+from garrison._origins import remember
+from garrison._sites.model.description import arrays_of, state_of
 from garrison._sites.model.hugging_face import export_marks
+from garrison._sites.model.loading import load_into, note_shared
 from garrison._sites.model.names import in_layers, unwrapped
 
 with extra("torch"):
@@ -37,24 +39,29 @@ def get_tensors(model: torch.nn.Module) -> dict[str, NDArray[Any]]:
     Returns:
         The arrays by name.
     """
-    tensors, marks = tensors_of(model)
+    tensors, marks = state_of(model, keep_vars=False)
     arrays = arrays_of(tensors, tensors, copy=True)
-    arrays.marks = marks
-    return arrays
+    remember(arrays, arrays.types, marks)
+    return dict(arrays)
 
 
-def set_tensors(model: torch.nn.Module, tensors: Mapping[str, NDArray[Any]]) -> None:
+def set_tensors(
+    model: torch.nn.Module, tensors: Mapping[str, NDArray[Any]], *, partial: bool = False
+) -> None:
     """Loads tensors in place, so the model keeps its types, device and optimizer.
 
     Args:
         model: A module, which may be wrapped by Opacus, `DataParallel` or `torch.compile`.
-        tensors: Some or all of its tensors by name, such as `Round.tensors`. The others keep their
-            values.
+        tensors: Its tensors by name, such as `Round.tensors`. Frozen, tied and local ones may be
+            missing, and keep their values. Any other missing buffer or whole layer gives a
+            warning, since it may have been local in an earlier run.
+        partial: Whether any tensor may be missing.
 
     Raises:
-        GarrisonError: If the model has no tensor of such a name and shape.
+        GarrisonError: If the model has no tensor of such a name and shape, or only a part of a
+            layer's trained weights is given. It is a `RuntimeError` too.
     """
-    load_into(model, tensors)
+    load_into(model, tensors, partial)
 
 
 def save(
@@ -79,7 +86,7 @@ def save(
     Raises:
         GarrisonError: If a layer does not exist, or the server could not hold a value.
     """
-    tensors, marks = tensors_of(model)
+    tensors, marks = state_of(model)
 
     def with_ties(names: set[str]) -> set[str]:
         sources = {marks.tied.get(name, name) for name in names}
@@ -102,6 +109,7 @@ def save(
     texts = {f"garrison.{key}": json.dumps(value) for key, value in metadata.items()}
     save_file(arrays, os.fspath(file), {"format": "pt", **texts})
     _sort_header(Path(file))
+    note_shared(arrays)
 
 
 def _sort_header(file: Path) -> None:

@@ -11,8 +11,8 @@ from typing import Any
 
 from garrison._errors import GarrisonError
 from garrison._sites.loop import Exhausted, Loop, check_task
-from garrison._sites.model.description import load_into
 from garrison._sites.model.layout import Description
+from garrison._sites.model.loading import load_into
 from garrison._sites.network import wire
 from garrison._sites.network.answers import Answers, notice
 from garrison._sites.network.call import Call

@@ -1,16 +1,17 @@
 """What a site knows of its own model."""
 
+import inspect
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
 import numpy as np
 
 from garrison._errors import GarrisonError
+from garrison._origins import origins
 from garrison._precision import Widened
 from garrison._sites.model.frozen import FrozenValues, floats
-from garrison._sites.model.names import listed, pair
 
 
 class Module(Protocol):
@@ -32,6 +33,8 @@ class Marks:
 
 
 class Marked(Widened):
+    """Pickles of what `get_tensors` returned in release 0.3.0 name this class."""
+
     marks = Marks()
 
 
@@ -70,12 +73,39 @@ def place_of(tensor: Any) -> object:
 
 def tensors_of(model: Any) -> tuple[Mapping[str, Any], Marks]:
     """The tensors of a module or a mapping, without copies."""
-    if not is_module(model):
-        if not hasattr(model, "items"):
-            kind = type(model).__name__
-            raise GarrisonError(f"expected arrays by name, or a PyTorch module, got {kind}")
-        return model, model.marks if isinstance(model, Marked) else Marks(tied=ties(model))
-    torch, tensors = sys.modules["torch"], model.state_dict(keep_vars=True)
+    if is_module(model):
+        return state_of(model)
+    if not hasattr(model, "items"):
+        kind = type(model).__name__
+        raise GarrisonError(f"expected arrays by name, or a PyTorch module, got {kind}")
+    if isinstance(model, Marked):
+        return model, model.marks
+    known = (origin.marks for name, origin in origins(model).items() if name == origin.name)
+    return model, next(known, None) or Marks(tied=ties(model))
+
+
+def takes(method: Callable[..., Any], argument: str) -> bool:
+    """A model may override PyTorch's methods with fewer arguments."""
+    parameters = inspect.signature(method).parameters
+    return argument in parameters or any(p.kind is p.VAR_KEYWORD for p in parameters.values())
+
+
+def own_tensors(model: Any) -> dict[str, Any]:
+    """The plain state_dict, with the module's parameters in place of their detached views."""
+    parameters = model.parameters() if is_module(model) else ()
+    own = {place: parameter for parameter in parameters if (place := place_of(parameter))}
+    return {name: own.get(place_of(tensor), tensor) for name, tensor in model.state_dict().items()}
+
+
+def state_of(model: Any, keep_vars: bool = True) -> tuple[Mapping[str, Any], Marks]:
+    """As `tensors_of`, also for an object that has a state_dict but is no module."""
+    if not hasattr(model, "state_dict"):
+        return tensors_of(model)
+    torch = sys.modules["torch"]
+    if keep_vars and takes(model.state_dict, "keep_vars"):
+        tensors = model.state_dict(keep_vars=True)
+    else:
+        tensors = own_tensors(model)
     for name, tensor in tensors.items():
         if not isinstance(tensor, torch.Tensor) or tensor.is_complex() or tensor.is_quantized:
             raise GarrisonError(f"{name} is no tensor of real numbers; drop it from the state_dict")
@@ -91,15 +121,15 @@ def tensors_of(model: Any) -> tuple[Mapping[str, Any], Marks]:
 
 def inner_model(module: Any) -> Any:
     """The model inside DataParallel, Opacus and torch.compile."""
-    children = dict(module.named_children())
+    children = dict(module.named_children()) if is_module(module) else {}
     if len(children) == 1 and children.keys() <= {"module", "_module", "_orig_mod"}:
         return inner_model(*children.values())
     return module
 
 
-def arrays_of(tensors: Mapping[str, Any], names: Iterable[str], copy: bool = False) -> Marked:
+def arrays_of(tensors: Mapping[str, Any], names: Iterable[str], copy: bool = False) -> Widened:
     """Some PyTorch tensors in NumPy, with all floats as float32."""
-    torch, arrays, types = sys.modules["torch"], Marked(), {}
+    torch, arrays, types = sys.modules["torch"], Widened(), {}
     for name in names:
         tensor = tensors[name].detach()
         if tensor.dtype in (torch.bfloat16, torch.float16):
@@ -118,27 +148,3 @@ def describe(model: Mapping[str, Any] | Module) -> Description:
     frozen = {n: shape for n, shape in shapes.items() if n in marks.frozen and n not in marks.tied}
     chunks = (chunk for name in frozen for chunk in floats(tensors[name]))
     return Description(shapes, marks, frozen=FrozenValues(frozen, chunks))
-
-
-class _Misfit(GarrisonError, RuntimeError):
-    """Also what load_state_dict raises."""
-
-
-def load_into(module: Any, tensors: Mapping[str, Any]) -> None:
-    """Copies some or all of a module's tensors into it."""
-    torch, names = sys.modules["torch"], pair(tensors, module.state_dict())
-    if unknown := [name for name in tensors if name not in names]:
-        raise _Misfit(f"the model has no {listed(unknown)}; give it the tensors of its own run")
-    if not tensors:
-        raise _Misfit("there are no tensors to load; a site has them after its first round")
-    # PyTorch shares only memory that is writable and in order
-    shared = {
-        names[name]: t if torch.is_tensor(t) else torch.from_numpy(np.require(t, None, ["C", "W"]))
-        for name, t in tensors.items()
-    }
-    # Autocast would go on using its casts of the earlier weights
-    torch.clear_autocast_cache()
-    try:
-        module.load_state_dict(shared, strict=False)
-    except RuntimeError as error:
-        raise _Misfit(" ".join(str(error).split())) from None

@@ -9,7 +9,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from garrison._sites.model.description import inner_model, place_of, tensors_of
+from garrison._sites.model.description import inner_model, place_of, state_of
 from garrison._sites.model.names import listed, unwrapped
 
 LOG = logging.getLogger("garrison")
@@ -39,7 +39,7 @@ def adapter_names(module: Any) -> dict[str, str]:
 
 def export_marks(module: Any, local: set[str]) -> dict[str, Any]:
     """The metadata from which the server writes an export for from_pretrained."""
-    model, (tensors, marks) = inner_model(module), tensors_of(module)
+    model, (tensors, marks) = inner_model(module), state_of(module)
     if _is(model, "peft", "PeftModel"):
         adapter = adapter_names(module)
         inside = {marks.tied.get(name, name) for name in adapter.values() if name not in local}

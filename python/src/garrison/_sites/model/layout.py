@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError
-from garrison._precision import Widened
+from garrison._precision import Widened, stated_types
 from garrison._sites.model.description import (
     Description,
     Marks,
@@ -22,6 +22,7 @@ from garrison._sites.model.description import (
 )
 from garrison._sites.model.frozen import FrozenValues, hash_of, split
 from garrison._sites.model.hugging_face import is_replaced
+from garrison._sites.model.loading import note_shared
 from garrison._sites.model.matching import Matching, TaskTensors
 from garrison._sites.model.names import Shapes, compare, listed, pair
 from garrison._sites.network import wire
@@ -118,6 +119,7 @@ class Layout:
         for alias, source in self._matching.aliases.items():
             if whole and source in tensors:
                 tensors[alias] = tensors[source].copy()
+        note_shared(tensors)
         return tensors
 
     def match(self, trained: Mapping[str, Any] | Module) -> Mapping[str, Any]:
@@ -129,7 +131,7 @@ class Layout:
         if is_module(trained):
             tensors = arrays_of(tensors, travelling.values())
         matched = Widened(self._obsolete | {name: tensors[own] for name, own in travelling.items()})
-        types = tensors.types if isinstance(tensors, Widened) else {}
+        types = stated_types(tensors)
         matched.types = {name: types[own] for name, own in travelling.items() if own in types}
         return matched
 

@@ -12,8 +12,9 @@ import torch
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError
-from garrison._sites.model.description import inner_model, load_into
+from garrison._sites.model.description import inner_model
 from garrison._sites.model.layout import Tensors
+from garrison._sites.model.loading import load_into
 from garrison._sites.model.names import listed
 from garrison._sites.privacy.torch_gradients import ExampleGradients
 from garrison._sites.privacy.torch_trial import Trial
