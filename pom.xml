@@ -21,6 +21,7 @@
     <module>aggregators</module>
     <module>attacks</module>
     <module>experiments</module>
+    <module>netty</module>
     <module>cluster</module>
     <module>runner</module>
     <module>tools</module>
@@ -54,7 +55,9 @@
     <jna.version>5.19.1</jna.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.1</junit.version>
-    <log4j.version>2.25.2</log4j.version>
+    <log4j.version>2.25.6</log4j.version>
+    <!-- Also decides the version of the TLS library, netty-tcnative -->
+    <netty.version>4.2.22.Final</netty.version>
     <!-- What TensorFlow and grpc-java both run with -->
     <protobuf.version>3.25.8</protobuf.version>
     <!-- Fills memory that it is given, which SvhnFile relies on: try that with another version -->

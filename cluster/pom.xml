@@ -38,8 +38,10 @@
     </dependency>
     <dependency>
       <!-- With Netty and BoringSSL inside, so that no other version of Netty can come between -->
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty-shaded</artifactId>
+      <groupId>dev.garrison</groupId>
+      <artifactId>shaded-netty</artifactId>
+      <version>${project.version}</version>
+      <classifier>all</classifier>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

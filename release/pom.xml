@@ -107,6 +107,13 @@
             <artifactId>slf4j-api</artifactId>
             <version>${slf4j.version}</version>
           </dependency>
+          <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-bom</artifactId>
+            <version>${netty.version}</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
         </dependencies>
       </dependencyManagement>
       <!-- With their libraries, whose licences the tarball lists -->
@@ -133,6 +140,22 @@
           <groupId>dev.garrison</groupId>
           <artifactId>garrison-benchmarks</artifactId>
           <version>${project.version}</version>
+          <scope>runtime</scope>
+        </dependency>
+        <!-- What is inside shaded-netty -->
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-netty</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-epoll</artifactId>
           <scope>runtime</scope>
         </dependency>
       </dependencies>

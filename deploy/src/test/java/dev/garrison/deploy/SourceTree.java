@@ -25,7 +25,7 @@ record SourceTree(Path home) {
     }
     Files.createFile(home.resolve("pom.xml"));
     for (String module :
-        List.of("core", "aggregators", "attacks", "experiments", "cluster", "runner")) {
+        List.of("core", "aggregators", "attacks", "experiments", "netty", "cluster", "runner")) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
       Files.createFile(home.resolve(module).resolve("pom.xml"));
     }
