@@ -27,6 +27,7 @@
         <include>*.md</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>
+        <include>components.cdx.json</include>
         <include>cluster/src/main/**/*.proto</include>
         <include>release/api.txt</include>
         <include>Dockerfile</include>

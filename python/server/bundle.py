@@ -46,7 +46,9 @@ class Programs(BuildHookInterface):
         if not (home / "bin/launch").exists():
             raise SystemExit("error: this folder is not inside Garrison; use its clone or tarball")
         parts = _build(home) if (home / "pom.xml").exists() else {"lib": home / "lib"}
-        parts |= {name: home / name for name in ("bin", "examples", "LICENSE")}
+        parts |= {
+            name: home / name for name in ("bin", "examples", "LICENSE", "components.cdx.json")
+        }
         for name, source in parts.items():
             build_data["force_include"][str(source)] = f"garrison_server/{name}"
         # TensorFlow's library is that of this platform
