@@ -18,8 +18,12 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.ClassScores;
+import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.outcome.OutcomeBuilder;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
@@ -265,6 +269,26 @@ public class RunOutcomeTest {
     assertEquals(0, printed.status(), printed.err());
     assertEquals(printed.result("epsilon"), stored().epsilon().orElseThrow());
     assertTrue(stored().toJson().contains("\"simulated\": true"));
+  }
+
+  @Test
+  void aDivergedModelHasNeitherBaselinesNorReasonsEvenIfItWasScored() throws IOException {
+    Scores scores =
+        Scores.of(
+            new ClassScores(
+                1,
+                List.of(
+                    new ClassScores.Score("a", 30, 40, 30), new ClassScores.Score("b", 10, 0, 0))));
+    OutcomeBuilder facts = new OutcomeBuilder(new JsonObject(), Optional.empty(), 1, 0);
+    facts.scorecard(Scorecard.of(1, Optional.of(scores), Optional.empty()));
+    facts.scores(1, scores.named());
+    assertEquals(RunOutcome.Verdict.USELESS, facts.build().verdict());
+    assertEquals(0.75, facts.build().baselines().get("precision-a"));
+    assertEquals(0.0, facts.build().baselines().get("recall-b"));
+
+    facts.degraded(new Degradation(Degradation.Kind.DIVERGED, "the loss is NaN"));
+    assertEquals(Map.of(), facts.build().baselines());
+    assertEquals(List.of(), facts.build().verdictReasons());
   }
 
   @Test

@@ -126,6 +126,7 @@ public final class RunOutcome {
       }
     }
     card.test().map(Scores::classBaselines).ifPresent(baselines::putAll);
+    baselines.keySet().retainAll(scores.keySet());
     return ImmutableMap.copyOf(baselines);
   }
 
@@ -151,7 +152,7 @@ public final class RunOutcome {
 
   /** Why the final model is useless, a clause for each reason. */
   public List<String> verdictReasons() {
-    return List.copyOf(card.useless());
+    return scores.isEmpty() ? List.of() : List.copyOf(card.useless());
   }
 
   /** What may have harmed the training, and what the scores might hide. */
