@@ -11,7 +11,9 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,7 +22,8 @@ import java.util.stream.Stream;
  *
  * @param registry plugins that it does not know are left as they are
  */
-record PluginTree(PluginRegistry registry) {
+@Internal
+public record PluginTree(PluginRegistry registry) {
   /** Changes the arguments of one plugin. */
   @FunctionalInterface
   interface Rewrite {
@@ -120,5 +123,22 @@ record PluginTree(PluginRegistry registry) {
     } catch (ClassNotFoundException | LinkageError e) {
       return false;
     }
+  }
+
+  /** A plugin's name, class and all arguments, including defaults. */
+  public JsonElement toJson(String option, PluginSpec spec) {
+    PluginKind<?> kind = kind(option).orElseThrow();
+    PluginDescription description = registry.describe(kind, spec.name());
+    JsonObject args = new JsonObject();
+    Map<String, String> given = registry.spelled(kind, spec).args();
+    for (ArgDescription argument : description.arguments()) {
+      String value = given.getOrDefault(argument.name(), argument.defaultValue());
+      args.addProperty(argument.name(), value);
+    }
+    JsonObject json = new JsonObject();
+    json.addProperty("name", description.name());
+    json.addProperty("class", description.type().getName());
+    json.add("args", args);
+    return json;
   }
 }

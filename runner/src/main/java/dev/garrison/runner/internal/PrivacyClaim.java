@@ -7,10 +7,11 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
-import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.PrivacyRequest;
+import dev.garrison.runner.options.internal.ResolvedOptions;
 import dev.garrison.runner.options.internal.RunOption;
 import java.util.List;
 import java.util.Objects;
@@ -41,14 +42,9 @@ public final class PrivacyClaim {
 
   /** Marks the identity of a private run of real sites, whose randomness is not seeded. */
   public static void addTo(JsonObject identity, OptionValues options) {
-    if (Flags.PRIVACY.isGiven(options) && HostFlags.SITES.isGiven(options)) {
-      identity.addProperty(HostFlags.SITES.name(), "real");
-      if (Flags.EXPERIMENT.get(options).name().equals(Tensors.NAME)) {
-        // Other experiments have it among their arguments
-        Flags.BATCH_SIZE
-            .find(options)
-            .ifPresent(size -> identity.addProperty(Flags.BATCH_SIZE.name(), size));
-      }
+    ResolvedOptions run = new ResolvedOptions(options, Abilities.ofTrainer(options));
+    for (RunOption<?> option : List.of(HostFlags.SITES, Flags.BATCH_SIZE)) {
+      option.recordedValue(run).ifPresent(value -> identity.addProperty(option.key(), "" + value));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.DataPlaces;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.RunOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +147,11 @@ public final class Changes {
   }
 
   private static String option(String key) {
-    return "--" + (key.equals("gpu") ? "use-gpu" : key);
+    return Flags.all()
+        .filter(option -> option.key().equals(key))
+        .map(RunOption::toString)
+        .findAny()
+        .orElse("--" + key);
   }
 
   private static boolean isPlugin(JsonElement value) {

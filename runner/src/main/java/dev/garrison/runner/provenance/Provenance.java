@@ -3,46 +3,26 @@ package dev.garrison.runner.provenance;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.garrison.aggregators.PreAggregator;
-import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.aggregators.redundancy.BatchAssignment;
-import dev.garrison.core.ArgDescription;
-import dev.garrison.core.Bindings;
-import dev.garrison.core.PluginDescription;
-import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.ConfigFile;
-import dev.garrison.runner.config.Placement;
-import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Degradation;
-import dev.garrison.runner.internal.OneDnnSetting;
-import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.Processor;
 import dev.garrison.runner.internal.SavedRun;
-import dev.garrison.runner.optimizers.Optimizer;
-import dev.garrison.runner.options.Feature;
-import dev.garrison.runner.options.internal.Abilities;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.schedules.LearningRate;
-import dev.garrison.runner.trainers.Trainer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -196,129 +176,9 @@ public final class Provenance {
    * parameters at every step.
    */
   public JsonObject identity(RunConfig config) {
-    JsonObject identity = new JsonObject();
-    identity.add(
-        "experiment", plugin(dev.garrison.experiments.Experiment.KIND, config.experiment()));
-    boolean mayServe =
-        Abilities.of(Flags.TRAINER, registry.describe(Trainer.KIND, config.trainer().name()))
-            .allows(Feature.SERVER_RULE);
-    if (mayServe) {
-      identity.add(
-          "aggregator", plugin(dev.garrison.aggregators.Aggregator.KIND, config.aggregator()));
-    }
-    if (mayServe || !config.preAggregators().isEmpty()) {
-      JsonArray before = new JsonArray();
-      config.preAggregators().forEach(spec -> before.add(plugin(PreAggregator.KIND, spec)));
-      identity.add("pre-aggregators", before);
-    }
-    if (mayServe) {
-      identity.add("optimizer", plugin(Optimizer.KIND, config.optimizer()));
-    }
-    if (config.isServed() || Flags.CODEC.isGiven(config.options())) {
-      identity.add("codec", plugin(dev.garrison.cluster.codec.Codec.KIND, config.codec()));
-    }
-    identity.add("learning-rate", plugin(LearningRate.KIND, config.learningRate()));
-    config
-        .attack()
-        .ifPresent(spec -> identity.add("attack", plugin(dev.garrison.attacks.Attack.KIND, spec)));
-    if (Flags.ASSIGNMENT.isGiven(config.options())) {
-      identity.add("assignment", plugin(BatchAssignment.KIND, config.assignment()));
-    }
-    if (Flags.STATE_AGGREGATOR.isGiven(config.options())) {
-      identity.add(
-          "state-aggregator",
-          plugin(dev.garrison.aggregators.Aggregator.KIND, config.stateAggregator()));
-    }
-    if (config.audit().isOn()) {
-      identity.addProperty("audit", config.audit().share());
-      identity.addProperty("exclude-after", config.audit().excludeAfter());
-    }
-    // Not there by default, so that runs from before this option existed can be resumed
-    if (!config.trainer().toString().equals(RunConfig.PARAMETER_SERVER)) {
-      identity.add("trainer", plugin(Trainer.KIND, config.trainer()));
-    }
-    identity.addProperty("nb-workers", config.population().workers());
-    identity.addProperty("nb-decl-byz-workers", config.population().declared());
-    if (config.placement() == Placement.ANEW) {
-      identity.addProperty("byzantine-ids", config.population().byzantine().size() + " anew");
-    } else {
-      JsonArray ids = new JsonArray();
-      config.population().byzantine().forEach(ids::add);
-      identity.add("byzantine-ids", ids);
-    }
-    config
-        .localAttack()
-        .ifPresent(
-            spec -> {
-              identity.add("local-attack", plugin(dev.garrison.attacks.Attack.KIND, spec));
-              JsonArray local = new JsonArray();
-              config.population().local().forEach(local::add);
-              identity.add("local-attack-ids", local);
-            });
-    JsonArray trusted = new JsonArray();
-    config.population().trusted().forEach(trusted::add);
-    identity.add("trusted-workers", trusted);
-    if (registry
-        .describe(dev.garrison.aggregators.Aggregator.KIND, config.aggregator().name())
-        .provided()
-        .contains(TrustedGradient.class)) {
-      identity.addProperty("trusted-examples", config.numerics().trustedExamples());
-    }
-    rounds(config, identity);
-    identity.addProperty("seed", config.numerics().seed().value());
-    identity.addProperty("worker-momentum", workerMomentum(config));
-    if (config.numerics().workerClip() > 0) {
-      identity.addProperty("worker-clip", config.numerics().workerClip());
-    }
-    identity.addProperty("worker-threads", config.numerics().workerThreads());
-    PrivacyClaim.addTo(identity, config.options());
-    OneDnnSetting.addTo(identity, config.options());
-    identity.addProperty("l1-regularize", config.numerics().l1());
-    identity.addProperty("l2-regularize", config.numerics().l2());
-    identity.addProperty("gpu", config.behaviour().gpu());
-    initialWeights.ifPresent(hash -> identity.addProperty("init-from", hash));
-    Flags.all().forEach(option -> option.addTo(identity, config.options()));
+    JsonObject identity = new RunIdentity(registry, config, initialWeights).toJson();
     identity.add(Changes.DATA, data.toJson());
     return new AddedArguments(registry).writtenOut(identity);
-  }
-
-  /**
-   * Adds only settings that differ from the defaults, so that runs from before these options
-   * existed can be resumed.
-   */
-  private void rounds(RunConfig config, JsonObject identity) {
-    Rounds rounds = config.rounds();
-    rounds
-        .localLearningRate()
-        .ifPresent(
-            spec -> {
-              identity.addProperty("local-steps", rounds.localSteps());
-              identity.add("local-learning-rate", plugin(LearningRate.KIND, spec));
-            });
-    if (rounds.participants() < config.population().workers()) {
-      identity.addProperty("participation", rounds.participants());
-      if (rounds.declared() < Math.min(config.population().declared(), rounds.participants())) {
-        identity.addProperty("round-f", rounds.declared());
-      }
-    }
-    config
-        .arrivals()
-        .ifPresent(
-            some -> {
-              identity.addProperty("buffer", some.buffer());
-              identity.addProperty("max-staleness", some.maxStaleness().orElse(-1));
-              identity.addProperty("staleness-power", some.power());
-              identity.addProperty("pace", some.paces().units().toString());
-            });
-    if (rounds.weighted()) {
-      identity.addProperty("weights", "examples");
-      rounds.weightCap().ifPresent(cap -> identity.addProperty("weight-cap", cap));
-    }
-  }
-
-  private float workerMomentum(RunConfig config) {
-    Optimizer optimizer = registry.create(Optimizer.KIND, config.optimizer(), Bindings.none());
-    return config.numerics().workerMomentum(config.optimizer().name(), optimizer.workerMomentum());
   }
 
   private static JsonObject duration(RunConfig config) {
@@ -384,21 +244,5 @@ public final class Provenance {
     machine.addProperty("processor", Processor.describe());
     machine.addProperty("kernels", Vectors.implementation());
     return machine;
-  }
-
-  /** A plugin's name, class and all arguments, including defaults. */
-  private JsonElement plugin(PluginKind<?> kind, PluginSpec spec) {
-    PluginDescription description = registry.describe(kind, spec.name());
-    JsonObject args = new JsonObject();
-    Map<String, String> given = registry.spelled(kind, spec).args();
-    for (ArgDescription argument : description.arguments()) {
-      String value = given.getOrDefault(argument.name(), argument.defaultValue());
-      args.addProperty(argument.name(), value);
-    }
-    JsonObject json = new JsonObject();
-    json.addProperty("name", description.name());
-    json.addProperty("class", description.type().getName());
-    json.add("args", args);
-    return json;
   }
 }

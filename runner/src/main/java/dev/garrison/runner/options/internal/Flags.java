@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.Feature;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,11 +28,20 @@ public final class Flags {
       METHOD
           .plugin("experiment", "model and data set to train")
           .orElse("digits")
-          .alsoCalled("dataset");
+          .alsoCalled("dataset")
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<String> MODEL =
       METHOD.text("model", "NAME", "the experiment's model, like mlp or cnn").in(Scope.RESOLVED);
   public static final RunOption<String> BATCH_SIZE =
-      METHOD.text("batch-size", "B", "examples per worker and step; default 32").in(Scope.RESOLVED);
+      METHOD
+          .text("batch-size", "B", "examples per worker and step; default 32")
+          .in(Scope.RESOLVED)
+          // Other experiments have it among their arguments
+          .recorded(
+              Recorded.when(
+                  run ->
+                      Flags.PRIVACY.isGiven(run.given)
+                          && EXPERIMENT.get(run.given).name().equals(Tensors.NAME)));
   public static final RunOption<String> PARTITION =
       METHOD
           .text(
@@ -71,42 +81,63 @@ public final class Flags {
           .in(Scope.RESOLVED)
           .goesWith(SCHEMA);
   public static final RunOption<PluginSpec> AGGREGATOR =
-      METHOD.plugin("aggregator", "gradient aggregation rule (GAR)").needs(Feature.SERVER_RULE);
+      METHOD
+          .plugin("aggregator", "gradient aggregation rule (GAR)")
+          .needs(Feature.SERVER_RULE)
+          .recorded(Recorded.WITH_A_SERVER);
   public static final RunOption<PluginSpec> ASSIGNMENT =
       METHOD
           .plugin("assignment", "which worker computes which batches")
           .orElse("distinct")
-          .needs(Feature.REDUNDANCY);
+          .needs(Feature.REDUNDANCY)
+          .recorded(Recorded.IF_GIVEN);
   public static final RunOption<PluginSpec> STATE_AGGREGATOR =
       METHOD
           .plugin("state-aggregator", "rule for the running averages of batch normalization")
           .orElse("median")
-          .needs(Feature.MODEL_STATE);
+          .needs(Feature.MODEL_STATE)
+          .recorded(Recorded.IF_GIVEN);
   public static final RunOption<PluginSpec> TRAINER =
-      METHOD.plugin("trainer", "training mode").orElse("parameter-server");
+      METHOD
+          .plugin("trainer", "training mode")
+          .orElse("parameter-server")
+          .recorded(
+              Recorded.when(
+                  run -> !Flags.TRAINER.get(run.given).equals(PluginSpec.of("parameter-server"))));
   public static final RunOption<PluginSpec> OPTIMIZER =
       METHOD
           .plugin("optimizer", "update rule applied to the aggregate")
           .orElse("sgd")
-          .needs(Feature.SERVER_RULE);
+          .needs(Feature.SERVER_RULE)
+          .recorded(Recorded.WITH_A_SERVER);
   public static final RunOption<PluginSpec> LEARNING_RATE =
       METHOD
           .schedule(
               "learning-rate",
               "a number, or a schedule; default 0.001, and 1 for sgd with --local-steps")
           .orElse("fixed")
-          .alsoCalled("lr");
+          .alsoCalled("lr")
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<PluginSpec> CODEC =
       METHOD
           .plugin("codec", "encoding or compression of proposals")
           .orElse("float32")
-          .needs(Feature.CODECS);
+          .needs(Feature.CODECS)
+          .recorded(
+              Recorded.when(
+                  run ->
+                      Abilities.ofTrainer(run.given).declares(Feature.SERVER_RULE)
+                          || Flags.CODEC.isGiven(run.given)));
   public static final RunOption<PluginSpec> ATTACK =
-      METHOD.plugin("attack", "attack of the simulated Byzantine workers").in(Scope.RESOLVED);
+      METHOD
+          .plugin("attack", "attack of the simulated Byzantine workers")
+          .in(Scope.RESOLVED)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<PluginSpec> LOCAL_ATTACK =
       METHOD
           .plugin("local-attack", "a second attack, by other workers that do not collude")
-          .in(Scope.RESOLVED);
+          .in(Scope.RESOLVED)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<PluginSpec> MEASURE_ATTACK =
       METHOD
           .plugin(
@@ -119,14 +150,19 @@ public final class Flags {
               "pre-aggregators",
               "SPEC",
               "transformations of the proposals before the rule, in order")
-          .needs(Feature.PRE_AGGREGATORS);
+          .needs(Feature.PRE_AGGREGATORS)
+          .recorded(
+              Recorded.when(
+                  run ->
+                      run.trainer.allows(Feature.SERVER_RULE)
+                          || Flags.PRE_AGGREGATORS.find(run.given).isPresent()));
   public static final RunOption<List<String>> PLUGINS =
       METHOD
           .many("plugins", "PATH", "jars or class folders with plugins of your own")
           .in(Scope.PROCESS);
 
   public static final RunOption<Long> SEED =
-      COURSE.whole("seed", "S", "seed of every random choice").orElse(0);
+      COURSE.whole("seed", "S", "seed of every random choice").orElse(0).recorded(Recorded.ALWAYS);
   public static final RunOption<Long> MAX_STEP =
       COURSE
           .whole("max-step", "STEPS", "additional steps to perform, non-positive for no limit")
@@ -180,11 +216,13 @@ public final class Flags {
   public static final RunOption<Double> L1_REGULARIZE =
       COURSE
           .real("l1-regularize", "S", "adds S times the l1 norm to the loss, non-positive for none")
-          .orElse(0);
+          .orElse(0)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Double> L2_REGULARIZE =
       COURSE
           .real("l2-regularize", "S", "adds S times the l2 norm to the loss, non-positive for none")
-          .orElse(0);
+          .orElse(0)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Long> EVALUATION_DELTA =
       COURSE
           .whole(
@@ -244,20 +282,27 @@ public final class Flags {
           .in(Scope.SAVING);
 
   public static final RunOption<Integer> NB_WORKERS =
-      WORKERS.integer("nb-workers", "N", 1, "total number of workers (n)");
+      WORKERS
+          .integer("nb-workers", "N", 1, "total number of workers (n)")
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> NB_DECL_BYZ_WORKERS =
       WORKERS
           .integer("nb-decl-byz-workers", "F", 0, "declared number of Byzantine workers (f)")
           .orElse(0)
-          .alsoCalled("f");
+          .alsoCalled("f")
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> NB_REAL_BYZ_WORKERS =
       WORKERS
           .integer("nb-real-byz-workers", "B", 0, "real number of Byzantine workers")
           .orElse(0)
           .in(Scope.RESOLVED);
   public static final RunOption<String> BYZANTINE_IDS =
-      WORKERS.text(
-          "byzantine-ids", "IDS", "which workers they are, like 0,3; default: chosen by the seed");
+      WORKERS
+          .text(
+              "byzantine-ids",
+              "IDS",
+              "which workers they are, like 0,3; default: chosen by the seed")
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<String> BYZANTINE_PLACEMENT =
       WORKERS
           .choice(
@@ -276,7 +321,8 @@ public final class Flags {
                   a -> a >= 0 && a <= 1, "the share of steps to audit, from 0 to 1, like 0.1"),
               "share of the steps at which every worker also computes the batch of another one, to find broken machines")
           .orElse(0)
-          .needs(Feature.REDUNDANCY);
+          .needs(Feature.REDUNDANCY)
+          .recorded(Recorded.when(run -> Flags.AUDIT.get(run.given) > 0));
   public static final RunOption<Integer> EXCLUDE_AFTER =
       WORKERS
           .integer(
@@ -284,28 +330,32 @@ public final class Flags {
               "K",
               0,
               "with --audit: leave a worker out of the run once it was proven wrong at K steps")
-          .goesWith(AUDIT);
+          .goesWith(AUDIT)
+          .recorded(Recorded.beside(AUDIT, 0));
   public static final RunOption<Integer> NB_LOCAL_BYZ_WORKERS =
       WORKERS
           .integer("nb-local-byz-workers", "K", 0, "number of workers that run --local-attack")
           .orElse(0)
           .in(Scope.RESOLVED);
   public static final RunOption<String> LOCAL_ATTACK_IDS =
-      WORKERS.text(
-          "local-attack-ids", "IDS", "which workers they are; default: chosen by the seed");
+      WORKERS
+          .text("local-attack-ids", "IDS", "which workers they are; default: chosen by the seed")
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<String> TRUSTED_WORKERS =
       WORKERS
           .text(
               "trusted-workers",
               "IDS",
               "workers known to be honest, like 0,3, never drawn as Byzantine")
-          .needs(Feature.TRUST);
+          .needs(Feature.TRUST)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> TRUSTED_EXAMPLES =
       WORKERS
           .integer(
               "trusted-examples", "M", 1, "size of the server's own data for rules that use it")
           .orElse(100)
-          .needs(Feature.TRUST);
+          .needs(Feature.TRUST)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> LOCAL_STEPS =
       WORKERS
           .integer(
@@ -313,11 +363,13 @@ public final class Flags {
               "K",
               1,
               "each worker makes K local SGD steps and sends the model delta instead of a gradient")
-          .needs(Feature.LOCAL_STEPS);
+          .needs(Feature.LOCAL_STEPS)
+          .recorded(Recorded.IF_GIVEN);
   public static final RunOption<PluginSpec> LOCAL_LEARNING_RATE =
       WORKERS
           .schedule("local-learning-rate", "learning rate of --local-steps")
-          .goesWith(LOCAL_STEPS);
+          .goesWith(LOCAL_STEPS)
+          .recorded(Recorded.IF_GIVEN);
   public static final RunOption<String> PARTICIPATION =
       WORKERS
           .text(
@@ -325,7 +377,8 @@ public final class Flags {
               "M|SHARE",
               "client sampling: number of workers per step, or their share like 0.3; default: all")
           .in(Scope.RESOLVED)
-          .needs(Feature.SAMPLING);
+          .needs(Feature.SAMPLING)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> BUFFER =
       WORKERS
           .integer(
@@ -333,7 +386,8 @@ public final class Flags {
               "B",
               1,
               "with --trainer asynchronous: proposals of different workers that make a step; default: half of the workers, at least 2f + 1")
-          .needs(Feature.BUFFERING);
+          .needs(Feature.BUFFERING)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> MAX_STALENESS =
       WORKERS
           .integer(
@@ -341,7 +395,8 @@ public final class Flags {
               "STEPS",
               0,
               "with --trainer asynchronous: drop proposals that are more steps old than this")
-          .needs(Feature.BUFFERING);
+          .needs(Feature.BUFFERING)
+          .recorded(Recorded.beside(BUFFER, -1));
   public static final RunOption<Double> STALENESS_POWER =
       WORKERS
           .one(
@@ -350,14 +405,16 @@ public final class Flags {
               Parsers.real(a -> a >= 0, "a number from 0 on"),
               "with --trainer asynchronous: a proposal that is s steps old counts (1 + s)^-A")
           .orElse(0)
-          .needs(Feature.BUFFERING);
+          .needs(Feature.BUFFERING)
+          .recorded(Recorded.beside(BUFFER, 0));
   public static final RunOption<String> PACE =
       WORKERS
           .text(
               "pace",
               "LIST",
               "with --trainer asynchronous, in one process: slow workers, like 3=10,5=2: worker 3 takes ten times as long")
-          .needs(Feature.BUFFERING);
+          .needs(Feature.BUFFERING)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> ROUND_F =
       WORKERS
           .integer(
@@ -366,17 +423,20 @@ public final class Flags {
               0,
               "with --participation: Byzantine workers in a sample that the rule must tolerate; default: the worst case")
           .in(Scope.RESOLVED)
-          .needs(Feature.SAMPLING);
+          .needs(Feature.SAMPLING)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<String> WEIGHTS =
       WORKERS
           .choice(
               "weights", "examples|equal", "weight workers by their number of examples, or equally")
           .orElse("equal")
-          .needs(Feature.WEIGHTS);
+          .needs(Feature.WEIGHTS)
+          .recorded(Recorded.UNLESS_DEFAULT);
   public static final RunOption<Integer> WEIGHT_CAP =
       WORKERS
           .integer("weight-cap", "C", 1, "maximum weight of a worker with --weights examples")
-          .needs(Feature.WEIGHTS);
+          .needs(Feature.WEIGHTS)
+          .recorded(Recorded.IF_GIVEN);
   public static final RunOption<Double> WORKER_MOMENTUM =
       WORKERS
           .one(
@@ -384,7 +444,8 @@ public final class Flags {
               "BETA",
               Parsers.real(beta -> beta >= 0 && beta < 1, "a number in [0, 1)"),
               "momentum kept by each worker, in [0, 1)")
-          .orElse(0);
+          .orElse(0)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Double> WORKER_CLIP =
       WORKERS
           .real(
@@ -393,7 +454,8 @@ public final class Flags {
               "workers clip gradients to this norm, before their momentum; non-positive for none")
           .orElse(0)
           .in(Scope.RESOLVED)
-          .needs(Feature.WORKER_CLIP);
+          .needs(Feature.WORKER_CLIP)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<PrivacyRequest> PRIVACY =
       WORKERS
           .one(
@@ -404,14 +466,18 @@ public final class Flags {
           .needs(Feature.PRIVACY)
           .adds(PrivacyRequest::stages);
   public static final RunOption<Integer> WORKER_THREADS =
-      WORKERS.integer("worker-threads", "T", 1, "TensorFlow threads per logical worker").orElse(1);
+      WORKERS
+          .integer("worker-threads", "T", 1, "TensorFlow threads per logical worker")
+          .orElse(1)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<String> ONEDNN =
       WORKERS
           .choice(
               "onednn",
               "always|auto",
               "compute gradients with oneDNN, or let TensorFlow decide; default always, or as a resumed run began")
-          .in(Scope.RESOLVED);
+          .in(Scope.RESOLVED)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> AGGREGATION_THREADS =
       WORKERS
           .integer("aggregation-threads", "T", 1, "threads of the rule; default: one per core")

@@ -52,7 +52,8 @@ public final class HostFlags {
   public static final RunOption<Optional<Path>> INIT_FROM =
       FILES
           .path("init-from", "DIR", "start a new run from the weights of this run or export")
-          .in(Scope.RESOLVED);
+          .in(Scope.RESOLVED)
+          .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> CHECKPOINT_KEEP =
       FILES
           .integer("checkpoint-keep", "K", 1, "how many checkpoints are kept")
@@ -136,7 +137,13 @@ public final class HostFlags {
               "DIR",
               "train with the sites of this federation, which keep their data; see garrison site")
           .needs(Feature.SITES)
-          .insteadOf(SERVER, PEERS);
+          .insteadOf(SERVER, PEERS)
+          // Real sites do not draw their noise from the seed
+          .recorded(
+              (option, run) ->
+                  Optional.of("real")
+                      .filter(
+                          real -> option.isGiven(run.given) && Flags.PRIVACY.isGiven(run.given)));
   public static final RunOption<String> LISTEN =
       CLUSTER
           .text("listen", "HOST:PORT", "with --sites: the address to listen at, like 0.0.0.0:7443")
@@ -236,7 +243,10 @@ public final class HostFlags {
           .needs(Feature.ADDRESS_BOOK);
 
   public static final RunOption<Boolean> USE_GPU =
-      DEVICES.flag("use-gpu", "use TensorFlow's GPU devices if there are any").in(Scope.RESOLVED);
+      DEVICES
+          .flag("use-gpu", "use TensorFlow's GPU devices if there are any")
+          .in(Scope.RESOLVED)
+          .recordedAs("gpu", Recorded.ALWAYS);
   public static final RunOption<Boolean> REUSE_GPU =
       DEVICES
           .flag("reuse-gpu", "the same as --use-gpu: a process's workers share its first GPU")

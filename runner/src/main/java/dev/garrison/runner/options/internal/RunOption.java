@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.Feature;
 import java.util.List;
 import java.util.Optional;
@@ -50,10 +51,13 @@ public final class RunOption<T> {
   private Optional<RunOption<?>> companion = Optional.empty();
   private List<RunOption<?>> alternatives = List.of();
   private Optional<StageMaker<T>> maker = Optional.empty();
+  private Optional<Recorded> recorded = Optional.empty();
+  private String key;
 
   RunOption(
       String name, Arity arity, String placeholder, String help, Parser<T> parser, Scope scope) {
     this.name = name;
+    this.key = name;
     this.arity = arity;
     this.placeholder = placeholder;
     this.help = help;
@@ -99,6 +103,29 @@ public final class RunOption<T> {
   RunOption<T> adds(StageMaker<T> stages) {
     maker = Optional.of(stages);
     return this;
+  }
+
+  /** Has it enter the identity in another way than {@link #addTo} would. */
+  RunOption<T> recorded(Recorded how) {
+    recorded = Optional.of(how);
+    return this;
+  }
+
+  RunOption<T> recordedAs(String other, Recorded how) {
+    key = other;
+    return recorded(how);
+  }
+
+  /** Its name in a run's identity. */
+  @Internal
+  public String key() {
+    return key;
+  }
+
+  /** What it has declared for a run's identity. */
+  @Internal
+  public Optional<?> recordedValue(ResolvedOptions run) {
+    return recorded.flatMap(how -> how.value(this, run));
   }
 
   /** The stages that it adds to the workers' update; mostly none. */
@@ -166,7 +193,11 @@ public final class RunOption<T> {
 
   /** Its value, or else its default. */
   public T get(OptionValues options) {
-    return find(options).or(() -> usual(options)).orElseThrow(() -> refusal("missing"));
+    return value(options).orElseThrow(() -> refusal("missing"));
+  }
+
+  Optional<T> value(OptionValues options) {
+    return find(options).or(() -> usual(options));
   }
 
   /** Its value if that is not the default. */
