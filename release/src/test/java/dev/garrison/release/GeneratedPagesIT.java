@@ -21,6 +21,7 @@ import dev.garrison.core.internal.Caution;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Circumstance;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -100,13 +101,38 @@ class GeneratedPagesIT {
       String tables =
           supported(Flags.TRAINER, registry.list(Trainer.KIND), Feature::concernsTrainers)
               + supported(
-                  HostFlags.TRANSPORT, registry.list(Transport.KIND), Feature::concernsTransports);
+                  HostFlags.TRANSPORT, registry.list(Transport.KIND), Feature::concernsTransports)
+              + declared();
       String page = Files.readString(Desk.ROOT.resolve("docs/modes.md"));
       Matcher block =
           Pattern.compile("(?s)(?<=<!-- generated -->\n).*(?=\n<!-- end -->)").matcher(page);
       assertTrue(block.find());
       assertPage("modes.md", block.replaceFirst(Matcher.quoteReplacement(tables)));
     }
+  }
+
+  private static String declared() {
+    StringBuilder table = new StringBuilder("\n| a run with | refuses | needs |\n|---|---|---|\n");
+    for (Circumstance run : Circumstance.values()) {
+      table.append(row(run.description(), run.refused(), run.required()));
+    }
+    table.append("\n| option | excludes | needs |\n|---|---|---|\n");
+    for (RunOption<?> option : Flags.all().toList()) {
+      List<RunOption<?>> excluded = Flags.all().filter(option::excludes).toList();
+      if (!excluded.isEmpty() || option.companion().isPresent()) {
+        table.append(row("`" + option + "`", excluded.stream(), option.companion().stream()));
+      }
+    }
+    return table.toString();
+  }
+
+  private static String row(
+      String subject, Stream<RunOption<?>> refused, Stream<RunOption<?>> needed) {
+    return "| %s |%s |%s |\n".formatted(subject, names(refused), names(needed));
+  }
+
+  private static String names(Stream<RunOption<?>> options) {
+    return options.map(option -> " `" + option + "`").collect(Collectors.joining());
   }
 
   private static String supported(

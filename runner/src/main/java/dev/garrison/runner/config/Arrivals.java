@@ -23,10 +23,6 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
    * @param cluster whether the workers are in other processes
    */
   static Arrivals read(OptionValues options, WorkerRoles population, boolean cluster) {
-    if (cluster) {
-      Flags.PACE.refuseIfGiven(
-          options, "is about workers in one process; on a cluster each is as fast as it is");
-    }
     int workers = population.workers();
     int least = 2 * population.declared() + 1;
     // On a cluster, Byzantine workers may say nothing

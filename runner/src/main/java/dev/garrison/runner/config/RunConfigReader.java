@@ -10,9 +10,9 @@ import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.internal.ServerRate;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Circumstance;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.options.internal.PrivacyRequest;
 import dev.garrison.runner.options.internal.RunOption;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +102,7 @@ final class RunConfigReader {
             RuntimeOptions.read(options, remote),
             // With the idle arguments, so that the run can warn of them
             all.with(options));
-    PrivacyRequest.check(options);
-    SiteOptions.check(config);
+    Circumstance.checkAll(options, experiment, cluster.isPresent());
 
     return config;
   }
@@ -111,10 +110,6 @@ final class RunConfigReader {
   private static Placement placement(OptionValues options) {
     Placement placement =
         Placement.valueOf(Ascii.toUpperCase(Flags.BYZANTINE_PLACEMENT.get(options)));
-    if (placement != Placement.RANDOM && Flags.BYZANTINE_IDS.isGiven(options)) {
-      throw Flags.BYZANTINE_PLACEMENT.refusal(
-          "--byzantine-ids says where they are; leave one of the two out");
-    }
     if (placement == Placement.WORST && !Flags.ASSIGNMENT.isGiven(options)) {
       throw Flags.BYZANTINE_PLACEMENT.refusal("worst goes with --assignment NAME");
     }

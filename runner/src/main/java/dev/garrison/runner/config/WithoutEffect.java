@@ -38,16 +38,6 @@ public final class WithoutEffect {
         "needs a run folder; leave it out",
         HostFlags.RECORD_PROPOSALS);
     all.unless(
-        !Flags.ASSIGNMENT.isGiven(options),
-        "does not go with --assignment; leave it out",
-        HostFlags.RECORD_PROPOSALS,
-        Flags.WORKER_CLIP);
-    all.unless(
-        config.peers().isEmpty(),
-        "each of the --peers would decide alone; leave it out",
-        Flags.EARLY_STOPPING,
-        Flags.KEEP_BEST);
-    all.unless(
         Flags.EARLY_STOPPING.get(options) > 0 || Flags.KEEP_BEST.isGiven(options),
         "goes with --early-stopping STEPS or --keep-best",
         Flags.VALIDATION_DELTA);

@@ -24,12 +24,25 @@ public final class Flags {
   private static final OptionGroup COURSE = new OptionGroup("Length and evaluations", Scope.RESULT);
   private static final OptionGroup WORKERS = new OptionGroup("Workers", Scope.RESULT);
 
+  private static final String NOTHING_SHARED =
+      "needs examples that workers share, and sites share none; leave it out";
+  private static final String SIMULATE =
+      "a server cannot make sites attack; use garrison.simulate in Python, or give a Site local_attack";
+  private static final String REHEARSE =
+      "a server cannot make sites attack; rehearse with --site-data, or give a site --local-attack";
+  private static final String NO_EPOCHS =
+      "the server does not know the sites' sizes; count in steps";
+  private static final String EACH_ALONE = "each of the --peers would decide alone; leave it out";
+
   public static final RunOption<PluginSpec> EXPERIMENT =
       METHOD
           .plugin("experiment", "model and data set to train")
           .orElse("digits")
           .alsoCalled("dataset")
-          .recorded(Recorded.ALWAYS);
+          .recorded(Recorded.ALWAYS)
+          .refusedWith(
+              Circumstance.TENSORS_WITHOUT_SITES,
+              "only sites have the code that trains these tensors; give garrison train --sites, or test the model in Python with garrison.simulate, garrison.redteam or garrison.advise");
   public static final RunOption<String> MODEL =
       METHOD.text("model", "NAME", "the experiment's model, like mlp or cnn").in(Scope.RESOLVED);
   public static final RunOption<String> BATCH_SIZE =
@@ -48,7 +61,8 @@ public final class Flags {
               "partition",
               "NAME",
               "how workers share the examples, like dirichlet,alpha:0.5; default iid")
-          .in(Scope.RESOLVED);
+          .in(Scope.RESOLVED)
+          .refusedWith(Circumstance.SCHEMA, "each site has its own examples; leave it out");
   public static final RunOption<String> CLASS_WEIGHTS =
       METHOD
           .choice(
@@ -56,7 +70,8 @@ public final class Flags {
               "balanced|none",
               "balanced: all classes count the same, since each worker draws them equally often")
           .orElse("none")
-          .in(Scope.RESOLVED);
+          .in(Scope.RESOLVED)
+          .refusedWith(Circumstance.PRIVACY, "draws rare examples more often");
   public static final RunOption<String> SCHEMA =
       METHOD
           .text(
@@ -71,7 +86,10 @@ public final class Flags {
               "SPEC",
               "with --schema: the server's own examples, like csv,file:test.csv; default: report the sites' median scores")
           .in(Scope.RESOLVED)
-          .goesWith(SCHEMA);
+          .goesWith(SCHEMA)
+          .requiredWith(
+              Circumstance.SITES_WITHOUT_SCORES,
+              "with this trainer or cluster, the sites' own scores are not collected");
   public static final RunOption<List<String>> SITE_DATA =
       METHOD
           .many(
@@ -79,7 +97,10 @@ public final class Flags {
               "SPEC",
               "with --schema: rehearse a federation in this process, with the data of each site")
           .in(Scope.RESOLVED)
-          .goesWith(SCHEMA);
+          .goesWith(SCHEMA)
+          .refusedWith(
+              Circumstance.REAL_SITES,
+              "rehearses without real sites; leave it out, or --sites and --listen");
   public static final RunOption<PluginSpec> AGGREGATOR =
       METHOD
           .plugin("aggregator", "gradient aggregation rule (GAR)")
@@ -90,7 +111,8 @@ public final class Flags {
           .plugin("assignment", "which worker computes which batches")
           .orElse("distinct")
           .needs(Feature.REDUNDANCY)
-          .recorded(Recorded.IF_GIVEN);
+          .recorded(Recorded.IF_GIVEN)
+          .refusedWith(Circumstance.SITES, NOTHING_SHARED);
   public static final RunOption<PluginSpec> STATE_AGGREGATOR =
       METHOD
           .plugin("state-aggregator", "rule for the running averages of batch normalization")
@@ -117,7 +139,10 @@ public final class Flags {
               "a number, or a schedule; default 0.001, and 1 for sgd with --local-steps")
           .orElse("fixed")
           .alsoCalled("lr")
-          .recorded(Recorded.ALWAYS);
+          .recorded(Recorded.ALWAYS)
+          .requiredWith(
+              Circumstance.TENSORS,
+              "sites send model deltas, which this rate multiplies, so 1 is usual");
   public static final RunOption<PluginSpec> CODEC =
       METHOD
           .plugin("codec", "encoding or compression of proposals")
@@ -132,12 +157,16 @@ public final class Flags {
       METHOD
           .plugin("attack", "attack of the simulated Byzantine workers")
           .in(Scope.RESOLVED)
-          .recorded(Recorded.ALWAYS);
+          .recorded(Recorded.ALWAYS)
+          .refusedWith(Circumstance.TENSORS, SIMULATE)
+          .refusedWith(Circumstance.REAL_SITES, REHEARSE);
   public static final RunOption<PluginSpec> LOCAL_ATTACK =
       METHOD
           .plugin("local-attack", "a second attack, by other workers that do not collude")
           .in(Scope.RESOLVED)
-          .recorded(Recorded.ALWAYS);
+          .recorded(Recorded.ALWAYS)
+          .refusedWith(Circumstance.TENSORS, SIMULATE)
+          .refusedWith(Circumstance.REAL_SITES, REHEARSE);
   public static final RunOption<PluginSpec> MEASURE_ATTACK =
       METHOD
           .plugin(
@@ -175,7 +204,8 @@ public final class Flags {
           .integer("max-epoch", "EPOCHS", 1, "additional epochs to perform, instead of --max-step")
           .alsoCalled("epochs")
           .in(Scope.LENGTH)
-          .insteadOf(MAX_STEP, MAX_STEPS);
+          .insteadOf(MAX_STEP, MAX_STEPS)
+          .refusedWith(Circumstance.REAL_SITES, NO_EPOCHS);
   public static final RunOption<Integer> UNTIL_STEP =
       COURSE
           .integer(
@@ -201,10 +231,14 @@ public final class Flags {
               "STEPS",
               0,
               "stop once the validation loss has not fallen for so many steps, 0 for never")
-          .orElse(0);
+          .orElse(0)
+          .refusedWith(Circumstance.PEERS, EACH_ALONE);
   public static final RunOption<Boolean> KEEP_BEST =
-      COURSE.flag(
-          "keep-best", "the result is the model with the lowest validation loss, not the last one");
+      COURSE
+          .flag(
+              "keep-best",
+              "the result is the model with the lowest validation loss, not the last one")
+          .refusedWith(Circumstance.PEERS, EACH_ALONE);
   public static final RunOption<Integer> VALIDATION_DELTA =
       COURSE
           .integer(
@@ -235,7 +269,8 @@ public final class Flags {
       COURSE
           .integer("evaluation-epoch", "EPOCHS", 1, "evaluate every so many epochs")
           .in(Scope.EVALUATION)
-          .insteadOf(EVALUATION_DELTA);
+          .insteadOf(EVALUATION_DELTA)
+          .refusedWith(Circumstance.REAL_SITES, NO_EPOCHS);
   public static final RunOption<Double> EVALUATION_PERIOD =
       COURSE
           .real(
@@ -311,7 +346,10 @@ public final class Flags {
               "drawn by the seed once, or anew at each step; worst, with --assignment: where they own the most batches")
           .orElse("random")
           .in(Scope.RESOLVED)
-          .needs(Feature.SAMPLING);
+          .needs(Feature.SAMPLING)
+          .refusedWith(
+              Circumstance.BYZANTINE_IDS,
+              "--byzantine-ids says where they are; leave one of the two out");
   public static final RunOption<Double> AUDIT =
       WORKERS
           .one(
@@ -322,7 +360,10 @@ public final class Flags {
               "share of the steps at which every worker also computes the batch of another one, to find broken machines")
           .orElse(0)
           .needs(Feature.REDUNDANCY)
-          .recorded(Recorded.when(run -> Flags.AUDIT.get(run.given) > 0));
+          .recorded(Recorded.when(run -> Flags.AUDIT.get(run.given) > 0))
+          .refusedWith(Circumstance.PRIVACY, "has other workers use an example again")
+          .refusedWith(Circumstance.DATAGRAMS, "datagrams may be lost on the way; leave out --udp")
+          .refusedWith(Circumstance.SITES, NOTHING_SHARED);
   public static final RunOption<Integer> EXCLUDE_AFTER =
       WORKERS
           .integer(
@@ -414,7 +455,10 @@ public final class Flags {
               "LIST",
               "with --trainer asynchronous, in one process: slow workers, like 3=10,5=2: worker 3 takes ten times as long")
           .needs(Feature.BUFFERING)
-          .recorded(Recorded.ALWAYS);
+          .recorded(Recorded.ALWAYS)
+          .refusedWith(
+              Circumstance.REMOTE_WORKERS,
+              "is about workers in one process; on a cluster each is as fast as it is");
   public static final RunOption<Integer> ROUND_F =
       WORKERS
           .integer(
@@ -431,12 +475,16 @@ public final class Flags {
               "weights", "examples|equal", "weight workers by their number of examples, or equally")
           .orElse("equal")
           .needs(Feature.WEIGHTS)
-          .recorded(Recorded.UNLESS_DEFAULT);
+          .recorded(Recorded.UNLESS_DEFAULT)
+          .refusedWith(Circumstance.PRIVACY, "needs the exact numbers of examples");
   public static final RunOption<Integer> WEIGHT_CAP =
       WORKERS
           .integer("weight-cap", "C", 1, "maximum weight of a worker with --weights examples")
           .needs(Feature.WEIGHTS)
-          .recorded(Recorded.IF_GIVEN);
+          .recorded(Recorded.IF_GIVEN)
+          .requiredWith(
+              Circumstance.WEIGHTED_SITES,
+              "a site's number of examples is only its claim, so --weights examples needs a cap");
   public static final RunOption<Double> WORKER_MOMENTUM =
       WORKERS
           .one(
@@ -455,7 +503,8 @@ public final class Flags {
           .orElse(0)
           .in(Scope.RESOLVED)
           .needs(Feature.WORKER_CLIP)
-          .recorded(Recorded.ALWAYS);
+          .recorded(Recorded.ALWAYS)
+          .refusedWith(Circumstance.ASSIGNMENT, "does not go with --assignment; leave it out");
   public static final RunOption<PrivacyRequest> PRIVACY =
       WORKERS
           .one(

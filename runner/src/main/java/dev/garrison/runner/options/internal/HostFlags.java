@@ -72,10 +72,14 @@ public final class HostFlags {
   public static final RunOption<Optional<Path>> EXPORT_DIR =
       FILES.path("export-dir", "DIR", "write the trained model as a SavedModel to this new folder");
   public static final RunOption<Optional<Path>> PREDICTIONS =
-      FILES.path(
-          "predictions",
-          "FILE",
-          "write the trained model's prediction for each test example, as CSV");
+      FILES
+          .path(
+              "predictions",
+              "FILE",
+              "write the trained model's prediction for each test example, as CSV")
+          .refusedWith(
+              Circumstance.SITES_WITHOUT_TEST_DATA,
+              "needs examples at the server; give --test-data");
   public static final RunOption<Integer> RECORD_PROPOSALS =
       FILES
           .integer(
@@ -84,7 +88,8 @@ public final class HostFlags {
               1,
               "keep all proposals every so many steps, for garrison replay")
           .in(Scope.RECORDING)
-          .needs(Feature.ONE_SERVER);
+          .needs(Feature.ONE_SERVER)
+          .refusedWith(Circumstance.ASSIGNMENT, "does not go with --assignment; leave it out");
   public static final RunOption<Integer> RECORD_LIMIT =
       FILES
           .integer(

@@ -145,15 +145,8 @@ public final class PrivacyRequest {
 
   /** Refuses bad settings, and other options that never go with them. */
   public static void check(OptionValues options) {
-    if (Flags.PRIVACY.find(options).isEmpty()) {
-      return;
-    }
-    if (Flags.AUDIT.unusual(options).isPresent()) {
-      throw uncovered(Flags.AUDIT, "has other workers use an example again");
-    } else if (Flags.WEIGHTS.unusual(options).isPresent()) {
-      throw uncovered(Flags.WEIGHTS, "needs the exact numbers of examples");
-    } else if (Flags.CLASS_WEIGHTS.unusual(options).isPresent()) {
-      throw uncovered(Flags.CLASS_WEIGHTS, "draws rare examples more often");
+    if (Flags.PRIVACY.find(options).isPresent()) {
+      Circumstance.PRIVACY.check(options);
     }
   }
 

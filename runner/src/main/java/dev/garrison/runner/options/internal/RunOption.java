@@ -6,7 +6,9 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.Feature;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -39,6 +41,8 @@ public final class RunOption<T> {
 
   static final String NO_PATH = "-";
 
+  final Map<Circumstance, String> refusals = new EnumMap<>(Circumstance.class);
+  final Map<Circumstance, String> requirements = new EnumMap<>(Circumstance.class);
   private final String name;
   private final Arity arity;
   private final String placeholder;
@@ -96,6 +100,17 @@ public final class RunOption<T> {
   /** Has it refused beside options that say the same in another way. */
   RunOption<T> insteadOf(RunOption<?>... others) {
     alternatives = List.of(others);
+    return this;
+  }
+
+  /** Has it refused in some runs, unless it has its default or is turned off. */
+  RunOption<T> refusedWith(Circumstance runs, String causeAndRemedy) {
+    refusals.put(runs, causeAndRemedy);
+    return this;
+  }
+
+  RunOption<T> requiredWith(Circumstance runs, String why) {
+    requirements.put(runs, why);
     return this;
   }
 
@@ -237,6 +252,22 @@ public final class RunOption<T> {
   Stream<String> used(OptionValues options) {
     return names().stream()
         .filter(one -> options.has(one) && !options.text(one).orElse("").matches("-[\\d.].*"));
+  }
+
+  void check(Circumstance run, OptionValues options) {
+    if (refusals.containsKey(run)
+        && unusual(options).isPresent()
+        && used(options).findAny().isPresent()) {
+      throw run.refusal(this, refusals.get(run));
+    } else if (requirements.containsKey(run)) {
+      required(options, requirements.get(run));
+    }
+  }
+
+  /** The option without which it is refused. */
+  @Internal
+  public Optional<RunOption<?>> companion() {
+    return companion;
   }
 
   /** Refuses it beside an alternative, or without what it goes with. */

@@ -4,7 +4,6 @@ import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
 
 /** Where audits work. */
 final class AuditConditions {
@@ -46,9 +45,6 @@ final class AuditConditions {
       throw refusal(
           "the workers' momentum (--worker-momentum, or of --optimizer) differs from one to the other;"
               + " take --optimizer momentum at the server");
-    }
-    if (HostFlags.UDP.isGiven(config.options())) {
-      throw refusal("datagrams may be lost on the way; leave out --udp");
     }
   }
 
