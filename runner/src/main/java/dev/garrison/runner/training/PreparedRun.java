@@ -8,7 +8,9 @@ import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
@@ -100,6 +102,9 @@ final class PreparedRun implements AutoCloseable {
                     RareClassWarning.of(parts, trainer).stream(), selection.warning().stream())
                 .toList());
     config.outputs().runDir().filter(dir -> restored).ifPresent(verdict::resume);
+    for (RunOption<?> option : Flags.all().toList()) {
+      option.line(config.options()).ifPresent(line -> parts.notes().put(option.name(), line));
+    }
     // Before the folder is written: the options for another machine may be wrong
     this.evaluator = trainer.evaluator(here);
   }

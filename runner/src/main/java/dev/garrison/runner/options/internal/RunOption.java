@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -57,6 +58,7 @@ public final class RunOption<T> {
   private Optional<StageMaker<T>> maker = Optional.empty();
   private Optional<Recorded> recorded = Optional.empty();
   private String key;
+  private Optional<Function<T, String>> line = Optional.empty();
 
   RunOption(
       String name, Arity arity, String placeholder, String help, Parser<T> parser, Scope scope) {
@@ -129,6 +131,18 @@ public final class RunOption<T> {
   RunOption<T> recordedAs(String other, Recorded how) {
     key = other;
     return recorded(how);
+  }
+
+  /** Gives a value other than the default a line in the run's outcome. */
+  RunOption<T> reports(Function<T, String> text) {
+    line = Optional.of(text);
+    return this;
+  }
+
+  /** Its line in the run's outcome; mostly none. */
+  @Internal
+  public Optional<String> line(OptionValues options) {
+    return line.flatMap(text -> unusual(options).map(text));
   }
 
   /** Its name in a run's identity. */
