@@ -30,6 +30,7 @@ import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.ObservedRun;
 import dev.garrison.runner.training.ProgressView;
 import dev.garrison.runner.training.RunObserver;

@@ -136,7 +136,8 @@ final class OutcomeFile {
     }
   }
 
-  private record Stored(
+  /** The keys that are read back. Only Gson constructs it. */
+  record Stored(
       int format,
       JsonPrimitive ended,
       long step,
