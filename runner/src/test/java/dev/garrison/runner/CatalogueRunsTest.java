@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,17 +87,12 @@ class CatalogueRunsTest {
       strings = {
         "cclip --codec rand-k",
         "median --codec top-k",
-        "robust-learning-rate,base:median,theta:3 --codec top-k",
-        "rlr,theta:3 --codec top-k",
-        "majority-vote,tie:positive --codec top-k",
         "bulyan --codec top-k",
+        "in-parts,rule:median --codec top-k",
         "trimmed-mean --codec top-k",
         "phocas --codec top-k",
         "meamed --codec top-k",
         "median-of-means --codec top-k",
-        "in-parts,rule:(rlr,theta:2) --codec top-k",
-        "dev.garrison.runner.OwnCoordinateRule --codec top-k",
-        "in-parts,rule:dev.garrison.runner.OwnCoordinateRule --codec top-k",
         "median --codec rand-k --trainer asynchronous"
       })
   void refusesSparseRowsWhereTheyMakeNoSense(String setting) {
@@ -198,5 +194,23 @@ class CatalogueRunsTest {
                         "--dataset",
                         "mnist,batch-size:9")))
             .toString());
+  }
+
+  @ParameterizedTest
+  @Tag("gate")
+  @ValueSource(
+      strings = {
+        "robust-learning-rate,base:median,theta:3",
+        "rlr,theta:3",
+        "majority-vote,tie:positive",
+        "in-parts,rule:(rlr,theta:2)",
+        "dev.garrison.runner.OwnCoordinateRule",
+        "in-parts,rule:dev.garrison.runner.OwnCoordinateRule"
+      })
+  void warnsOfSparseRowsThatAReleaseAccepted(String rule) throws IOException {
+    Outcome outcome = attempt("run", "--max-step 1 --codec top-k --aggregator " + rule);
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(
+        Files.readString(folder.resolve("run/report.html")).contains("would see mostly zeros"));
   }
 }

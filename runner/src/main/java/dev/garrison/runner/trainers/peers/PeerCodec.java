@@ -14,6 +14,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.server.SparseRows;
 
 /** Which codecs go with which algorithm. */
@@ -26,12 +27,9 @@ final class PeerCodec {
    * @param named the algorithm as the user named it
    * @throws UserException if the algorithm cannot work with it
    */
-  static Codec of(
-      PluginRegistry registry,
-      PluginSpec spec,
-      PluginSpec named,
-      PeerAlgorithm algorithm,
-      Network network) {
+  static Codec of(TrainerParts parts, PluginSpec named, PeerAlgorithm algorithm, Network network) {
+    PluginRegistry registry = parts.registry();
+    PluginSpec spec = parts.config().codec();
     Codec codec = ChosenCodec.of(registry, spec).codec();
     boolean sparse = codec instanceof SparseCodec;
     if (codec.packsSigns()
@@ -51,9 +49,13 @@ final class PeerCodec {
     if (codec instanceof SparseCodec some
         && !some.sharesMask()
         && isByCoordinate(registry, algorithm)) {
-      throw Flags.CODEC.refusal(
+      String problem =
           "neighbours send different coordinates with %s, so %s would hardly mix; take rand-k"
-              .formatted(spec.name(), named));
+              .formatted(spec.name(), named);
+      if (isRefused(registry, algorithm)) {
+        throw Flags.CODEC.refusal(problem);
+      }
+      SparseRows.warn(parts, problem);
     }
     return codec;
   }
@@ -63,5 +65,12 @@ final class PeerCodec {
         || algorithm.getClass().isAnnotationPresent(CoordinateWise.class)
         || algorithm instanceof Robust robust
             && SparseRows.isByCoordinate(registry, robust.inner());
+  }
+
+  /** A user's own algorithm only gets a warning, since runs with it were stored. */
+  private static boolean isRefused(PluginRegistry registry, PeerAlgorithm algorithm) {
+    return algorithm instanceof Robust robust
+        ? SparseRows.isRefused(registry, robust.inner())
+        : algorithm.getClass().getPackageName().equals(Robust.class.getPackageName());
   }
 }

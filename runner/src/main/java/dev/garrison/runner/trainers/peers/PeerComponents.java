@@ -146,7 +146,7 @@ final class PeerComponents implements AutoCloseable {
       Flags.PRIVACY.refuseIfGiven(
           config.options(), "does not cover replay, which repeats samples and noise; leave it out");
     }
-    codec = PeerCodec.of(registry, config.codec(), options.algorithm(), named, network);
+    codec = PeerCodec.of(parts, options.algorithm(), named, network);
     // Last, since they have threads
     training = plan.training(settings, id -> only.orElse(id) == id, options.replay());
     training.reportStatisticsTo(

@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.CoordinateWise;
 import dev.garrison.aggregators.FillsRows;
@@ -25,13 +26,16 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * The server's side of a sparse codec. Where all workers send the same k coordinates, attack and
@@ -39,6 +43,17 @@ import java.util.stream.Stream;
  * unpacked to length d. One thread.
  */
 public final class SparseRows {
+  /** Every release has refused these. Others get a warning, since runs with them were stored. */
+  private static final ImmutableSet<String> REFUSED =
+      ImmutableSet.of(
+          "median",
+          "trimmed-mean",
+          "mean-around-median",
+          "phocas",
+          "median-of-means",
+          "bulyan",
+          "condense");
+
   private final SparseCodec codec;
   private final Seed seed;
   private final boolean unpacks;
@@ -62,15 +77,38 @@ public final class SparseRows {
           config.codec(),
           "the defence remembers coordinates that change at every step; begin --pre-aggregators with server-momentum");
     }
-    if (!codec.sharesMask()
-        && isByCoordinate(registry, config.aggregator())
-        && before.stream().noneMatch(type -> type.isAnnotationPresent(FillsRows.class))) {
-      throw UserException.option(
-          Flags.CODEC.name(),
-          config.codec(),
-          "workers send different coordinates, so %s would see mostly zeros; add --pre-aggregators nnm, or take rand-k"
-              .formatted(config.aggregator().name()));
+    if (isRefused(registry, config.aggregator())) {
+      Optional<String> problem = mostlyZeros(codec, registry, config);
+      if (problem.isPresent()) {
+        throw UserException.option(Flags.CODEC.name(), config.codec(), problem.get());
+      }
     }
+  }
+
+  /** The cause and the remedy, if the coordinates that workers leave out would mislead the rule. */
+  private static Optional<String> mostlyZeros(
+      SparseCodec codec, PluginRegistry registry, RunConfig config) {
+    boolean filled =
+        config.preAggregators().stream()
+            .map(spec -> registry.describe(PreAggregator.KIND, spec.name()).type())
+            .anyMatch(type -> type.isAnnotationPresent(FillsRows.class));
+    return codec.sharesMask() || filled || !isByCoordinate(registry, config.aggregator())
+        ? Optional.empty()
+        : Optional.of(
+            "workers send different coordinates, so %s would see mostly zeros; add --pre-aggregators nnm, or take rand-k"
+                .formatted(config.aggregator().name()));
+  }
+
+  /** Whether a rule that {@link #isByCoordinate} is refused, not only warned of. */
+  @Internal
+  public static boolean isRefused(PluginRegistry registry, PluginSpec spec) {
+    PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
+    return REFUSED.contains(rule.name())
+        || rule.arguments().stream()
+            .filter(inner -> inner.name().equals("rule") && inner.type().equals("plugin"))
+            .map(inner -> PluginSpec.parse(spec.args().getOrDefault("rule", inner.defaultValue())))
+            .filter(inner -> registry.knows(Aggregator.KIND, inner.name()))
+            .anyMatch(inner -> isRefused(registry, inner));
   }
 
   /** Whether a rule, or the one inside it, judges each coordinate by itself. */
@@ -126,6 +164,7 @@ public final class SparseRows {
     RunConfig config = parts.config();
     PluginRegistry registry = parts.registry();
     int dimension = parts.replica().dimension();
+    mostlyZeros(codec, registry, config).ifPresent(problem -> warn(parts, problem));
     this.codec = codec;
     this.seed = config.numerics().seed();
     this.whole = new float[dimension];
@@ -141,6 +180,14 @@ public final class SparseRows {
                 .attack()
                 .filter(spec -> needsWholeRows(registry.describe(Attack.KIND, spec.name())))
                 .isPresent();
+  }
+
+  /** Warns of the run's codec, in the log and in the outcome. */
+  @Internal
+  public static void warn(TrainerParts parts, String problem) {
+    String line = "%s %s: %s".formatted(Flags.CODEC, parts.config().codec(), problem);
+    LogManager.getLogger().warn(line);
+    parts.notes().warn(line);
   }
 
   private static boolean needsWholeRows(PluginDescription plugin) {
