@@ -150,3 +150,25 @@ def test_an_update_is_in_the_log_before_it_leaves_also_after_a_torn_line(tmp_pat
         round.send(round.tensors, 1)
     assert last[0].items() >= {"kind": "update", "step": 7, "bytes": 8}.items()
     assert " task: " in (summary := home.summary(tmp_path)) and summary.endswith("skipped: 1")
+
+
+@pytest.mark.parametrize("name", ["site.json", "limits.json", "privacy.json", "log.jsonl"])
+@pytest.mark.parametrize("text", ['{"name": "zurich", "format": "csv"}', "[1]", "notes"])
+def test_a_members_file_of_the_same_name_matters_only_once_a_limit_is_set(name, text, server):
+    server.home.mkdir(0o700)
+    (server.home / name).write_text(text)
+    server.calls = [[{}, 1, "final"]]
+    assert train(server.site()).tensors == {"w": 9}
+    for limit in {"max_steps": 5}, {"privacy_budget": "epsilon:3,delta:1e-5"}:
+        with pytest.raises(GarrisonError, match=f"your own files.*{name}"):
+            server.site(**limit)
+    assert (server.home / name).read_text() == text
+
+
+@pytest.mark.parametrize("names", [["limits.json"], ["site.json"], ["site.json", "limits.json"]])
+def test_damage_lifts_no_limit_of_a_sealed_home(names, server):
+    server.site(max_steps=1)
+    for name in names:
+        (server.home / name).write_text("{}")
+    with pytest.raises(GarrisonError, match="damaged"):
+        server.site()

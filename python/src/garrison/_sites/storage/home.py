@@ -17,6 +17,7 @@ from garrison._sites.storage.files import (
     write_json,
     write_private,
 )
+from garrison._sites.storage.foreign import foreign_files
 from garrison._sites.storage.limits import Limits
 from garrison._sites.storage.lock import locked
 from garrison._sites.storage.log import Log
@@ -34,6 +35,11 @@ class Home:
         self.log, self.approvals = Log(path), Approvals(path)
         with accessing(path):
             make_private_folder(path)
+            for name in foreign_files(path):
+                is_log = name == self.log.file.name
+                effect = "keeps no log" if is_log else "ignores it"
+                LOG.warning("%s is not a file of Garrison's, so the site %s", path / name, effect)
+                self.log.is_kept &= not is_log
             self.limits = Limits.read(path)
             if self._is_restricted():
                 self._require_private()
@@ -48,7 +54,7 @@ class Home:
         return sealed if first.is_file() or sealed.exists() else first
 
     def has_budget(self) -> bool:
-        return bool(self._marks().get("privacy-budget")) or (self.path / "privacy.json").exists()
+        return bool(self._marks().get("privacy-budget")) or self._has_own("privacy.json")
 
     def mark_budget(self) -> None:
         """From now on a missing ledger stops the site. Seal, and create the ledger, first."""
@@ -76,7 +82,8 @@ class Home:
             if self._is_restricted():
                 stack.enter_context(locked(self.path, alone=True))
                 self.seal()
-            elif self.log.is_kept:
+                self.log.is_kept = True
+            elif os.access(self.path, os.W_OK):
                 # Nobody can then set a limit that this site would miss
                 stack.enter_context(locked(self.path, alone=False))
             if self.limits.max_steps:
@@ -90,6 +97,11 @@ class Home:
 
     def seal(self) -> None:
         """Makes Garrison 0.2.0 refuse this home, since it would ignore the limits."""
+        if clashes := foreign_files(self.path):
+            raise GarrisonError(
+                f"{self.path}: a limit or a budget needs the names of your own files there"
+                f" ({', '.join(clashes)}); rename them, or move them out of the home"
+            )
         self._require_private()
         self._mark({})
         with accessing(self.path):
@@ -103,7 +115,10 @@ class Home:
         return self.has_budget() or bool(self.limits.in_force())
 
     def _marks(self) -> dict[str, Any]:
-        return read_json(self.path / "site.json", _SEALED)
+        return read_json(self.path / "site.json", _SEALED) if self._has_own("site.json") else {}
+
+    def _has_own(self, name: str) -> bool:
+        return os.path.lexists(self.path / name) and name not in foreign_files(self.path)
 
     def _mark(self, more: dict[str, Any]) -> None:
         before = self._marks()
@@ -118,7 +133,8 @@ class Home:
         if not self._is_open():
             return
         names = set(os.listdir(self.path)) - {self.model_file().name}
-        if self.path.stat().st_uid != os.geteuid() or not all(map(_OWN_FILE.fullmatch, names)):
+        is_shared = foreign_files(self.path) or not all(map(_OWN_FILE.fullmatch, names))
+        if self.path.stat().st_uid != os.geteuid() or is_shared:
             LOG.warning("%s: other users have access; run chmod 700 on it", self.path)
             return
         self.path.chmod(0o700)

@@ -7,6 +7,7 @@ from typing import Any
 
 from garrison._errors import GarrisonError
 from garrison._sites.storage.files import read_json, write_json
+from garrison._sites.storage.foreign import foreign_files
 
 FILE = "limits.json"
 _FORMAT = 1
@@ -24,6 +25,8 @@ class Limits:
 
     @staticmethod
     def read(home: Path) -> "Limits":
+        if FILE in foreign_files(home):
+            return Limits()
         stored = read_json(home / FILE, _FORMAT)
         stored.pop("format", None)
         try:
