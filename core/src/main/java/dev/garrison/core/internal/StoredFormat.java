@@ -28,8 +28,8 @@ public enum StoredFormat {
   HOME(2),
   /** A home's limits, the lines of its log, and its notes on its data and its model. */
   HOME_RECORDS(1),
-  /** The privacy ledger in a site's home. */
-  PRIVACY_LEDGER(1),
+  /** The privacy ledger in a site's home. One without a unit is written as version 1. */
+  PRIVACY_LEDGER(2),
 
   /** A table's mapping, its summary, and a home's {@code split.json}. */
   SITE_DATA(1),

@@ -19,7 +19,8 @@ import java.util.zip.CRC32;
 /**
  * The stored form of a {@link PrivacyAccount}, which the Python package shares: a JSON object of
  * numbers, with 0 for what is absent. Its checksum is the CRC-32 of the {@link #FIELDS} as
- * big-endian doubles, so it does not depend on how a language prints them.
+ * big-endian doubles, so it does not depend on how a language prints them. Format 2 adds the text
+ * {@code unit}, whose UTF-8 bytes follow in the checksum.
  */
 final class LedgerFile {
   private static final List<String> FIELDS =
@@ -55,7 +56,8 @@ final class LedgerFile {
             new PrivacyBudget(
                 json.get("epsilon").real(),
                 json.get("delta").real(),
-                rows == 0 ? OptionalInt.empty() : OptionalInt.of(rows)),
+                rows == 0 ? OptionalInt.empty() : OptionalInt.of(rows),
+                json.find("unit").map(UserJson::text)),
             json.get("order").real(),
             json.get("spent").real(),
             gradients,
@@ -63,7 +65,7 @@ final class LedgerFile {
                 ? Optional.empty()
                 : Optional.of(
                     new SampledGaussian(json.get("rate").real(), json.get("noise").real())));
-    if ((long) json.get("checksum").real() != checksum(values(account))) {
+    if ((long) json.get("checksum").real() != checksum(account)) {
       throw json.error("the checksum differs");
     }
     return account;
@@ -82,7 +84,13 @@ final class LedgerFile {
     for (int k = 0; k < FIELDS.size(); k++) {
       json.addProperty(FIELDS.get(k), values.get(k));
     }
-    json.addProperty("checksum", checksum(values));
+    // Release 0.3.0 reads only format 1, so it refuses a unit that it would ignore
+    account
+        .budget()
+        .unit()
+        .ifPresentOrElse(
+            unit -> json.addProperty("unit", unit), () -> json.addProperty(StoredFormat.KEY, 1));
+    json.addProperty("checksum", checksum(account));
     Path temporary = file.resolveSibling(file.getFileName() + ".new");
     Durable.writePrivate(file, temporary, (json + "\n").getBytes(UTF_8));
   }
@@ -99,11 +107,13 @@ final class LedgerFile {
         account.latest().map(SampledGaussian::noise).orElse(0.0));
   }
 
-  private static long checksum(List<Number> values) {
+  private static long checksum(PrivacyAccount account) {
+    List<Number> values = values(account);
     ByteBuffer bytes = ByteBuffer.allocate(Double.BYTES * values.size());
     values.forEach(value -> bytes.putDouble(value.doubleValue()));
     CRC32 crc = new CRC32();
     crc.update(bytes.flip());
+    account.budget().unit().ifPresent(unit -> crc.update(unit.getBytes(UTF_8)));
     return crc.getValue();
   }
 }

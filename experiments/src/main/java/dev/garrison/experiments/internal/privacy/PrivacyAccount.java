@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.privacy;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.garrison.core.internal.Internal;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -25,6 +26,9 @@ public record PrivacyAccount(
   /** Counts stop here, so that a double holds each exactly. */
   private static final long MOST_GRADIENTS = 1_000_000_000_000_000L;
 
+  /** The least share of the budget that an answer costs, since a server can time each one. */
+  private static final double LEAST_SHARE = 1e-5;
+
   /** Returns an account of which nothing is spent. */
   public static PrivacyAccount of(PrivacyBudget budget) {
     return new PrivacyAccount(budget, 0, 0, 0, Optional.empty());
@@ -37,13 +41,37 @@ public record PrivacyAccount(
 
   /** The share of the budget that is spent. Unlike ε, it grows evenly with the gradients. */
   public double share() {
-    return gradients == 0 ? 0 : spent / budget.allowance(order);
+    return shareOf(spent);
   }
 
-  /** How many more gradients with these settings the budget admits. */
+  /** How many more gradients with these settings the budget admits, apart from the least charge. */
   public long gradientsLeft(SampledGaussian mechanism) {
     return Math.max(
         0, Math.min(MOST_GRADIENTS - gradients, (long) room(mechanism, orderFor(mechanism))));
+  }
+
+  /** How many more answers of so many gradients each the budget admits. */
+  @Internal
+  public long answersLeft(SampledGaussian mechanism, int each) {
+    double alpha = orderFor(mechanism);
+    return Math.max(0, (long) ((budget.allowance(alpha) - spent) / cost(mechanism, each, alpha)));
+  }
+
+  /** The share of the budget that one answer costs; infinite if the budget allows nothing. */
+  @Internal
+  public double shareOf(SampledGaussian mechanism, int each) {
+    double alpha = orderFor(mechanism);
+    return cost(mechanism, each, alpha) / Math.max(0, budget.allowance(alpha));
+  }
+
+  /** The share of the budget that a part of {@link #spent} is. */
+  @Internal
+  public double shareOf(double part) {
+    return gradients == 0 ? 0 : part / budget.allowance(order);
+  }
+
+  private double cost(SampledGaussian mechanism, long count, double alpha) {
+    return Math.max(count * mechanism.cost(alpha), LEAST_SHARE * budget.allowance(alpha));
   }
 
   /** A clause like {@code 25.0% of the privacy budget epsilon:3,delta:1e-5 is spent, on …}. */
@@ -57,12 +85,12 @@ public record PrivacyAccount(
         gradients == 1 ? "gradient" : "gradients");
   }
 
-  /** The account after more gradients; empty if they do not all fit. */
+  /** The account after one more answer of so many gradients; empty if they do not all fit. */
   Optional<PrivacyAccount> charged(SampledGaussian mechanism, long count) {
     checkArgument(count > 0, "gradients: expected at least 1, got %s", count);
     double fixed = orderFor(mechanism);
     // Rounded up, so that no cost vanishes beside a large sum
-    double sum = Math.nextUp(spent + count * mechanism.cost(fixed));
+    double sum = Math.nextUp(spent + cost(mechanism, count, fixed));
     return sum <= budget.allowance(fixed) && count <= MOST_GRADIENTS - gradients
         ? Optional.of(
             new PrivacyAccount(budget, fixed, sum, gradients + count, Optional.of(mechanism)))

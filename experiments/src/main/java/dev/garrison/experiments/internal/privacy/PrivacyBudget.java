@@ -5,9 +5,11 @@ import static dev.garrison.experiments.internal.privacy.PrivacyBounds.text;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -19,31 +21,47 @@ import java.util.Set;
  * @param delta δ
  * @param rows a number of rows that the member declares public; if present, a noised sum is divided
  *     by the sampling rate times this number
+ * @param unit the column whose groups of rows are protected; empty if single rows are
  */
-public record PrivacyBudget(double epsilon, double delta, OptionalInt rows) {
-  private static final Set<String> KEYS = Set.of("epsilon", "delta", "rows");
+public record PrivacyBudget(
+    double epsilon, double delta, OptionalInt rows, @Internal Optional<String> unit) {
+  private static final int LONGEST_UNIT = 100;
+  private static final Set<String> KEYS = Set.of("epsilon", "delta", "rows", "unit");
 
   /** Checks the {@link PrivacyBounds}. */
+  @Internal
   public PrivacyBudget {
     PrivacyBounds.epsilon(epsilon);
     PrivacyBounds.delta(delta);
     if (rows.orElse(1) < 1 || rows.orElse(1) > 1_000_000_000) {
       throw new UserException("rows: expected 1 to 1000000000, got " + rows.getAsInt());
     }
+    if (!unit.orElse("row").matches("\\P{Cc}{1," + LONGEST_UNIT + "}")) {
+      throw new UserException(
+          "unit: expected a column's name of 1 to %d characters, like patient"
+              .formatted(LONGEST_UNIT));
+    }
+  }
+
+  /** A budget for single rows. */
+  public PrivacyBudget(double epsilon, double delta, OptionalInt rows) {
+    this(epsilon, delta, rows, Optional.empty());
   }
 
   /**
-   * Reads text like {@code epsilon:3,delta:1e-5,rows:600}, in which the rows are optional.
+   * Reads text like {@code epsilon:3,delta:1e-5,rows:600,unit:patient}, whose last two are
+   * optional.
    *
    * @throws UserException if it is anything else
    */
   public static PrivacyBudget parse(String text) {
     Map<String, String> values = new HashMap<>();
     for (String part : Splitter.on(',').split(text)) {
-      List<String> pair = Splitter.on(':').trimResults().splitToList(part);
+      List<String> pair = Splitter.on(':').limit(2).trimResults().splitToList(part);
       if (pair.size() != 2
           || !KEYS.contains(pair.get(0))
-          || !pair.get(1).matches("[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?")
+          || !(pair.get(0).equals("unit")
+              || pair.get(1).matches("[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?"))
           || values.put(pair.get(0), pair.get(1)) != null) {
         throw malformed(text);
       }
@@ -55,12 +73,13 @@ public record PrivacyBudget(double epsilon, double delta, OptionalInt rows) {
     return new PrivacyBudget(
         Double.parseDouble(values.get("epsilon")),
         Double.parseDouble(values.get("delta")),
-        values.containsKey("rows") ? OptionalInt.of(rows) : OptionalInt.empty());
+        values.containsKey("rows") ? OptionalInt.of(rows) : OptionalInt.empty(),
+        Optional.ofNullable(values.get("unit")));
   }
 
   private static UserException malformed(String text) {
     return new UserException(
-        "expected a budget like epsilon:3,delta:1e-5, with an optional rows:600, got \""
+        "expected a budget like epsilon:3,delta:1e-5, with an optional rows:600 and unit:patient, got \""
             + text
             + "\"");
   }
@@ -76,6 +95,7 @@ public record PrivacyBudget(double epsilon, double delta, OptionalInt rows) {
         + text(epsilon)
         + ",delta:"
         + text(delta)
-        + (rows.isPresent() ? ",rows:" + rows.getAsInt() : "");
+        + (rows.isPresent() ? ",rows:" + rows.getAsInt() : "")
+        + unit.map(name -> ",unit:" + name).orElse("");
   }
 }

@@ -83,7 +83,7 @@ public final class PrivacyLedger implements AutoCloseable {
   /**
    * Replaces the budget. What is spent counts against the new one.
    *
-   * @throws UserException if more than the new budget is spent
+   * @throws UserException if more than the new budget is spent, or anything under another unit
    */
   public synchronized void setBudget(PrivacyBudget budget) {
     requireUnchanged();
@@ -92,6 +92,14 @@ public final class PrivacyLedger implements AutoCloseable {
             budget, account.order(), account.spent(), account.gradients(), account.latest());
     if (next.equals(account)) {
       return;
+    }
+    if (account.gradients() > 0 && !budget.unit().equals(account.budget().unit())) {
+      throw new UserException(
+          "this home has spent its budget for each %s, which does not give that guarantee for each %s; leave the budget out to keep %s"
+              .formatted(
+                  account.budget().unit().orElse("row"),
+                  budget.unit().orElse("row"),
+                  account.budget()));
     }
     if (next.epsilon() > budget.epsilon()) {
       throw new UserException(
@@ -105,7 +113,7 @@ public final class PrivacyLedger implements AutoCloseable {
   }
 
   /**
-   * Pays for gradients before they are computed.
+   * Pays for the gradients of one answer before they are computed.
    *
    * @return false if they do not all fit, in which case none is charged
    */

@@ -20,7 +20,7 @@ final class Renyi {
   static final ImmutableDoubleArray ORDERS = orders();
 
   /** Deviations beyond which the integrand is below 10⁻³⁰ of its peak. */
-  private static final double TAIL = 13;
+  static final double TAIL = 13;
 
   private Renyi() {}
 
@@ -94,7 +94,7 @@ final class Renyi {
     return log(expm1(alpha * log1p(u)) - alpha * u);
   }
 
-  private static double logSum(double a, double b) {
+  static double logSum(double a, double b) {
     return Math.max(a, b) + log1p(exp(-Math.abs(a - b)));
   }
 }

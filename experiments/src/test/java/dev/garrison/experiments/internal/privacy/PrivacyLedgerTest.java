@@ -61,15 +61,13 @@ class PrivacyLedgerTest {
       SampledGaussian next =
           new SampledGaussian(random.nextDouble(0.001, 0.3), random.nextDouble(0.1, 5));
       Optional<PrivacyAccount> charged = account.charged(next, 1);
-      assertEquals(
-          sum + next.cost(order) + Renyi.conversion(order, 1e-5) <= 3, charged.isPresent());
-      sum += charged.isPresent() ? next.cost(order) : 0;
+      double cost = Math.max(next.cost(order), 1e-5 * BUDGET.allowance(order));
+      assertEquals(sum + cost + Renyi.conversion(order, 1e-5) <= 3, charged.isPresent());
+      sum += charged.isPresent() ? cost : 0;
       account = charged.orElse(account);
     }
     assertEquals(order, account.order());
     assertTrue(account.share() > 0.99 && account.epsilon() <= 3, account.describe());
-    assertTrue(
-        account.charged(new SampledGaussian(1e-6, 1e4), 1).orElseThrow().spent() > account.spent());
   }
 
   @Test
@@ -112,7 +110,7 @@ class PrivacyLedgerTest {
         assertTrue(e.getMessage().startsWith(file() + ": "), e.getMessage());
       }
     }
-    Files.writeString(file(), "{\"format\":2}");
+    Files.writeString(file(), "{\"format\":3}");
     assertTrue(
         assertThrows(UserException.class, () -> PrivacyLedger.read(home))
             .getMessage()
@@ -161,5 +159,17 @@ class PrivacyLedgerTest {
       })
   void malformedBudgetsAreRefused(String text) {
     assertThrows(UserException.class, () -> PrivacyBudget.parse(text));
+  }
+
+  @Test
+  void noAnswerIsFree() {
+    SampledGaussian cheap = new SampledGaussian(1, 1e4);
+    PrivacyAccount account =
+        PrivacyAccount.of(PrivacyBudget.parse("epsilon:3,delta:1e-5"))
+            .charged(cheap, 1)
+            .orElseThrow();
+    // The sum is rounded up
+    assertEquals(1e-5, account.share(), 1e-15);
+    assertEquals(99_999, (double) account.answersLeft(cheap, 1), 1);
   }
 }

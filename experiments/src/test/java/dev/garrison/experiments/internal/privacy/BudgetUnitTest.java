@@ -1,0 +1,45 @@
+package dev.garrison.experiments.internal.privacy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.core.UserException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BudgetUnitTest {
+  private static final String ROWS = "epsilon:3,delta:1e-5";
+  private static final SampledGaussian USUAL = new SampledGaussian(0.05, 1.7294);
+
+  @ParameterizedTest
+  @CsvSource({"'', ',unit:a', 1", "',unit:Fall: ä', '', 2", "',unit:a', ',unit:b', 2"})
+  void theFirstChargeFixesTheUnit(String first, String later, int format, @TempDir Path home)
+      throws IOException {
+    try (PrivacyLedger ledger = PrivacyLedger.create(home, PrivacyBudget.parse(ROWS + later))) {
+      ledger.setBudget(PrivacyBudget.parse(ROWS + first));
+      assertTrue(ledger.charge(USUAL, 1));
+      assertThrows(UserException.class, () -> ledger.setBudget(PrivacyBudget.parse(ROWS + later)));
+    }
+    assertEquals(ROWS + first, PrivacyLedger.read(home).budget().toString());
+    assertTrue(
+        Files.readString(home.resolve(PrivacyLedger.FILE_NAME)).contains("\"format\":" + format));
+  }
+
+  @Test
+  void aPersonsEpsilonIsNearButNotBelowTheTightValue() {
+    // For one row, the two integrals differ only by rounding
+    assertEquals(USUAL.epsilon(400, 1e-5), GroupEpsilon.of(USUAL, 400, 1, 1e-5), 1e-6);
+    // dp-accounting's PLD gives 6, 19 and 49, and Rényi accounting is looser
+    Map.of(2, 6, 5, 19, 10, 49)
+        .forEach(
+            (rows, tight) ->
+                assertEquals(1.1, GroupEpsilon.of(USUAL, 400, rows, 1e-5) / tight, 0.1));
+  }
+}
