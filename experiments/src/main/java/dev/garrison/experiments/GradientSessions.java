@@ -80,7 +80,7 @@ final class GradientSessions implements AutoCloseable {
     GraphSession session =
         clippingSessions.computeIfAbsent(batchSize, size -> clippingSession(graph.get()));
     return new BatchedClipping(
-        graph.get(), session, use.readLock(), data, model.dimension(), this::perExampleClipping);
+        graph.get(), session, use.readLock(), data, model.dimension(), perExampleClipping());
   }
 
   private GraphSession clippingSession(ClippingGraph graph) {
