@@ -8,7 +8,9 @@ import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -31,6 +33,7 @@ public final class NpyArray {
 
   private ByteBuffer block = ByteBuffer.allocate(0);
   private int nextRow;
+  private Optional<BitSet> unusable = Optional.empty();
 
   NpyArray(String subject, InputStream bytes, long size, OptionalLong crc, Closer resources) {
     this.subject = subject;
@@ -70,10 +73,12 @@ public final class NpyArray {
       double value = type().number(block);
       into[offset + k] = (float) value;
       if (!Float.isFinite(into[offset + k])) {
-        throw error(
-                "example %d, value %d (both from 0): expected a finite float32, got %s"
-                    .formatted(nextRow - 1, k, value))
-            .withRemedy("replace it, or leave the example out");
+        into[offset + k] = 0;
+        reject(
+            error(
+                    "example %d, value %d (both from 0): expected a finite float32, got %s"
+                        .formatted(nextRow - 1, k, value))
+                .withRemedy("replace it, or leave the example out"));
       }
     }
   }
@@ -81,6 +86,16 @@ public final class NpyArray {
   /** An error about this array. */
   public UserException error(String problem) {
     return new UserException(subject + ": " + problem);
+  }
+
+  /** Has rows with unusable values marked from now on, and not refused. */
+  void markUnusableIn(BitSet rows) {
+    unusable = Optional.of(rows);
+  }
+
+  /** Marks or refuses the row that was read last. */
+  void reject(UserException why) {
+    unusable.orElseThrow(() -> why).set(nextRow - 1);
   }
 
   NpyType type() {

@@ -6,6 +6,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.TestShare;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -89,18 +91,41 @@ public record NpzData(Split split, ImmutableList<String> classes) {
 
   /** Reads a file whose targets a schema describes. It may lack classes. */
   public static NpzData load(Path file, Label label) {
-    if (label instanceof Label.Classes classes) {
-      return load(
-          file,
-          TestShare.DEFAULTS,
-          (x, y) -> checkPositions(x, y, NpzLabels.among(classes.names(), y)),
-          false);
-    } else if (!((Label.Value) label).scaling().equals(Scaling.NONE)) {
+    return described(file, label, parts -> {});
+  }
+
+  /** The same, but it marks the examples with a non-finite value or an unknown class. */
+  @Internal
+  public static NpzData loadMarking(Path file, Label label, BitSet train, BitSet test) {
+    return described(
+        file,
+        label,
+        parts -> {
+          parts.train().markUnusableIn(train);
+          parts.test().ifPresent(array -> array.markUnusableIn(test));
+        });
+  }
+
+  private static NpzData described(Path file, Label label, Consumer<NpzParts> prepare) {
+    if (label instanceof Label.Value value && !value.scaling().equals(Scaling.NONE)) {
       throw new UserException(
           file
               + ": the schema scales its targets, and arrays are read as they are; use data that it describes");
     }
-    return load(file, CsvChoices.Task.REGRESSION, OptionalInt.empty());
+    return load(
+        file,
+        TestShare.DEFAULTS,
+        (x, y) -> {
+          prepare.accept(x);
+          prepare.accept(y);
+          return checkPositions(
+              x,
+              y,
+              label instanceof Label.Classes classes
+                  ? NpzLabels.among(classes.names(), y)
+                  : NpzLabels.read(y, CsvChoices.Task.REGRESSION, OptionalInt.empty()));
+        },
+        false);
   }
 
   private static NpzData load(

@@ -86,11 +86,12 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
       NpyArray array = parts.of(row);
       String name = array.type().isText() ? array.readText() : readNumber(array);
       if (!numbers.containsKey(name)) {
-        throw array.error(
-            "\"%s\" is not a class of the schema; correct or remove its examples"
-                .formatted(Escape.excerpt(name)));
+        array.reject(
+            array.error(
+                "\"%s\" is not a class of the schema; correct or remove its examples"
+                    .formatted(Escape.excerpt(name))));
       }
-      values[row] = numbers.get(name).floatValue();
+      values[row] = numbers.getOrDefault(name, 0).floatValue();
     }
     return new NpzLabels(values, 1, classes);
   }

@@ -66,7 +66,7 @@ public final class SiteData {
     }
   }
 
-  private Path place() {
+  Path place() {
     String path = spec.args().get(PLACES.get(kind));
     if (path == null) {
       throw new UserException(
@@ -203,7 +203,7 @@ public final class SiteData {
     return checked(data, new Schema(data.test().schema().inputs(), classes), schema);
   }
 
-  private Split checked(Split data, Schema found, Schema wanted) {
+  Split checked(Split data, Schema found, Schema wanted) {
     DataShape shape = data.train().shape();
     if (shape.targets() > 1) {
       throw misfit("sites train on one target per example, and these have " + shape.targets());

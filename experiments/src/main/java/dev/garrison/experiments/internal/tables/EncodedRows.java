@@ -33,10 +33,7 @@ final class EncodedRows implements Dataset {
     label = schema.label();
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, notes));
     for (int i = 0; i < rows.size(); i++) {
-      Optional<String> overflow =
-          Float.isFinite(target(i))
-              ? encoder.overflow(rows.get(i))
-              : Optional.of(RowEncoder.tooLarge(label.name(), rawTarget(i)));
+      Optional<String> overflow = encoder.overflow(rows.get(i), label);
       if (overflow.isPresent()) {
         throw notes.refusal(overflow.get());
       }

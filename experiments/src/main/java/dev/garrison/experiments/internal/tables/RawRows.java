@@ -33,8 +33,7 @@ final class RawRows {
   private long dropped;
   private long unlabelled;
 
-  private RawRows(
-      TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
+  RawRows(TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
     this.file = file;
     this.fields = fields;
     this.missing = missing;
@@ -119,10 +118,26 @@ final class RawRows {
   }
 
   private void add(Row row) throws Mistake {
+    Optional<double[]> values = values(row);
+    if (values.isEmpty()) {
+      return;
+    }
+    if (hashes.isPresent()) {
+      keys.add(hashes.get().of(row));
+    }
+    if (mistakes == 0) {
+      rows.add(values.get());
+      lines.add(row.line());
+      checkRoom(rows.size(), lacking.length, notes);
+    }
+  }
+
+  /** One row's values; empty if it is dropped for a missing cell. */
+  Optional<double[]> values(Row row) throws Mistake {
     file.checkWidth(row);
     if (missing == TableInputs.Missing.MEAN && fields.label().lacks(row)) {
       unlabelled++;
-      return;
+      return Optional.empty();
     }
     boolean any = false;
     for (int k = 0; k < lacking.length; k++) {
@@ -131,7 +146,7 @@ final class RawRows {
     }
     if (any && missing == TableInputs.Missing.DROP) {
       dropped++;
-      return;
+      return Optional.empty();
     }
     double[] values = new double[lacking.length];
     Mistake first = null;
@@ -148,14 +163,7 @@ final class RawRows {
     if (first != null) {
       throw first;
     }
-    if (hashes.isPresent()) {
-      keys.add(hashes.get().of(row));
-    }
-    if (mistakes == 0) {
-      rows.add(values);
-      lines.add(row.line());
-      checkRoom(rows.size(), values.length, notes);
-    }
+    return Optional.of(values);
   }
 
   private double gap(Row row, Field field, boolean label) throws Mistake {

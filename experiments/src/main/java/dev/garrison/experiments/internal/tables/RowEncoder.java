@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.Arrays;
 import java.util.Optional;
@@ -50,6 +51,14 @@ final class RowEncoder {
       }
     }
     return Optional.empty();
+  }
+
+  /** The same for a row that ends with its label. */
+  Optional<String> overflow(double[] raw, Label label) {
+    double target = raw[raw.length - 1];
+    return label instanceof Label.Value value && !Float.isFinite(value.scaling().apply(target))
+        ? Optional.of(tooLarge(label.name(), target))
+        : overflow(raw);
   }
 
   static String tooLarge(String column, double value) {

@@ -65,24 +65,28 @@ public final class SiteTable {
   }
 
   private static void check(Map<String, String> misfits, Set<String> accepted, boolean stops) {
+    Optional<String> problem = problem(misfits, accepted);
+    if (stops && problem.isPresent()) {
+      throw new UserException(problem.get());
+    }
+    problem.ifPresent(text -> LOG.warn("{} (a real site would stop here)", text));
+  }
+
+  static Optional<String> problem(Map<String, String> misfits, Set<String> accepted) {
     Maps.filterKeys(misfits, accepted::contains)
         .values()
         .forEach(text -> LOG.info("{}; accepted", text));
     Map<String, String> open = Maps.filterKeys(misfits, name -> !accepted.contains(name));
     if (open.isEmpty()) {
-      return;
+      return Optional.empty();
     }
-    String problem =
+    return Optional.of(
         Escape.oneLine(
             "%s; convert with mapping:FILE, or add accept:%s if the cells are right"
-                .formatted(String.join("; ", open.values()), String.join("+", misfits.keySet())));
-    if (stops) {
-      throw new UserException(problem);
-    }
-    LOG.warn("{} (a real site would stop here)", problem);
+                .formatted(String.join("; ", open.values()), String.join("+", misfits.keySet()))));
   }
 
-  private static void warnOfUnscaled(Table table, TableRequest request) {
+  static void warnOfUnscaled(Table table, TableRequest request) {
     List<Column> numbers =
         ((TableInputs) table.schema().inputs())
             .columns().stream().filter(Column.Numeric.class::isInstance).toList();
@@ -96,7 +100,7 @@ public final class SiteTable {
     }
   }
 
-  private static Set<String> columns(String list, Schema schema, Notes notes) {
+  static Set<String> columns(String list, Schema schema, Notes notes) {
     List<String> all =
         Stream.concat(
                 Matching.table(schema, notes).names().stream(), Stream.of(schema.label().name()))

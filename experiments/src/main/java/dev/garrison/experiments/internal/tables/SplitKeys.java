@@ -40,7 +40,7 @@ final class SplitKeys {
     return sum;
   }
 
-  private static long hash(String name, String cell) {
+  static long hash(String name, String cell) {
     return Hashing.murmur3_128().hashUnencodedChars(name + '\0' + Words.same(cell)).asLong();
   }
 }

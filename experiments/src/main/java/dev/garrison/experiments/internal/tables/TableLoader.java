@@ -91,14 +91,18 @@ final class TableLoader {
 
   /** Reads the table. The annotations are those of an imposed schema. */
   Table load(SchemaAnnotations annotations) {
-    checkFile();
-    if (request.testFile().isPresent() && (options.split().isPresent() || options.hashes())) {
-      throw notes.refusal("test-file has the test rows; leave split and split-by out");
-    }
+    checkRequest(request, options, notes);
     return request.schema().isPresent() ? imposed(annotations) : learnt();
   }
 
-  private void checkFile() {
+  static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
+    checkFile(request, notes);
+    if (request.testFile().isPresent() && (options.split().isPresent() || options.hashes())) {
+      throw notes.refusal("test-file has the test rows; leave split and split-by out");
+    }
+  }
+
+  private static void checkFile(TableRequest request, Notes notes) {
     Path path = request.file();
     if (Files.exists(path) && !Files.isRegularFile(path)) {
       throw notes.refusal("is a folder or a pipe; save the table as one file");
@@ -107,7 +111,7 @@ final class TableLoader {
 
   /** Summarizes all rows of the file, which may be of one class. */
   TableSummary summary(int minCount) {
-    checkFile();
+    checkFile(request, notes);
     Fields fields;
     try (TableFile file = open()) {
       fields = new Inference(file, request, options, asWords).fields();
@@ -191,7 +195,7 @@ final class TableLoader {
     if (size < 2) {
       throw notes.refusal("has one row, at least 2 are needed: one is for tests; add some");
     }
-    Seed seed = new Seed(request.dataSeed()).derive("test rows");
+    Seed seed = splitSeed(request);
     HeldOut division =
         options.hashes()
             ? HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed)
@@ -201,15 +205,21 @@ final class TableLoader {
       Rows plain = new Rows(rows.values(), rows.lines(), ImmutableLongArray.of());
       return new Parts(plain.only(same.kept()), plain.only(same.held()));
     }
+    checkParts(division, options.splitBy().isPresent(), notes);
+    return new Parts(rows.only(division.kept()), rows.only(division.held()));
+  }
+
+  static Seed splitSeed(TableRequest request) {
+    return new Seed(request.dataSeed()).derive("test rows");
+  }
+
+  static void checkParts(HeldOut division, boolean grouped, Notes notes) {
     int[] test = division.held();
-    if (test.length == 0 || test.length == size) {
+    if (test.length == 0 || division.kept().length == 0) {
       throw notes.refusal(
           "the split by hash leaves no %s row, since there are too few different %s; choose another data-seed or test-share"
-              .formatted(
-                  test.length == 0 ? "test" : "training",
-                  options.splitBy().isPresent() ? "groups" : "rows"));
+              .formatted(test.length == 0 ? "test" : "training", grouped ? "groups" : "rows"));
     }
-    return new Parts(rows.only(division.kept()), rows.only(test));
   }
 
   private Table table(Schema schema, SchemaAnnotations annotations, Parts parts) {

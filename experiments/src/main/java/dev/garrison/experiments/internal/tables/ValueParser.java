@@ -27,6 +27,7 @@ final class ValueParser {
   private boolean bareIntegers;
   private String unit = "";
   private boolean unitless;
+  private boolean mixesUnits;
   private boolean warnedOfPercent;
   private boolean warnedOfYear;
 
@@ -135,11 +136,22 @@ final class ValueParser {
     return chosen;
   }
 
+  /** Only warns of a second unit, so that the first cell does not decide which others are read. */
+  void allowMixedUnits() {
+    mixesUnits = true;
+  }
+
   private void checkUnit(Row row, String cell, String found) throws Mistake {
     if (found.isEmpty() || found.equals(unit)) {
       return;
     }
-    if (!unit.isEmpty()) {
+    if (!unit.isEmpty() && mixesUnits) {
+      file.notes()
+          .warn(
+              "column %s: has cells in both %s and %s; convert it to one unit"
+                  .formatted(column, unit, found));
+      return;
+    } else if (!unit.isEmpty()) {
       throw mistake(
           row,
           cell,

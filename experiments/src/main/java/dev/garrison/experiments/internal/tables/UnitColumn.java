@@ -1,0 +1,50 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.base.CharMatcher;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The column that a privacy budget names. No schema has a say in how it is read. One thread. */
+final class UnitColumn {
+  private final String name;
+  private final int position;
+  private final Notes notes;
+  private final Map<String, String> spellings = new HashMap<>();
+  private boolean warned;
+
+  UnitColumn(TableFile file, String name) {
+    this.name = name;
+    notes = file.notes();
+    position =
+        file.names()
+            .find(Words.tidy(name))
+            .orElseThrow(
+                () ->
+                    notes.refusal(
+                        "lacks the column %s, which is the privacy budget's unit (%s); add it, or rename one with mapping:FILE"
+                            .formatted(Notes.quoted(name), file.names().describe())));
+  }
+
+  /**
+   * The hash of a row's group, as under {@code split-by}.
+   *
+   * @throws Mistake if the row has no key, since it could then be anybody's
+   */
+  long of(Row row) throws Mistake {
+    String cell = Words.tidy(row.cell(position));
+    if (MissingValues.amongNumbers(cell)) {
+      throw new Mistake(
+          row, () -> "column " + name + ": the privacy budget needs each row's key; fill it in");
+    }
+    String first =
+        spellings.computeIfAbsent(
+            Words.alike(CharMatcher.whitespace().removeFrom(cell)), key -> cell);
+    if (!warned && !Words.same(first).equals(Words.same(cell))) {
+      warned = true;
+      notes.warn(
+          "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike"
+              .formatted(name, Notes.quoted(first), Notes.quoted(cell)));
+    }
+    return SplitKeys.hash("", cell);
+  }
+}

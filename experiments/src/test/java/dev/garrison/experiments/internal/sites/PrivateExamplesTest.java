@@ -1,0 +1,183 @@
+package dev.garrison.experiments.internal.sites;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.datasets.ImagenetFiles;
+import dev.garrison.experiments.schema.Schema;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Test;
+
+class PrivateExamplesTest extends SiteTables {
+  private static final String HEADER = "patient,age,sex,ill";
+  private static final Optional<String> PATIENT = Optional.of("patient");
+
+  private Path visits(int from) throws IOException {
+    return table(
+        "visits.csv", HEADER, 120 - from, k -> "P" + (from + k) / 4 + "," + patient(from + k));
+  }
+
+  private PrivateExamples read(Path file, Optional<String> unit, String... arguments)
+      throws IOException {
+    return PrivateExamples.read(data(file, arguments), unit, schema());
+  }
+
+  private static Set<Set<String>> groups(PrivateExamples examples) {
+    List<String> rows = rows(examples.data().train());
+    SplittableRandom random = new SplittableRandom(1);
+    return IntStream.range(0, examples.units().count())
+        .mapToObj(
+            unit ->
+                IntStream.range(0, 200)
+                    .mapToObj(k -> rows.get(examples.units().draw(unit, random)))
+                    .collect(Collectors.toSet()))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void aPatientIsOneUnitOnOneSideAndMovesNoOther() throws IOException {
+    for (int from = 0; from < 40; from += 4) {
+      Set<Set<String>> with = groups(read(visits(from), PATIENT));
+      Set<Set<String>> without = groups(read(visits(from + 4), PATIENT));
+      assertTrue(with.containsAll(without) && with.size() <= without.size() + 1);
+      assertTrue(with.stream().allMatch(group -> group.size() == 4));
+    }
+  }
+
+  @Test
+  void aBudgetForRowsKeepsItsSplitAndFindsThePatients() throws IOException {
+    PrivateExamples examples = read(visits(0), Optional.empty());
+    assertEquals(
+        rows(IndependentRows.of(data(visits(0))).read(schema()).train()),
+        rows(examples.data().train()));
+    assertEquals(examples.data().train().size(), examples.units().count());
+    assertEquals(Map.of("patient", 4), examples.repeatedKeys());
+  }
+
+  @Test
+  void keysAreTrimmedAndMappedAndARowWithoutOneIsLeftOut() throws IOException {
+    List<String> keys = List.of("7", "\" 7 \"", "7.0", "old", "", "NA", "8");
+    Path file =
+        table("keys.csv", "nr,age,sex,ill", keys.size(), k -> keys.get(k) + "," + patient(k));
+    Path mapping = write("mapping.json", "{columns: {patient: {from: nr, values: {old: 7}}}}");
+    assertEquals(
+        List.of(1, 4),
+        groups(read(file, PATIENT, "test-file:" + file, "mapping:" + mapping)).stream()
+            .map(Set::size)
+            .sorted()
+            .toList());
+    assertRefused("lacks the column \"patient\"", () -> read(file, PATIENT));
+  }
+
+  @Test
+  void noSchemaLearnsFromARefusalWhetherAPatientIsThere() throws IOException {
+    String age = "{name: age, kind: number, mean: 50, deviation: %s}";
+    String ill = "{name: ill, kind: class, classes: [no, yes]}";
+    for (List<String> probe :
+        List.of(
+            List.of(age.formatted(10), "{name: patient, kind: class, classes: [P0, nobody]}"),
+            List.of("{name: patient, kind: category, categories: [P0, nobody]}", ill),
+            List.of(age.formatted("1e-38"), ill))) {
+      Path schema =
+          write(
+              "probe.json",
+              "{format: 1, inputs: table, columns: [%s], label: %s}"
+                  .formatted(probe.get(0), probe.get(1)));
+      for (int from : new int[] {0, 4}) {
+        assertEquals(
+            read(visits(from), PATIENT).trainingRows(),
+            PrivateExamples.read(data(visits(from)), PATIENT, schema).trainingRows());
+      }
+    }
+  }
+
+  @Test
+  void anUnreadableRowIsNeverSampledAndSpoilsNoOther() throws IOException {
+    Path file =
+        write(
+            "odd.csv",
+            "age,sex,ill\n$40,0,no\n€41,0,no\n€42,1,yes\nold,0,no\n43,0,maybe\n1e300,0,no\n4,4\n");
+    assertEquals(3, read(file, Optional.empty(), "test-file:" + file).units().count());
+    write("odd.csv", "age,sex,ill\n43,0,maybe\n");
+    assertEquals(0, read(file, Optional.empty(), "test-file:" + file).units().count());
+    assertRefused(
+        "no row that can be used",
+        () -> read(file, Optional.empty(), "test-file:" + file, "schema:" + schema()));
+  }
+
+  @Test
+  void arraysHaveNoUnitAndTheirUnreadableExamplesAreLeftOut() throws IOException {
+    Path file = dir.resolve("arrays.npz");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+      for (String part : List.of("train", "test")) {
+        array(zip, "x_" + part, 1, Float.NaN, 3, 4);
+        array(zip, "y_" + part, 0, 1, 7, 1);
+      }
+    }
+    Path schema = write("arrays.json", Schema.of(new DataShape(ImmutableList.of(1), 2)).toJson());
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
+      SiteData arrays = new SiteData(registry, PluginSpec.of("npz").set("file", file.toString()));
+      assertEquals(
+          Set.of(Set.of("[1.0]0.0"), Set.of("[4.0]1.0")),
+          groups(PrivateExamples.read(arrays, Optional.empty(), schema)));
+      assertRefused("npz has none", () -> PrivateExamples.checked(arrays, PATIENT));
+    }
+  }
+
+  @Test
+  void aDamagedImageIsLeftOut() throws IOException {
+    for (String folder : List.of("train/a", "train/b", "val/a", "val/b")) {
+      ImageIO.write(
+          new BufferedImage(40, 40, BufferedImage.TYPE_INT_RGB),
+          "png",
+          Files.createDirectories(dir.resolve(folder)).resolve("1.png").toFile());
+    }
+    Path schema =
+        write(
+            "images.json",
+            ImagenetFiles.ofClasses(dir, ImmutableList.of("a", "b"), 32).test().schema().toJson());
+    write("train/a/0.png", "damaged");
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
+      PrivateExamples images =
+          PrivateExamples.read(
+              new SiteData(registry, PluginSpec.of("imagenet").set("data-dir", dir.toString())),
+              Optional.empty(),
+              schema);
+      assertEquals(List.of(3, 2), List.of(images.trainingRows(), groups(images).size()));
+    }
+  }
+
+  private static void array(ZipOutputStream zip, String name, float... values) throws IOException {
+    String header =
+        "{'descr': '<f4', 'fortran_order': False, 'shape': (" + values.length + ",), }\n";
+    zip.putNextEntry(new ZipEntry(name + ".npy"));
+    zip.write(
+        ("\223NUMPY\1\0" + (char) header.length() + "\0" + header)
+            .getBytes(StandardCharsets.ISO_8859_1));
+    ByteBuffer bytes =
+        ByteBuffer.allocate(Float.BYTES * values.length).order(ByteOrder.LITTLE_ENDIAN);
+    bytes.asFloatBuffer().put(values);
+    zip.write(bytes.array());
+  }
+}
