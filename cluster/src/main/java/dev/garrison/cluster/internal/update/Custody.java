@@ -1,6 +1,11 @@
 package dev.garrison.cluster.internal.update;
 
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -8,12 +13,18 @@ import java.util.function.Consumer;
  */
 public final class Custody {
   /** Keeps nothing. All randomness is seeded, so privacy is only simulated. */
-  public static final Custody SIMULATED = new Custody(false, privacy -> {});
+  public static final Custody SIMULATED =
+      new Custody(false, privacy -> {}, Optional.empty(), Duration.ZERO);
 
   private final boolean secret;
   private final Consumer<Privacy> charge;
+  private final Optional<SamplingUnits> units;
+  private final AnswerTime time;
 
-  private Custody(boolean secret, Consumer<Privacy> charge) {
+  private Custody(
+      boolean secret, Consumer<Privacy> charge, Optional<SamplingUnits> units, Duration time) {
+    this.units = units;
+    this.time = new AnswerTime(time);
     this.secret = secret;
     this.charge = charge;
   }
@@ -25,7 +36,34 @@ public final class Custody {
    *     to prevent that
    */
   public static Custody secret(Consumer<Privacy> charge) {
-    return new Custody(true, charge);
+    return new Custody(true, charge, Optional.empty(), Duration.ZERO);
+  }
+
+  /**
+   * The same under a budget.
+   *
+   * @param sampled replaces the worker's share of the examples
+   * @param answerTime that each gradient takes; zero for no fixed time
+   */
+  @Internal
+  public Custody budgeted(SamplingUnits sampled, Duration answerTime) {
+    return new Custody(secret, charge, Optional.of(sampled), answerTime);
+  }
+
+  Samples samples(UpdateSpec spec, Experiment experiment, int[] shard, Seed seed) {
+    RandomSource random = randomFor(spec.sample(), seed);
+    return units.isPresent()
+        ? new PoissonBatches(
+            experiment.train(),
+            units.get(),
+            spec.privacy().orElseThrow().rate(),
+            experiment.batchSize(),
+            random)
+        : spec.sample().open(experiment, shard, random);
+  }
+
+  AnswerTime answerTime() {
+    return time;
   }
 
   /** Whether losses, scores and counts have to stay with the host under these stages. */

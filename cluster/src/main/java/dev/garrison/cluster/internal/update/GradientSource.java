@@ -26,13 +26,15 @@ public final class GradientSource implements AutoCloseable {
     this.spec = spec;
     this.custody = custody;
     random = custody.randomFor(spec.gradient(), draws);
-    samples = spec.sample().open(experiment, shard, custody.randomFor(spec.sample(), order));
+    samples = custody.samples(spec, experiment, shard, order);
   }
 
   /** Computes a gradient, and returns its loss; NaN if that has to stay at the site. */
   public float compute(GradientRequest request) {
     spec.privacy().ifPresent(custody::charge);
+    long start = System.nanoTime();
     float loss = spec.gradient().compute(request, samples, random);
+    custody.answerTime().await(start);
     return custody.withholds(spec) ? Float.NaN : loss;
   }
 

@@ -5,13 +5,14 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import java.util.Arrays;
 import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
 
 /** Reads Poisson samples. A large one comes in several batches, and an empty one in none. */
 final class PoissonBatches implements Samples {
-  private final int[] shard;
+  private final SamplingUnits units;
   private final double logOfMiss;
   private final RandomSource source;
   private final Batch buffer;
@@ -21,8 +22,9 @@ final class PoissonBatches implements Samples {
   private long planned;
   private Seed augmentation = new Seed(0);
 
-  PoissonBatches(Dataset data, int[] shard, double rate, int batchSize, RandomSource source) {
-    this.shard = shard;
+  PoissonBatches(
+      Dataset data, SamplingUnits units, double rate, int batchSize, RandomSource source) {
+    this.units = units;
     this.source = source;
     logOfMiss = StrictMath.log1p(-rate);
     // Room for two standard deviations, so that most samples take one batch
@@ -35,9 +37,9 @@ final class PoissonBatches implements Samples {
   public void read(GradientRequest request, ObjIntConsumer<Batch> reader) {
     RandomGenerator random = source.generator(request.number());
     long next = gap(random);
-    while (next < shard.length) {
-      for (filled = 0; filled < taken.length && next < shard.length; next += 1 + gap(random)) {
-        taken[filled++] = shard[(int) next];
+    while (next < units.count()) {
+      for (filled = 0; filled < taken.length && next < units.count(); next += 1 + gap(random)) {
+        taken[filled++] = units.draw((int) next, random);
       }
       augmentation = new Seed(random.nextLong());
       // An attack may poison a share of the slots, so it gets no spare ones
@@ -50,7 +52,7 @@ final class PoissonBatches implements Samples {
     }
   }
 
-  /** The number of examples left out before the next one, which has a geometric distribution. */
+  /** The number of units left out before the next one, which has a geometric distribution. */
   private long gap(RandomGenerator random) {
     return (long) (StrictMath.log(Gaussian.uniform(random)) / logOfMiss);
   }

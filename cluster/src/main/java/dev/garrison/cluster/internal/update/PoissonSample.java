@@ -4,6 +4,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
+import dev.garrison.experiments.internal.privacy.SamplingUnits;
 
 /**
  * Takes each example independently of all others, as the privacy accountant assumes.
@@ -32,6 +33,7 @@ public record PoissonSample(@Arg(name = "rate", help = "probability of each exam
 
   @Override
   public Samples open(Experiment experiment, int[] shard, RandomSource random) {
-    return new PoissonBatches(experiment.train(), shard, rate, experiment.batchSize(), random);
+    return new PoissonBatches(
+        experiment.train(), SamplingUnits.ofRows(shard), rate, experiment.batchSize(), random);
   }
 }

@@ -3,9 +3,12 @@ package dev.garrison.cluster.internal.update;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
+import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import dev.garrison.experiments.models.JvmLogistic;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.hipparchus.distribution.continuous.BetaDistribution;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,10 +42,22 @@ class PrivacyAuditTest {
     assertTrue(lowerBound(new Privacy(RATE, NOISE / 10, 10, 1)) > CLAIMED);
   }
 
-  /** At 95%, from two one-sided Clopper–Pearson limits at 97.5%. */
+  @Test
+  void aPatientOfTenRowsStaysBelowTheClaimOnlyIfPatientsAreSampled() {
+    Privacy claimed = new Privacy(RATE, NOISE, 1, 1);
+    double bound = lowerBound(claimed, 10, true);
+    assertTrue(bound > 0.3 && bound < CLAIMED, "bound " + bound);
+    assertTrue(lowerBound(claimed, 10, false) > CLAIMED);
+  }
+
   private static double lowerBound(Privacy actual) {
-    long found = positives(actual, List.of(0f, 0f, 0f, 1000f));
-    long mistaken = positives(actual, List.of(0f, 0f, 0f));
+    return lowerBound(actual, 1, false);
+  }
+
+  /** At 95%, from two one-sided Clopper–Pearson limits at 97.5%. */
+  private static double lowerBound(Privacy actual, int planted, boolean grouped) {
+    long found = positives(actual, planted, grouped);
+    long mistaken = positives(actual, 0, grouped);
     double least =
         new BetaDistribution((double) found, TRIALS - found + 1.0)
             .inverseCumulativeProbability(0.025);
@@ -54,11 +69,17 @@ class PrivacyAuditTest {
     return bound;
   }
 
-  /** Only the planted row has an input, so only it moves the two weights apart. */
-  private static long positives(Privacy actual, List<Float> rows) {
+  /** Only the planted rows have an input, so only they move the two weights apart. */
+  private static long positives(Privacy actual, int planted, boolean grouped) {
+    List<Float> rows = IntStream.range(0, 3 + planted).mapToObj(k -> k < 3 ? 0f : 1000f).toList();
+    long[] patients = LongStream.range(0, rows.size()).map(k -> Math.min(k, 3)).toArray();
+    Custody custody =
+        grouped
+            ? Custody.SIMULATED.budgeted(SamplingUnits.ofGroups(patients), Duration.ZERO)
+            : Custody.SIMULATED;
     double threshold = 2.5 * actual.noise() * actual.clip() * Math.sqrt(2.0 * STEPS);
     try (PrivateWorker worker = new PrivateWorker(new JvmLogistic(), rows);
-        GradientSource source = worker.source(actual, Custody.SIMULATED, rows.size())) {
+        GradientSource source = worker.source(actual, custody, rows.size())) {
       return IntStream.range(0, TRIALS)
           .mapToDouble(
               trial ->
