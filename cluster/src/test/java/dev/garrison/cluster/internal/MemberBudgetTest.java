@@ -138,14 +138,13 @@ class MemberBudgetTest extends MemberFixture {
 
   @Test
   void aChangedSchemaWaitsForApprovalBeforeARowIsRead() throws Exception {
-    Future<Boolean> site = join(BUDGETED);
+    var unused = join(BUDGETED);
     offer(privateTask(1, 3)).joined().end(Status.UNAVAILABLE);
     schema = schema.replace("\"yes\"", "\"maybe\"");
     MockServer.Call call = offer(privateTask(1, 3));
     assertTrue(call.next().hasPending());
     new Approvals(home).approve(pending());
-    assertRefused("is not among the schema's classes", site);
-    assertFalse(call.next().getRefused().getReason().contains("yes"));
+    assertTrue(call.joined().step(0).getAnswered().getSent(), "an unknown class counts as zero");
   }
 
   @Test

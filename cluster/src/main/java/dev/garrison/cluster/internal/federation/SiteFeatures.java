@@ -1,5 +1,7 @@
 package dev.garrison.cluster.internal.federation;
 
+import dev.garrison.core.internal.Internal;
+
 /** The names that server and site negotiate; docs/site-protocol.md defines them. */
 public final class SiteFeatures {
   /** The first version of the protocol that has them. */
@@ -13,6 +15,9 @@ public final class SiteFeatures {
 
   /** The site scores models, takes no seat, and is asked for no step. */
   public static final String EVALUATE_ONLY = "evaluate-only";
+
+  /** A site whose privacy budget runs out can wait for the final model, and the run will end. */
+  @Internal public static final String AWAIT_RESULT = "await-result";
 
   private SiteFeatures() {}
 }

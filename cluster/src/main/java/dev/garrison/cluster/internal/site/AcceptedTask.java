@@ -1,6 +1,7 @@
 package dev.garrison.cluster.internal.site;
 
 import dev.garrison.cluster.internal.proto.Task;
+import dev.garrison.cluster.internal.update.Custody;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -31,20 +32,28 @@ final class AcceptedTask implements AutoCloseable {
   private final PluginSpec data;
   private final HomeModels models;
   private final Experiment experiment;
+  private final Custody custody;
   private Optional<Replica> replica = Optional.empty();
   private boolean kept;
 
-  AcceptedTask(Membership member, OfferedTask offer, SiteData data, Experiment experiment)
+  AcceptedTask(
+      Membership member, OfferedTask offer, SiteData data, Experiment experiment, Custody custody)
       throws IOException {
     this.data = StoredTask.absolute(data.spec(), member.policy().registry());
     models = new HomeModels(member.home().folder().path()).exportingFor(data);
     this.member = member;
     this.offer = offer;
+    this.custody = custody;
     this.experiment = experiment;
   }
 
   OfferedTask offer() {
     return offer;
+  }
+
+  /** That of the worker, if the task is private. */
+  Custody custody() {
+    return custody;
   }
 
   Experiment experiment() {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.internal.proto.Pending;
 import dev.garrison.cluster.internal.proto.Task;
+import dev.garrison.cluster.internal.update.Custody;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.ToServer;
@@ -12,8 +13,10 @@ import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.sites.PrivateExamples;
 import dev.garrison.experiments.internal.sites.SiteData;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -62,8 +65,7 @@ final class Admission {
       awaitApproval(call, offer, "");
     }
     try {
-      SiteData source = member.data();
-      return new AcceptedTask(member, offer, source, read(offer, source, model));
+      return read(offer, member.data(), model);
     } catch (UserException e) {
       throw Departure.unusableData(e);
     }
@@ -119,7 +121,9 @@ final class Admission {
     String text =
         approvals.submit(
             id,
-            preface + TaskText.of(offer, member.policy().data().toString()),
+            preface
+                + TaskText.of(offer, member.policy().data().toString())
+                + member.consent().price(offer),
             offer.schemaText());
     if (isNews(SiteLog.Event.PENDING, offer)) {
       member.log().event(SiteLog.Event.PENDING, "task " + id);
@@ -140,23 +144,31 @@ final class Admission {
     }
   }
 
-  private Experiment read(OfferedTask offer, SiteData source, Model model) throws IOException {
+  private AcceptedTask read(OfferedTask offer, SiteData source, Model model) throws IOException {
+    Path schema = member.home().storeSchema(offer.schemaText());
+    Optional<BudgetGuard> budget = member.consent().budget();
+    Optional<PrivateExamples> covered =
+        budget.map(guard -> PrivateExamples.read(source, guard.unit(), schema));
     Split data =
-        source.readAtSite(
-            member.home().storeSchema(offer.schemaText()), member.home().folder().path());
+        covered
+            .map(PrivateExamples::data)
+            .orElseGet(() -> source.readAtSite(schema, member.home().folder().path()));
     Experiment experiment = offer.recipe().on(data, model);
-    DataCheck.quick(experiment);
-    if (member.consent().budget().isPresent()) {
-      // An example that failed only when sampled would show at which step it was
-      Optional<String> unreadable = data.train().problems(true).stream().findFirst();
-      if (unreadable.isPresent()) {
-        throw new UserException(unreadable.get());
-      }
+    if (covered.isEmpty()) {
+      DataCheck.quick(experiment);
     }
     Optional<String> change = DataVersion.of(experiment).replace(member.home().folder());
     change.ifPresent(line -> member.tell(SiteLog.Event.DATA, line));
-    member.consent().check(offer, data);
+    member
+        .consent()
+        .check(
+            offer,
+            covered.map(PrivateExamples::trainingRows).orElse(data.train().size()),
+            covered.map(PrivateExamples::testRows).orElse(data.test().size()));
     if (isNews(SiteLog.Event.ACCEPTED, offer) || change.isPresent()) {
+      if (!offer.onlyEvaluates()) {
+        budget.ifPresent(guard -> guard.warnOf(offer, covered.orElseThrow()));
+      }
       String examples =
           "%s (%s%s test examples)"
               .formatted(
@@ -168,13 +180,18 @@ final class Admission {
           .notices()
           .accept(
               TaskText.of(offer, examples)
+                  + member.consent().price(offer)
                   + member
                       .policy()
                       .attack()
                       .map(spec -> "drill: this site attacks with " + spec + "\n")
                       .orElse(""));
     }
-    return experiment;
+    Custody custody =
+        budget
+            .map(guard -> guard.custody(covered.orElseThrow().units()))
+            .orElse(Custody.secret(used -> {}));
+    return new AcceptedTask(member, offer, source, experiment, custody);
   }
 
   /** The run is complete, so the same task would be a new one. */

@@ -4,6 +4,8 @@ import com.google.common.base.Preconditions;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
+import dev.garrison.cluster.internal.site.SiteLimits.Limit;
+import dev.garrison.cluster.internal.update.Custody;
 import dev.garrison.cluster.internal.update.Privacy;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.UserException;
@@ -11,12 +13,16 @@ import dev.garrison.experiments.internal.privacy.PrivacyAccount;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
-import dev.garrison.experiments.internal.sites.IndependentRows;
+import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.sites.PrivateExamples;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -27,11 +33,21 @@ import org.apache.logging.log4j.Logger;
  */
 final class BudgetGuard {
   private static final Logger LOG = LogManager.getLogger();
+  private static final String REMEDY = "join with --evaluate-only to get the final model";
 
   private final PrivacyLedger ledger;
   private final Multiset<SampledGaussian> charged = ConcurrentHashMultiset.create();
 
-  private BudgetGuard(PrivacyLedger ledger) {
+  private final SiteLimits limits;
+  private final SiteLog log;
+
+  /** Each run's part of the ledger's sum. */
+  private final Map<String, Double> runCosts;
+
+  private BudgetGuard(PrivacyLedger ledger, SiteLimits limits, SiteLog log, LoggedCharges logged) {
+    this.limits = limits;
+    this.log = log;
+    runCosts = new ConcurrentHashMap<>(logged.runCosts());
     this.ledger = ledger;
   }
 
@@ -40,36 +56,39 @@ final class BudgetGuard {
    *
    * @param closer gets the ledger
    */
-  static BudgetGuard open(SiteHome home, Optional<PrivacyBudget> given, SiteLog log, Closer closer)
+  static BudgetGuard open(
+      SiteHome home, Optional<PrivacyBudget> given, SiteLimits limits, SiteLog log, Closer closer)
       throws IOException {
     Path dir = home.folder().path();
     boolean first = !home.hasBudget();
+    LogSummary logged = LogSummary.read(dir);
     PrivacyLedger ledger =
         first ? PrivacyLedger.create(dir, given.orElseThrow()) : PrivacyLedger.open(dir);
     closer.register(ledger::close);
     home.markBudget();
+    logged.charges().check(dir, ledger.account().gradients());
     if (given.isPresent() && (first || !given.get().equals(ledger.account().budget()))) {
       ledger.setBudget(given.get());
       log.event(SiteLog.Event.LIMITS, "--privacy-budget " + given.get());
     }
-    long earlier = first ? LogSummary.read(dir).updates() : 0;
+    long earlier = first ? logged.updates() : 0;
     if (earlier > 0) {
       LOG.warn(
           "the privacy budget does not cover the {} updates that this home has already sent",
           earlier);
     }
-    return new BudgetGuard(ledger);
+    return new BudgetGuard(ledger, limits, log, logged.charges());
   }
 
   /** Refuses the member's own options if the guarantee would not hold with them. */
-  static void check(SitePolicy policy) {
+  static void check(SitePolicy policy, Optional<String> unit) {
     if (policy.attack().isPresent()) {
       throw UserException.option(
           "local-attack",
           "a privacy budget does not cover what an attack sends; run the drill from another home");
     }
     try {
-      IndependentRows.of(policy.data());
+      PrivateExamples.checked(policy.data(), unit);
     } catch (UserException e) {
       throw e.inOption("data");
     }
@@ -89,9 +108,35 @@ final class BudgetGuard {
     require(
         offer.task().getStateSize() == 0,
         "batch normalization mixes examples; the server needs a model without it");
-    if (!offer.onlyEvaluates() && stepsLeft(offer) == 0 && offer.stepsLeft().orElse(1) > 0) {
-      throw spent();
+    long planned = offer.stepsLeft().orElse(1);
+    if (offer.onlyEvaluates() || planned == 0 || awaitsResult(offer)) {
+      return;
     }
+    int each = offer.gradientsPerStep();
+    if (affordable(offer) == 0) {
+      throw spent(REMEDY);
+    }
+    // A run that has begun goes on up to the cap, though repeated steps have made it dearer
+    if (withinCap(offer, each) < (hasPaidFor(offer) ? 1 : Math.min(planned, affordable(offer)))) {
+      throw Departure.refusal(
+          "the run would spend %s of the site's privacy budget, and --budget-per-run allows %d%%; the server needs more noise or fewer steps"
+              .formatted(
+                  BudgetText.percent(
+                      runShare(offer) + planned * ledger.account().shareOf(mechanism(offer), each)),
+                  limits.get(Limit.BUDGET_PER_RUN)));
+    }
+  }
+
+  /** Whether the site has given all that it can to this run, and only waits for the final model. */
+  boolean awaitsResult(OfferedTask offer) {
+    return offer.letsSpentSitesWait()
+        && !offer.onlyEvaluates()
+        && hasPaidFor(offer)
+        && stepsLeft(offer) == 0;
+  }
+
+  private boolean hasPaidFor(OfferedTask offer) {
+    return runCosts.containsKey(offer.task().getRun());
   }
 
   private static void require(boolean holds, String otherwise) {
@@ -114,8 +159,48 @@ final class BudgetGuard {
   }
 
   long stepsLeft(OfferedTask offer) {
-    return ledger.account().gradientsLeft(mechanism(offer.update().privacy().orElseThrow()))
-        / offer.gradientsPerStep();
+    return Math.min(affordable(offer), withinCap(offer, offer.gradientsPerStep()));
+  }
+
+  /** The steps that the whole budget still allows. */
+  long affordable(OfferedTask offer) {
+    return ledger.account().answersLeft(mechanism(offer), offer.gradientsPerStep());
+  }
+
+  private long withinCap(OfferedTask offer, int gradients) {
+    if (!limits.has(Limit.BUDGET_PER_RUN)) {
+      return Long.MAX_VALUE;
+    }
+    double room = limits.get(Limit.BUDGET_PER_RUN) / 100.0 - runShare(offer);
+    return Math.max(0, (long) (room / ledger.account().shareOf(mechanism(offer), gradients)));
+  }
+
+  private double runShare(OfferedTask offer) {
+    return ledger.account().shareOf(runCosts.getOrDefault(offer.task().getRun(), 0.0));
+  }
+
+  Optional<String> unit() {
+    return ledger.account().budget().unit();
+  }
+
+  /** What a task will cost a site that may send so many more updates, in lines. */
+  String price(OfferedTask offer, long updatesLeft) {
+    PrivacyAccount account = ledger.account();
+    return BudgetText.price(
+        account,
+        offer,
+        account.shareOf(mechanism(offer), offer.gradientsPerStep()),
+        Math.min(updatesLeft, stepsLeft(offer)));
+  }
+
+  void warnOf(OfferedTask offer, PrivateExamples examples) {
+    BudgetText.warnings(ledger.account().budget(), mechanism(offer), examples).forEach(LOG::warn);
+  }
+
+  /** What binds a worker to the budget. */
+  Custody custody(SamplingUnits units) {
+    return Custody.secret(this::redeem)
+        .budgeted(units, Duration.ofMillis(limits.get(Limit.ANSWER_TIME)));
   }
 
   boolean isUnused() {
@@ -127,32 +212,47 @@ final class BudgetGuard {
    *
    * @throws Departure if they do not fit
    */
-  void charge(OfferedTask offer, int gradients) {
-    SampledGaussian mechanism = mechanism(offer.update().privacy().orElseThrow());
-    if (!ledger.charge(mechanism, gradients)) {
-      throw spent();
+  synchronized void charge(OfferedTask offer, int gradients) {
+    SampledGaussian mechanism = mechanism(offer);
+    double before = ledger.account().spent();
+    if (withinCap(offer, gradients) == 0 || !ledger.charge(mechanism, gradients)) {
+      String reason =
+          ledger.account().answersLeft(mechanism, gradients) == 0
+              ? spentReason()
+              : "its privacy budget is spent for this run, which may have %d%% of it"
+                  .formatted(limits.get(Limit.BUDGET_PER_RUN));
+      throw awaitsResult(offer) ? Departure.returning(reason) : Departure.spent(reason, REMEDY);
     }
+    log.setCharges(
+        ledger.account().gradients(),
+        runCosts.merge(offer.task().getRun(), ledger.account().spent() - before, Double::sum));
     charged.add(mechanism, gradients);
   }
 
   /** Called by the worker before each gradient, with the settings that it really uses. */
-  void redeem(Privacy used) {
+  private void redeem(Privacy used) {
     Preconditions.checkState(charged.remove(mechanism(used)), "a gradient was not charged");
+  }
+
+  private static SampledGaussian mechanism(OfferedTask offer) {
+    return mechanism(offer.update().privacy().orElseThrow());
   }
 
   private static SampledGaussian mechanism(Privacy privacy) {
     return new SampledGaussian(privacy.rate(), privacy.noise());
   }
 
-  private Departure spent() {
+  Departure spent(String remedy) {
+    return Departure.spent(spentReason(), remedy);
+  }
+
+  private String spentReason() {
     PrivacyAccount account = ledger.account();
-    return Departure.spent(
-        String.format(
-            Locale.ROOT,
-            "its privacy budget is spent: it has used epsilon %.4f of %s, and one more step of this task would exceed that",
-            account.epsilon(),
-            account.budget().epsilon()),
-        "join with --evaluate-only to get the final model");
+    return String.format(
+        Locale.ROOT,
+        "its privacy budget is spent: it has used epsilon %.4f of %s, and one more step of this task would exceed that",
+        account.epsilon(),
+        account.budget().epsilon());
   }
 
   String describe() {

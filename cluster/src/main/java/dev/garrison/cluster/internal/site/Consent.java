@@ -6,7 +6,7 @@ import dev.garrison.cluster.internal.site.SiteLimits.Limit;
 import dev.garrison.cluster.internal.update.Privacy;
 import dev.garrison.cluster.wire.proto.Work;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,17 @@ final class Consent {
     boolean budgeted = options.budget().isPresent() || home.hasBudget();
     boolean restricted = budgeted || !limits.inForce().isEmpty();
     if (budgeted) {
-      BudgetGuard.check(policy);
+      BudgetGuard.check(
+          policy,
+          options
+              .budget()
+              .orElseGet(() -> PrivacyLedger.read(home.folder().path()).budget())
+              .unit());
+    }
+    for (Limit limit : List.of(Limit.BUDGET_PER_RUN, Limit.ANSWER_TIME)) {
+      if (limits.has(limit) && !budgeted) {
+        throw UserException.option(limit.option(), "needs a privacy budget; add --privacy-budget");
+      }
     }
     if (limits.has(Limit.EVALUATE_ONLY) && policy.attack().isPresent()) {
       throw UserException.option(
@@ -52,7 +62,7 @@ final class Consent {
     }
     Optional<BudgetGuard> budget =
         budgeted
-            ? Optional.of(BudgetGuard.open(home, options.budget(), log, closer))
+            ? Optional.of(BudgetGuard.open(home, options.budget(), limits, log, closer))
             : Optional.empty();
     if (!limits.inForce().equals(stored.inForce())) {
       log.event(SiteLog.Event.LIMITS, limits.toString());
@@ -109,7 +119,7 @@ final class Consent {
       throw Departure.violation("only the site decides on " + SiteFeatures.EVALUATE_ONLY);
     }
     budget.ifPresent(guard -> guard.check(offer));
-    if (onlyEvaluates()) {
+    if (onlyEvaluates() || awaitsResult(offer)) {
       return;
     }
     if (offer.task().getBatchSize() < limits.get(Limit.MIN_BATCH)) {
@@ -127,8 +137,8 @@ final class Consent {
    *
    * @throws UserException if they are too few
    */
-  void check(OfferedTask offer, Split data) {
-    int rows = (onlyEvaluates() ? data.test() : data.train()).size();
+  void check(OfferedTask offer, int trainingRows, int testRows) {
+    int rows = onlyEvaluates() ? testRows : trainingRows;
     // A batch repeats examples if there are fewer than its size
     for (Limit limit : List.of(Limit.MIN_ROWS, Limit.MIN_BATCH)) {
       if (rows < limits.get(limit)) {
@@ -148,6 +158,15 @@ final class Consent {
           "a share of %s of its %s training examples is less than --min-batch %s; ask for a higher rate, or lower the limit"
               .formatted(rate, rows, limits.get(Limit.MIN_BATCH)));
     }
+  }
+
+  /** What a task will cost of the privacy budget, in lines; none without a budget. */
+  String price(OfferedTask offer) {
+    return budget.map(guard -> guard.price(offer, onlyEvaluates() ? 0 : updatesLeft())).orElse("");
+  }
+
+  boolean awaitsResult(OfferedTask offer) {
+    return budget.filter(guard -> guard.awaitsResult(offer)).isPresent();
   }
 
   /** A line for both ends, if the site may have to leave before the run ends. */

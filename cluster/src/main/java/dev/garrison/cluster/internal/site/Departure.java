@@ -16,6 +16,8 @@ final class Departure extends RuntimeException {
     TASK,
     /** The site has sent all that its member allows. */
     SPENT,
+    /** The privacy budget allows no more of this run. The site dials again for the final model. */
+    RETURNING,
     /** The data or the run failed, and the member has to look. */
     FAILURE
   }
@@ -67,6 +69,10 @@ final class Departure extends RuntimeException {
   static Departure spent(String reason, String remedy) {
     return new Departure(
         Kind.SPENT, reason, "this site left the run: " + reason + "; " + remedy, null);
+  }
+
+  static Departure returning(String reason) {
+    return new Departure(Kind.RETURNING, reason, reason, null);
   }
 
   private static String refused(String reason) {

@@ -34,6 +34,7 @@ public final class LogSummary {
 
   private final List<Event> events = new ArrayList<>();
   private final Map<List<String>, Sends> sends = new LinkedHashMap<>();
+  private final LoggedCharges charges = new LoggedCharges();
   private long unreadable;
 
   private LogSummary() {}
@@ -44,7 +45,10 @@ public final class LogSummary {
    * @throws UserException if the folder is no home, or the log has a later format
    */
   public static LogSummary read(Path home) throws IOException {
-    Path file = HomeFiles.existing(home).path().resolve(SiteLog.FILE);
+    return readFile(HomeFiles.existing(home).path().resolve(SiteLog.FILE));
+  }
+
+  static LogSummary readFile(Path file) throws IOException {
     LogSummary summary = new LogSummary();
     if (Files.exists(file)) {
       // This reader replaces a character that a crash cut in two
@@ -72,6 +76,7 @@ public final class LogSummary {
     Instant time = Instant.parse(line.get("time").text());
     String run = line.get("run").text();
     String kind = line.get("kind").text();
+    charges.add(run, kind, line);
     Optional<UserJson> bytes = line.find("bytes");
     if (bytes.isPresent()) {
       sends.merge(
@@ -81,6 +86,10 @@ public final class LogSummary {
     } else {
       events.add(new Event(time, run, kind, line.find("text").map(UserJson::text).orElse("")));
     }
+  }
+
+  LoggedCharges charges() {
+    return charges;
   }
 
   /** The events in order. */

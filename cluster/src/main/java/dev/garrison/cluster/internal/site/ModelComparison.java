@@ -18,6 +18,7 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.sites.IndependentRows;
+import dev.garrison.experiments.internal.sites.PrivateExamples;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.internal.sites.SiteRecipe;
 import dev.garrison.experiments.schema.Label;
@@ -75,7 +76,12 @@ public final class ModelComparison implements AutoCloseable {
     try {
       SiteData given = new SiteData(registry, data.orElse(stored.data()));
       source = PrivacyLedger.exists(home) ? IndependentRows.of(given) : given;
-      examples = read(source, saved.joint().resolve(Schema.FILE_NAME), home);
+      Path schema = saved.joint().resolve(Schema.FILE_NAME);
+      examples =
+          PrivacyLedger.exists(home)
+              ? PrivateExamples.read(source, PrivacyLedger.read(home).budget().unit(), schema)
+                  .data()
+              : read(source, schema, home);
     } catch (UserException e) {
       throw e.inOption("data");
     }

@@ -16,10 +16,14 @@ import java.util.OptionalLong;
 record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec update) {
   /** Names the task whatever the site's seat and the run's progress are. */
   String id() {
+    Task.Builder lasting =
+        task.toBuilder().clearCertificate().clearSeat().clearCurrentStep().clearFeatures();
+    // An upgrade of both ends adds this feature, and must not void an approval
+    task.getFeaturesList().stream()
+        .filter(name -> !name.equals(SiteFeatures.AWAIT_RESULT))
+        .forEach(lasting::addFeatures);
     // The text form sorts the keys of maps, and the binary form need not
-    String settings =
-        TextFormat.printer()
-            .printToString(task.toBuilder().clearCertificate().clearSeat().clearCurrentStep());
+    String settings = TextFormat.printer().printToString(lasting);
     return Hashing.sha256()
         .newHasher()
         .putInt(settings.length())
@@ -36,6 +40,10 @@ record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec up
 
   boolean isPrivate() {
     return update.privacy().isPresent();
+  }
+
+  boolean letsSpentSitesWait() {
+    return task.getFeaturesList().contains(SiteFeatures.AWAIT_RESULT);
   }
 
   boolean onlyEvaluates() {

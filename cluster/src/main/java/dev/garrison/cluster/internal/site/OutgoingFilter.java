@@ -70,6 +70,8 @@ final class OutgoingFilter {
               ? out.setJoined(
                       Joined.newBuilder()
                           .setNoScores(true)
+                          .setSpent(message.getJoined().getSpent())
+                          .setPrivacyUnit(message.getJoined().getPrivacyUnit())
                           .setRemark(message.getJoined().getRemark()))
                   .build()
               : message;

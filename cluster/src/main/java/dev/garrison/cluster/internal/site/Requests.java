@@ -33,6 +33,7 @@ final class Requests implements DialledCall.Handler {
   private final AtomicBoolean evaluating = new AtomicBoolean();
   private Optional<Download> download = Optional.empty();
   private boolean delivered;
+  private Optional<ModelValues> unscored = Optional.empty();
   private volatile long lastStep = -1;
   private volatile Optional<ModelValues> lastEvaluated = Optional.empty();
 
@@ -41,7 +42,7 @@ final class Requests implements DialledCall.Handler {
   /**
    * Serves a task.
    *
-   * @param worker empty for a site that only evaluates
+   * @param worker empty for a site that only evaluates, or awaits the result
    */
   Requests(DialledCall call, AcceptedTask task, Optional<SiteWorker> worker) {
     this.call = call;
@@ -137,7 +138,16 @@ final class Requests implements DialledCall.Handler {
       receipt.setProblem(Departure.UNDISCLOSED);
     }
     call.send(ToServer.newBuilder().setFinalModelReceived(receipt));
-    task.score("final model", model);
+    if (task.offer().isPrivate()) {
+      unscored = Optional.of(model);
+    } else {
+      task.score("final model", model);
+    }
+  }
+
+  /** Scores a private run's final model after the call, when no further request can time that. */
+  void scoreResult() {
+    unscored.ifPresent(model -> task.score("final model", model));
   }
 
   /** The result of a complete run in protocol 1: the model evaluated after the last step. */

@@ -26,6 +26,7 @@ final class ServerConnection implements AutoCloseable {
   private final DialledCall call;
   private Optional<AcceptedTask> accepted = Optional.empty();
   private Optional<SiteWorker> worker = Optional.empty();
+  private boolean spent;
 
   ServerConnection(Channel channel, Membership member) {
     this.member = member;
@@ -34,7 +35,8 @@ final class ServerConnection implements AutoCloseable {
             .addProtocols(SiteMethods.PROTOCOL)
             .addProtocols(SiteFeatures.PROTOCOL)
             .addAllStages(UpdateSpec.known())
-            .addFeatures(SiteFeatures.EVALUATE_ONLY);
+            .addFeatures(SiteFeatures.EVALUATE_ONLY)
+            .addFeatures(SiteFeatures.AWAIT_RESULT);
     member.policy().registry().list(Codec.KIND).forEach(codec -> hello.addCodecs(codec.name()));
     if (member.consent().onlyEvaluates()) {
       hello.addRequiredFeatures(SiteFeatures.EVALUATE_ONLY);
@@ -58,7 +60,9 @@ final class ServerConnection implements AutoCloseable {
       return serve(accepted.get());
     } catch (Departure e) {
       ToServer.Builder last = ToServer.newBuilder();
-      if (e.kind() == Departure.Kind.SPENT
+      if (e.kind() == Departure.Kind.RETURNING) {
+        last.setLeaving(Leaving.newBuilder().setReason(e.told()).setReturns(true));
+      } else if (e.kind() == Departure.Kind.SPENT
           && first.getTask().getProtocol() >= SiteFeatures.PROTOCOL) {
         last.setLeaving(Leaving.newBuilder().setReason(e.told()));
       } else {
@@ -71,11 +75,18 @@ final class ServerConnection implements AutoCloseable {
 
   private Status serve(AcceptedTask task) throws InterruptedException {
     OfferedTask offer = task.offer();
-    Joined.Builder joined = Joined.newBuilder();
-    Optional<String> shortfall = member.consent().shortfall(offer);
+    Joined.Builder joined = Joined.newBuilder().setSpent(member.consent().awaitsResult(offer));
+    Optional<BudgetGuard> budget = member.consent().budget();
+    budget.flatMap(BudgetGuard::unit).ifPresent(joined::setPrivacyUnit);
+    spent = joined.getSpent() && budget.orElseThrow().affordable(offer) == 0;
+    Optional<String> shortfall =
+        joined.getSpent()
+            ? Optional.of(
+                "the site's privacy budget is spent for this run; it stays for the final model")
+            : member.consent().shortfall(offer);
     shortfall.ifPresent(LOG::warn);
     shortfall.filter(line -> !offer.isOfVersion1()).ifPresent(joined::setRemark);
-    if (!offer.onlyEvaluates()) {
+    if (!offer.onlyEvaluates() && !joined.getSpent()) {
       joined.setExamples(task.experiment().train().size());
       try {
         worker =
@@ -86,6 +97,7 @@ final class ServerConnection implements AutoCloseable {
                     member.policy(),
                     member.consent(),
                     task.experiment(),
+                    task.custody(),
                     joined.build()));
       } catch (UserException e) {
         throw Departure.unusableTask(e);
@@ -100,10 +112,16 @@ final class ServerConnection implements AutoCloseable {
       call.request(1);
     }
     Status end = call.await();
+    requests.scoreResult();
     if (end.isOk()) {
       requests.impliedResult().ifPresent(task::keep);
     }
     return end;
+  }
+
+  /** Whether the site joined with its whole privacy budget spent. */
+  boolean isSpent() {
+    return spent;
   }
 
   boolean hasAccepted() {

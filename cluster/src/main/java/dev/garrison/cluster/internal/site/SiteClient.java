@@ -73,6 +73,7 @@ public final class SiteClient {
   private boolean everServed;
   private boolean served;
   private boolean hasResult;
+  private boolean spent;
   private String said = "";
 
   /**
@@ -159,10 +160,16 @@ public final class SiteClient {
         if (status.isOk()) {
           admission.forget();
           if (served || !stay) {
-            complete(member, status, stay);
+            complete(member, status, stay && !spent);
           }
           if (!stay) {
             return true;
+          } else if (spent) {
+            throw member
+                .consent()
+                .budget()
+                .orElseThrow()
+                .spent("the run is complete, and the site waits for no other");
           }
         } else if (stopped.getCount() == 0) {
           return false;
@@ -170,7 +177,9 @@ public final class SiteClient {
           warnIfNew(reason(status, stay));
         }
       } catch (Departure e) {
-        if (!stay || e.kind() != Departure.Kind.TASK) {
+        if (e.kind() == Departure.Kind.RETURNING) {
+          member.log().event(SiteLog.Event.LEFT, e.getMessage());
+        } else if (!stay || e.kind() != Departure.Kind.TASK) {
           throw e;
         } else if (warnIfNew(e.getMessage())) {
           member.log().event(SiteLog.Event.REFUSED, e.getMessage());
@@ -275,6 +284,7 @@ public final class SiteClient {
         channel.shutdownNow();
         served = connection.hasAccepted();
         everServed |= served;
+        spent = served ? connection.isSpent() : spent;
         hasResult = served ? connection.hasResult() : hasResult;
       }
     } catch (StatusRuntimeException e) {

@@ -8,9 +8,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.cluster.internal.federation.SiteFiles;
 import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +37,23 @@ public final class SiteLimits {
     /** Each task waits for the member. */
     APPROVE,
     /** The site sends no updates. */
-    EVALUATE_ONLY;
+    EVALUATE_ONLY,
+    /** The most that one run spends of the privacy budget, in percent. */
+    @Internal
+    BUDGET_PER_RUN,
+    /** The milliseconds that each private gradient takes. The file has seconds. */
+    @Internal
+    ANSWER_TIME;
+
+    /** The largest value. */
+    @Internal
+    public int most() {
+      return switch (this) {
+        case BUDGET_PER_RUN -> 100;
+        case ANSWER_TIME -> 3_600_000;
+        default -> Integer.MAX_VALUE;
+      };
+    }
 
     /** The name of its option, and its key in the file. */
     public String option() {
@@ -98,6 +116,12 @@ public final class SiteLimits {
   private static int parse(Limit limit, UserJson value) {
     if (limit.isSwitch()) {
       return value.bool() ? 1 : 0;
+    } else if (limit == Limit.ANSWER_TIME) {
+      long millis = Math.round(1000 * value.real());
+      if (millis < 0 || millis > limit.most()) {
+        throw value.expected("0 to 3600 seconds");
+      }
+      return (int) millis;
     } else if (value.integer() < 0) {
       throw value.expected("0 or more");
     }
@@ -111,8 +135,13 @@ public final class SiteLimits {
             (limit, value) ->
                 json.add(
                     limit.option(),
-                    limit.isSwitch() ? new JsonPrimitive(true) : new JsonPrimitive(value)));
+                    limit.isSwitch() ? new JsonPrimitive(true) : new JsonPrimitive(number(limit))));
     home.writeText(FILE, SiteFiles.text(json));
+  }
+
+  private BigDecimal number(Limit limit) {
+    return BigDecimal.valueOf(get(limit))
+        .divide(BigDecimal.valueOf(limit == Limit.ANSWER_TIME ? 1000 : 1));
   }
 
   /** The options that set these limits, or {@code none}. */
@@ -121,7 +150,7 @@ public final class SiteLimits {
     return inForce().isEmpty()
         ? "none"
         : inForce().keySet().stream()
-            .map(limit -> "--" + limit.option() + (limit.isSwitch() ? "" : " " + get(limit)))
+            .map(limit -> "--" + limit.option() + (limit.isSwitch() ? "" : " " + number(limit)))
             .collect(Collectors.joining(" "));
   }
 }

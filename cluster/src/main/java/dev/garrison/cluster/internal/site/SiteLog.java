@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -52,13 +53,17 @@ final class SiteLog implements Closeable {
 
   private String run = "";
   private boolean torn;
+  private long gradients;
+  private double runCost;
 
   SiteLog(PrivateFolder home) throws IOException {
-    if (!Files.exists(home.path().resolve(FILE))
-        && SiteLimits.read(home).has(SiteLimits.Limit.MAX_STEPS)) {
-      throw new UserException(
-          home.path().resolve(FILE)
-              + ": is gone, so --max-steps cannot be enforced; restore it, or create it empty to count from zero");
+    for (SiteLimits.Limit limit :
+        List.of(SiteLimits.Limit.MAX_STEPS, SiteLimits.Limit.BUDGET_PER_RUN)) {
+      if (!Files.exists(home.path().resolve(FILE)) && SiteLimits.read(home).has(limit)) {
+        throw new UserException(
+            "%s: is gone, so --%s cannot be enforced; restore it, or create it empty to count from zero"
+                .formatted(home.path().resolve(FILE), limit.option()));
+      }
     }
     file = HomeFiles.touch(home, FILE);
     long size = Files.size(file);
@@ -69,6 +74,12 @@ final class SiteLog implements Closeable {
   /** Names the run of the following lines; empty if the server gives it no identity. */
   synchronized void setRun(String run) {
     this.run = run;
+  }
+
+  /** Sets what the lines of the following updates say for {@link LoggedCharges}. */
+  synchronized void setCharges(long gradients, double runCost) {
+    this.gradients = gradients;
+    this.runCost = runCost;
   }
 
   synchronized void event(Event kind, String text) {
@@ -82,6 +93,10 @@ final class SiteLog implements Closeable {
     JsonObject line = line(kind);
     step.ifPresent(number -> line.addProperty("step", number));
     line.addProperty("bytes", bytes);
+    if (kind == Send.UPDATE && gradients > 0) {
+      line.addProperty(LoggedCharges.GRADIENTS, gradients);
+      line.addProperty(LoggedCharges.RUN_COST, runCost);
+    }
     if (!text.isEmpty()) {
       line.addProperty("text", text);
     }

@@ -95,7 +95,7 @@ public record SitePolicy(
     require(unknown.isEmpty(), "it has the unknown fields " + unknown + "; upgrade the site");
     for (String feature : task.getFeaturesList()) {
       require(
-          feature.equals(SiteFeatures.EVALUATE_ONLY),
+          feature.equals(SiteFeatures.EVALUATE_ONLY) || feature.equals(SiteFeatures.AWAIT_RESULT),
           "the site lacks the feature \"" + feature + "\"; upgrade it");
     }
     require(

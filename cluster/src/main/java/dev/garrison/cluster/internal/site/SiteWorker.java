@@ -53,6 +53,7 @@ final class SiteWorker implements DialledCall.Handler, AutoCloseable {
       SitePolicy policy,
       Consent consent,
       Experiment experiment,
+      Custody custody,
       Joined joined) {
     this.call = call;
     this.offer = offer;
@@ -62,10 +63,7 @@ final class SiteWorker implements DialledCall.Handler, AutoCloseable {
     open = open(policy, experiment);
     host =
         offer.isPrivate()
-            ? new NodeHost(
-                policy.registry(),
-                experiment,
-                Custody.secret(used -> consent.budget().ifPresent(guard -> guard.redeem(used))))
+            ? new NodeHost(policy.registry(), experiment, custody)
             : new NodeHost(policy.registry(), experiment);
     node = host.accept(new Answers());
   }

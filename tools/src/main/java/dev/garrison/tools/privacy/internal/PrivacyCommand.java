@@ -3,6 +3,7 @@ package dev.garrison.tools.privacy.internal;
 import static dev.garrison.experiments.internal.privacy.PrivacyBounds.roundedUp;
 import static dev.garrison.experiments.internal.privacy.PrivacyBounds.text;
 
+import dev.garrison.cluster.internal.site.LoggedCharges;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
@@ -14,6 +15,8 @@ import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
 import dev.garrison.runner.internal.Terminal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,7 +121,12 @@ public final class PrivacyCommand {
               + PrivacyLedger.FILE_NAME
               + " was lost");
     }
-    PrivacyAccount account = PrivacyLedger.read(home);
+    PrivacyAccount account;
+    try {
+      account = LoggedCharges.checkedAccount(home);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     Optional<SampledGaussian> next =
         arguments.has("rate") || arguments.has("noise")
             ? Optional.of(mechanism(arguments))
@@ -133,7 +141,7 @@ public final class PrivacyCommand {
                     at ->
                         " steps-left=%s rate=%s noise=%s"
                             .formatted(
-                                account.gradientsLeft(at), text(at.rate()), text(at.noise())))
+                                account.answersLeft(at, 1), text(at.rate()), text(at.noise())))
                 .orElse(""));
   }
 

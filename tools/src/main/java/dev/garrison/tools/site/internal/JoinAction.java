@@ -103,7 +103,7 @@ final class JoinAction {
       } else if (lifted) {
         options = options.withLimit(limit, 0);
       } else if (given.has(option)) {
-        options = options.withLimit(limit, limit.isSwitch() ? 1 : given.integer(option, 0, 0));
+        options = options.withLimit(limit, limit.isSwitch() ? 1 : value(limit));
       }
     }
     return given.has("privacy-budget")
@@ -114,6 +114,19 @@ final class JoinAction {
                 "give one like epsilon:3,delta:1e-5",
                 PrivacyBudget::parse))
         : options;
+  }
+
+  private int value(SiteLimits.Limit limit) {
+    String option = limit.option();
+    boolean time = limit == SiteLimits.Limit.ANSWER_TIME;
+    double value = time ? 1000 * given.real(option, 0) : given.integer(option, 0, 0);
+    if (value == 0 || (value >= 1 && value <= limit.most())) {
+      return (int) Math.round(value);
+    }
+    throw UserException.expected(
+        option,
+        time ? "0.001 to 3600 seconds, or 0" : "0 to " + limit.most(),
+        given.text(option).orElseThrow());
   }
 
   /** That variable may be meant for other programs, so its value is no reason to stop. */

@@ -41,7 +41,9 @@ enum SiteAction {
       "no-approve",
       "evaluate-only",
       "no-evaluate-only",
-      "privacy-budget"),
+      "privacy-budget",
+      "budget-per-run",
+      "answer-time"),
   APPROVE(List.of("ID"), "home"),
   LOG(List.of(), "home"),
   REPORT(
@@ -118,7 +120,9 @@ enum SiteAction {
     all.one(
         "privacy-budget",
         "ARGS",
-        "like epsilon:3,delta:1e-5, over all runs; cannot be lifted; the other limits are no privacy guarantee");
+        "like epsilon:3,delta:1e-5, over all runs; add unit:COLUMN to protect all rows of a person; cannot be lifted; the other limits are no privacy guarantee");
+    all.one("budget-per-run", "PERCENT", "the most that one run may spend of the privacy budget");
+    all.one("answer-time", "SECONDS", "under a privacy budget, let each gradient take so long");
     all.group("With report, which takes the --data of the run by default");
     all.one("lr", "RATE", "of local training; default: 0.1, 0.01 or 0.001, by training loss");
     all.one("alone-steps", "K", "of training alone; default: as many as the run had");
