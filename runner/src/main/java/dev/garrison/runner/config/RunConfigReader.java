@@ -82,7 +82,7 @@ final class RunConfigReader {
             steps,
             EpochOptions.read(options),
             cadence(options, Flags.EVALUATION_DELTA, Flags.EVALUATION_PERIOD, EVALUATIONS),
-            new Cadence(Flags.CHECKPOINT_DELTA.get(options), Flags.CHECKPOINT_PERIOD.get(options)),
+            new Cadence(checkpointDelta(options), Flags.CHECKPOINT_PERIOD.get(options)),
             cadence(options, Flags.SUMMARY_DELTA, Flags.SUMMARY_PERIOD, SUMMARIES),
             Resuming.read(options),
             Outputs.read(
@@ -208,5 +208,26 @@ final class RunConfigReader {
     return delta < 0 && !seconds.isGiven(options)
         ? Cadence.ENDS
         : new Cadence(delta, seconds.get(options));
+  }
+
+  /**
+   * Sites pay again for the steps that a crash undoes, so those are kept to about 1% of the run.
+   */
+  private static long checkpointDelta(OptionValues options) {
+    if (!Flags.PRIVACY.isGiven(options)
+        || !HostFlags.SITES.isGiven(options)
+        || Flags.CHECKPOINT_DELTA.isGiven(options)
+        || Flags.CHECKPOINT_PERIOD.isGiven(options)) {
+      return Flags.CHECKPOINT_DELTA.get(options);
+    }
+    long steps =
+        Flags.UNTIL_STEP
+            .find(options)
+            .map(Integer::longValue)
+            .or(() -> Flags.MAX_STEPS.find(options))
+            .or(() -> Flags.MAX_STEP.find(options))
+            .filter(given -> given > 0)
+            .orElse(1000L);
+    return Math.max(1, steps / 100);
   }
 }
