@@ -1,6 +1,7 @@
 package dev.garrison.cluster.internal;
 
 import dev.garrison.cluster.WorkerPool;
+import dev.garrison.core.internal.Internal;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -14,4 +15,10 @@ public interface SeatedPool extends WorkerPool {
 
   /** The examples that each seat's holder claims to have, at least 1; 0 for an empty seat. */
   long[] claims();
+
+  /** Whether a step was given up for good, because too few holders have privacy budget left. */
+  @Internal
+  default boolean isSpent() {
+    return false;
+  }
 }

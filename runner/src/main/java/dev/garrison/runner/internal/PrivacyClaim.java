@@ -14,6 +14,7 @@ import dev.garrison.runner.options.internal.PrivacyRequest;
 import dev.garrison.runner.options.internal.ResolvedOptions;
 import dev.garrison.runner.options.internal.RunOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,6 +22,9 @@ import java.util.Optional;
 public final class PrivacyClaim {
   /** Its name in the result line, and among the scores. */
   public static final String KEY = "epsilon";
+
+  /** The topic of a run's note on what its sites protect, like {@code each patient at zurich}. */
+  @Internal public static final String UNITS = "privacy-unit";
 
   private final PrivacyRequest settings;
   private final int localSteps;
@@ -119,10 +123,17 @@ public final class PrivacyClaim {
 
   /** What holds after some steps, for the console and the report. */
   public String text(long steps) {
-    return "epsilon %s at delta %s for each example, from up to %s gradients at rate %s and noise %s; %s"
+    return text(steps, Map.of());
+  }
+
+  /** The same with the {@link #UNITS} among a run's notes. */
+  @Internal
+  public String text(long steps, Map<String, String> notes) {
+    return "epsilon %s at delta %s for %s, from up to %s gradients at rate %s and noise %s; %s"
         .formatted(
             PrivacyBounds.text(epsilon(steps)),
             PrivacyBounds.text(settings.delta()),
+            notes.getOrDefault(UNITS, "each example"),
             steps * localSteps,
             PrivacyBounds.text(settings.rate()),
             PrivacyBounds.text(settings.noise()),

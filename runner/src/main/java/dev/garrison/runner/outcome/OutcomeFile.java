@@ -55,8 +55,7 @@ final class OutcomeFile {
     json.add("warnings", GSON.toJsonTree(outcome.warnings()));
     json.add("attack-notes", GSON.toJsonTree(outcome.attackNotes()));
     json.add("notes", GSON.toJsonTree(outcome.notes()));
-    json.add(
-        "privacy", outcome.privacy().map(claim -> privacy(claim, outcome.step())).orElse(null));
+    json.add("privacy", outcome.privacy().map(claim -> privacy(claim, outcome)).orElse(null));
     json.add("scores", numbers(outcome.scores()));
     json.add("baselines", numbers(outcome.baselines()));
     json.add(
@@ -69,12 +68,12 @@ final class OutcomeFile {
     return GSON.toJson(json) + "\n";
   }
 
-  private static JsonObject privacy(PrivacyClaim claim, long step) {
+  private static JsonObject privacy(PrivacyClaim claim, RunOutcome outcome) {
     JsonObject json = new JsonObject();
-    json.add(PrivacyClaim.KEY, number(claim.epsilon(step)));
+    json.add(PrivacyClaim.KEY, number(claim.epsilon(outcome.step())));
     json.addProperty("delta", claim.delta());
     json.addProperty("simulated", claim.isSimulated());
-    json.addProperty("statement", claim.text(step));
+    json.addProperty("statement", outcome.privacyStatement().orElseThrow());
     return json;
   }
 

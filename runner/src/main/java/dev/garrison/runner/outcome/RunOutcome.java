@@ -187,7 +187,7 @@ public final class RunOutcome {
 
   /** What that ε means: its δ, what it protects, and whether the protection is only simulated. */
   public Optional<String> privacyStatement() {
-    return privacy.map(claim -> claim.text(step));
+    return privacy.map(claim -> claim.text(step, notes));
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Evaluator;
+import dev.garrison.runner.transport.internal.SiteTransport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -130,7 +131,8 @@ final class PreparedRun implements AutoCloseable {
 
   /** Whether the run is complete at a step, whatever its last step was to be. */
   boolean endsEarlyAt(long step) {
-    return selection.stopsAt(step);
+    return selection.stopsAt(step)
+        || (parts.transport() instanceof SiteTransport sites && sites.isSpent());
   }
 
   /** Not positive if the run has no end. */

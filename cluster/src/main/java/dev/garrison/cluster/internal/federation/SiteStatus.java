@@ -1,6 +1,7 @@
 package dev.garrison.cluster.internal.federation;
 
 import com.google.gson.JsonObject;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import java.util.List;
 import java.util.Optional;
@@ -11,10 +12,26 @@ import java.util.Optional;
  * @param member as in {@link Tenure}
  * @param note one line, such as why it has left; mostly empty
  * @param scores its latest
+ * @param privacyUnit what it says that its privacy budget protects; empty for a row
  */
 public record SiteStatus(
-    String name, String member, boolean evaluatesOnly, String note, Optional<SiteScores> scores) {
+    String name,
+    String member,
+    boolean evaluatesOnly,
+    String note,
+    Optional<SiteScores> scores,
+    @Internal String privacyUnit) {
   static final String KEY = "statuses";
+
+  /** Takes every component. */
+  @Internal
+  public SiteStatus {}
+
+  /** A status without a privacy unit. */
+  public SiteStatus(
+      String name, String member, boolean evaluatesOnly, String note, Optional<SiteScores> scores) {
+    this(name, member, evaluatesOnly, note, scores, "");
+  }
 
   /** The status of a site of which nothing is known yet. */
   public static SiteStatus of(Member site) {
@@ -23,17 +40,23 @@ public record SiteStatus(
 
   /** The same after the site has said whether it only evaluates. */
   public SiteStatus evaluatingOnly(boolean only) {
-    return new SiteStatus(name, member, only, note, scores);
+    return new SiteStatus(name, member, only, note, scores, privacyUnit);
   }
 
   /** The same with another note. */
   public SiteStatus noting(String text) {
-    return new SiteStatus(name, member, evaluatesOnly, text, scores);
+    return new SiteStatus(name, member, evaluatesOnly, text, scores, privacyUnit);
   }
 
   /** The same with later scores. */
   public SiteStatus scored(SiteScores latest) {
-    return new SiteStatus(name, member, evaluatesOnly, note, Optional.of(latest));
+    return new SiteStatus(name, member, evaluatesOnly, note, Optional.of(latest), privacyUnit);
+  }
+
+  /** The same with another privacy unit. */
+  @Internal
+  public SiteStatus protecting(String unit) {
+    return new SiteStatus(name, member, evaluatesOnly, note, scores, unit);
   }
 
   JsonObject toJson() {
@@ -43,6 +66,9 @@ public record SiteStatus(
     json.addProperty("evaluates-only", evaluatesOnly);
     json.addProperty("note", note);
     scores.ifPresent(some -> json.add("scores", some.toJson()));
+    if (!privacyUnit.isEmpty()) {
+      json.addProperty("privacy-unit", privacyUnit);
+    }
     return json;
   }
 
@@ -60,6 +86,7 @@ public record SiteStatus(
         json.get("member").text(),
         json.get("evaluates-only").bool(),
         json.get("note").text(),
-        json.find("scores").map(SiteScores::read));
+        json.find("scores").map(SiteScores::read),
+        json.find("privacy-unit").map(UserJson::text).orElse(""));
   }
 }

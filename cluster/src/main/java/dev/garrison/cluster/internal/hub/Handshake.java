@@ -6,6 +6,7 @@ import dev.garrison.cluster.internal.federation.Member;
 import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.proto.Hello;
 import dev.garrison.cluster.internal.proto.Joined;
+import dev.garrison.cluster.internal.proto.Leaving;
 import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.ToServer;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +30,7 @@ final class Handshake {
   private final Federation federation;
   private final TaskOffer offer;
   private final Seats seats;
+  private final SpentSites spent;
   private final List<SeatRoute> routes;
   private final SiteLog log;
   private final Set<String> fallenBack = ConcurrentHashMap.newKeySet();
@@ -38,6 +41,7 @@ final class Handshake {
     this.federation = federation;
     this.offer = offer;
     this.seats = seats;
+    spent = new SpentSites(seats, routes.size());
     this.routes = routes;
     this.log = log;
     planned = offer.task();
@@ -70,15 +74,26 @@ final class Handshake {
       session.call.request(1);
       return Optional.empty();
     } else if (message.hasRefused()) {
+      noteIfSpent(session, message.getRefused().getReason(), false);
       return refuse(session, "it refuses: " + PeerText.clean(message.getRefused().getReason()));
     } else if (message.hasLeaving()) {
-      return refuse(session, "it has left: " + PeerText.clean(message.getLeaving().getReason()));
+      Leaving leaving = message.getLeaving();
+      noteIfSpent(session, leaving.getReason(), leaving.getReturns());
+      String why = "it has left: " + PeerText.clean(leaving.getReason());
+      return refuse(session, why)
+          .map(status -> leaving.getReturns() ? Status.UNAVAILABLE.withDescription(why) : status);
     }
     return Optional.of(
         Status.INVALID_ARGUMENT.withDescription(
             session.joined
                 ? "it sent something that it was not asked for"
                 : "malformed greeting: expected Hello, then Joined or Refused"));
+  }
+
+  private void noteIfSpent(SiteSession session, String reason, boolean returns) {
+    if (session.negotiation != null && session.negotiation.isPrivate()) {
+      spent.left(session.member, reason, returns);
+    }
   }
 
   private Optional<Status> refuse(SiteSession session, String why) {
@@ -133,12 +148,20 @@ final class Handshake {
       session.call.sender().receiverKeepsModels();
     }
     seats.evaluatesOnly(member, session.seat.isEmpty());
+    boolean isSpent = joined.getSpent() && session.negotiation.isPrivate();
+    if (session.negotiation.isPrivate()) {
+      spent.joined(member, isSpent);
+      seats.protects(member, PeerText.clean(joined.getPrivacyUnit()));
+    }
+    if (isSpent) {
+      session.seat = OptionalInt.empty();
+    }
     if (session.seat.isPresent()) {
       routes.get(session.seat.getAsInt()).attach(session, joined.getExamples());
       log.info(member, "joined in seat " + session.seat.getAsInt());
     } else {
       session.call.request(1);
-      log.info(member, "joined only to evaluate");
+      log.info(member, isSpent ? "joined only for the final model" : "joined only to evaluate");
     }
     String remark = PeerText.clean(joined.getRemark());
     if (seats.note(member, remark) && !remark.isEmpty()) {
@@ -148,6 +171,10 @@ final class Handshake {
       log.warn(member, "oneDNN failed its check there, so it computes without, which is slower");
     }
     return Optional.empty();
+  }
+
+  SpentSites spent() {
+    return spent;
   }
 
   /** The sites that have said that they compute without oneDNN. Any thread. */

@@ -18,7 +18,10 @@ import java.util.Optional;
 record Negotiation(Hello hello, Task task) {
   private static final ImmutableSet<String> FEATURES =
       ImmutableSet.of(
-          SiteFeatures.SAME_MODEL, SiteFeatures.HELD_TENSORS, SiteFeatures.EVALUATE_ONLY);
+          SiteFeatures.SAME_MODEL,
+          SiteFeatures.HELD_TENSORS,
+          SiteFeatures.EVALUATE_ONLY,
+          SiteFeatures.AWAIT_RESULT);
 
   /** The fixed sequence of a site of version 1. */
   private static final ImmutableList<String> FIRST_STAGES =
@@ -105,6 +108,9 @@ record Negotiation(Hello hello, Task task) {
     }
     if (task.getHeldTensorsCount() > 0) {
       agreed.addFeatures(SiteFeatures.HELD_TENSORS);
+    }
+    if (isPrivate() && has(SiteFeatures.AWAIT_RESULT)) {
+      agreed.addFeatures(SiteFeatures.AWAIT_RESULT);
     }
     if (evaluatesOnly()) {
       agreed.addFeatures(SiteFeatures.EVALUATE_ONLY);

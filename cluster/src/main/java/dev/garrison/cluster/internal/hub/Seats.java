@@ -86,7 +86,8 @@ final class Seats {
     return IntStream.range(0, count).filter(seat -> !held.containsKey(seat));
   }
 
-  private List<Member> unseated() {
+  /** The members that could take a free seat. */
+  synchronized List<Member> unseated() {
     Set<String> seated = held.values().stream().map(Tenure::member).collect(Collectors.toSet());
     return active.stream()
         .filter(member -> !seated.contains(member.tokenHash()) && !status(member).evaluatesOnly())
@@ -131,6 +132,34 @@ final class Seats {
   /** No seat is kept free for a site that only evaluates. */
   synchronized void evaluatesOnly(Member member, boolean only) {
     statuses.put(member.tokenHash(), status(member).evaluatingOnly(only));
+  }
+
+  synchronized void protects(Member member, String unit) {
+    statuses.put(member.tokenHash(), status(member).protecting(unit));
+  }
+
+  /**
+   * The names of the sites that have had a seat, by their privacy unit, which is empty for a row.
+   */
+  synchronized Map<String, List<String>> byPrivacyUnit() {
+    return Stream.concat(held.values().stream(), former.stream())
+        .collect(
+            Collectors.groupingBy(
+                tenure ->
+                    Optional.ofNullable(statuses.get(tenure.member()))
+                        .map(SiteStatus::privacyUnit)
+                        .orElse(""),
+                TreeMap::new,
+                Collectors.mapping(Tenure::name, Collectors.toList())));
+  }
+
+  /** The members that have a seat, by seat. */
+  synchronized Map<Integer, Member> holders() {
+    Map<String, Member> byToken = Maps.uniqueIndex(active, Member::tokenHash);
+    return new TreeMap<>(
+        Maps.transformValues(
+            Maps.filterValues(held, tenure -> byToken.containsKey(tenure.member())),
+            tenure -> byToken.get(tenure.member())));
   }
 
   /** Replaces the note on a site; returns whether that changed it. */

@@ -33,6 +33,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +87,8 @@ public final class SitePool implements SeatedPool {
   private Runnable report = () -> {};
   private Map<Member, String> deliveries = Map.of();
   private volatile boolean begun;
+  private volatile boolean spent;
+  private volatile int declared;
   private volatile Optional<StepRequest> current = Optional.empty();
 
   /** Prepares the seats. Sites can come after {@link #listen}. */
@@ -130,7 +133,9 @@ public final class SitePool implements SeatedPool {
             patience.needed(),
             0,
             Optional.empty(),
-            patience.stopAsked(),
+            () ->
+                patience.stopAsked().getAsBoolean()
+                    || current.filter(this::cannotBeMade).isPresent(),
             patience.longestWait(),
             patience.window(),
             oneDnn,
@@ -150,6 +155,12 @@ public final class SitePool implements SeatedPool {
   @Internal
   public void skipDeclinedSteps() {
     pool.skipDeclinedSteps();
+  }
+
+  /** Sets the number f of sites that may lie, before {@link #listen}. */
+  @Internal
+  public void tolerate(int f) {
+    declared = f;
   }
 
   /**
@@ -182,10 +193,12 @@ public final class SitePool implements SeatedPool {
     registry.refresh();
     LOG.info(awaited());
     while (!patience.stopAsked().getAsBoolean()) {
-      if (seats.present() < patience.atFirst()) {
+      List<String> done = seats.step() > 0 ? handshake.spent().names() : List.of();
+      if (seats.present() + done.size() < patience.atFirst()
+          && (done.isEmpty() || !haveTooFewBudget())) {
         tooFew = System.nanoTime();
         waiting.look(this::awaited);
-      } else if (seats.absent().isEmpty()) {
+      } else if (done.containsAll(seats.absent())) {
         break;
       } else if (System.nanoTime() - tooFew > forTheRest.toNanos()) {
         LOG.warn(
@@ -250,6 +263,10 @@ public final class SitePool implements SeatedPool {
     current = Optional.of(request);
     StepResults results = pool.step(request);
     current = Optional.empty();
+    spent = results.answers().isEmpty() && request.step() > 0 && haveTooFewBudget();
+    if (spent) {
+      return results;
+    }
     // A row of such a seat may be either holder's, so the seat is forgotten before it and after it
     seats.vacated().forEach(vacated::accept);
     seats.at(request.step() + 1);
@@ -258,6 +275,49 @@ public final class SitePool implements SeatedPool {
       noteMissed(request, results);
     }
     return results;
+  }
+
+  /** A run without a step has no model to complete, so it keeps waiting. */
+  private boolean cannotBeMade(StepRequest request) {
+    return haveTooFewBudget()
+        ? request.step() > 0
+        : handshake.spent().block(request::includes, needed());
+  }
+
+  private boolean haveTooFewBudget() {
+    return handshake.spent().leaveTooFew(needed(), declared);
+  }
+
+  private int needed() {
+    return patience.window().map(ArrivalWindow::buffer).orElse(patience.needed());
+  }
+
+  @Internal
+  @Override
+  public boolean isSpent() {
+    return spent;
+  }
+
+  /** Says why a run that {@linkplain #isSpent is spent} ends early. */
+  @Internal
+  public String whySpent() {
+    return "the run ends at step %d, since too few sites have privacy budget left: a step needs %d, and these say that theirs is spent: %s"
+        .formatted(
+            seats.step(), needed(), PeerText.clean(String.join(", ", handshake.spent().names())));
+  }
+
+  /** What the sites say that their budgets protect; empty if that is a row at all of them. */
+  @Internal
+  public Optional<String> privacyUnits() {
+    Map<String, List<String>> sites = seats.byPrivacyUnit();
+    List<String> parts = new ArrayList<>();
+    sites.forEach(
+        (unit, names) ->
+            parts.add(
+                "each " + (unit.isEmpty() ? "row" : unit) + " at " + String.join(", ", names)));
+    return sites.keySet().stream().allMatch(String::isEmpty)
+        ? Optional.empty()
+        : Optional.of(String.join(" and ", parts));
   }
 
   private void noteMissed(StepRequest request, StepResults results) {
@@ -308,6 +368,7 @@ public final class SitePool implements SeatedPool {
 
   /** Sends the run's result to the sites, and waits until they have it or their time is up. */
   public void deliver(long step, Parameters model) {
+    handshake.spent().awaitReturns(patience.stopAsked());
     deliveries =
         new FinalDelivery(step, model, modelBytes).run(registry, new AnswerLimit(patience));
     Maps.filterValues(deliveries, problem -> !problem.isEmpty())
@@ -334,6 +395,8 @@ public final class SitePool implements SeatedPool {
     String problem = deliveries.getOrDefault(site.member, "");
     if (!problem.isEmpty()) {
       return Optional.of("this site " + problem);
+    } else if (spent) {
+      return Optional.of("the run ended early, since too few sites have privacy budget left");
     }
     return site.seat.isPresent() ? missed.remark(site.seat.getAsInt()) : Optional.empty();
   }

@@ -14,6 +14,7 @@ import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.trainers.PhaseTimes;
@@ -157,7 +158,8 @@ final class ParameterServer implements AutoCloseable {
     ownGradient.ifPresent(own -> own.computeAt(step, model.parameters(), drawn.work()));
     StepRequest request = withoutLeftOut(drawn);
     StepResults round = pool.step(request);
-    if (stop.isAsked() && round.answers().isEmpty()) {
+    if ((stop.isAsked() || (pool instanceof SeatedPool seats && seats.isSpent()))
+        && round.answers().isEmpty()) {
       round.close();
       phase = StepPhase.BETWEEN_STEPS;
       return false;

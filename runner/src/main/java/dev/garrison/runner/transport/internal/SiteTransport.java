@@ -17,6 +17,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Parameters;
@@ -26,6 +27,8 @@ import dev.garrison.experiments.objectives.Objective;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.OneDnnSetting;
+import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.options.internal.Flags;
@@ -65,6 +68,7 @@ public final class SiteTransport implements Transport {
   private final InetSocketAddress address;
   private final int least;
   private SitePool pool;
+  private RunNotes notes = new RunNotes();
   private Optional<Heartbeat> heartbeat = Optional.empty();
   private String written = "";
 
@@ -165,6 +169,7 @@ public final class SiteTransport implements Transport {
       if (!HostFlags.MIN_SITES.isGiven(config.options())) {
         pool.skipDeclinedSteps();
       }
+      pool.tolerate(config.population().declared());
       return pool;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -182,6 +187,7 @@ public final class SiteTransport implements Transport {
 
       @Override
       public Evaluation evaluate(long step, Parameters model) {
+        noteUnits();
         List<SiteScores> claims = pool.namedScores(step, model);
         reported = Map.of(step, MedianScores.named(claims, config.population().declared()));
         return ownData
@@ -199,7 +205,23 @@ public final class SiteTransport implements Transport {
 
   @Override
   public void deliver(long step, Parameters model) {
+    if (isSpent()) {
+      LOG.warn(pool.whySpent());
+      notes.put("privacy-budget", pool.whySpent());
+    }
     pool.deliver(step, model);
+  }
+
+  /** Whether the run is complete because too few sites have privacy budget left. */
+  @Internal
+  public boolean isSpent() {
+    return pool != null && pool.isSpent();
+  }
+
+  @Internal
+  @Override
+  public void reportTo(RunNotes notes) {
+    this.notes = notes;
   }
 
   @Override
@@ -232,6 +254,10 @@ public final class SiteTransport implements Transport {
         failure.isPresent() ? RunStatus.State.FAILED : RunStatus.State.STOPPED, failure.orElse(""));
   }
 
+  private void noteUnits() {
+    pool.privacyUnits().ifPresent(units -> notes.put(PrivacyClaim.UNITS, units));
+  }
+
   private void enter(RunStatus.State state, String reason) {
     heartbeat.ifPresent(some -> some.enter(state, reason));
   }
@@ -243,6 +269,7 @@ public final class SiteTransport implements Transport {
         text -> {
           if (!text.equals(written)) {
             written = text;
+            noteUnits();
             try {
               DurableFiles.write(dir.resolve(Tenure.FILE), text);
             } catch (IOException e) {

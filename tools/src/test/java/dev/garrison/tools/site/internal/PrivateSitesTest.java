@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PrivateSitesTest extends ThreePlaces {
   private static final String RUN =
@@ -32,5 +36,35 @@ class PrivateSitesTest extends ThreePlaces {
             .allMatch(step -> step.proposals() == 3 && Double.isNaN(step.meanHonestLoss())));
     assertEquals(10, PrivacyLedger.read(dir.resolve("a-home")).gradients());
     assertNotEquals(inProcess("here", RUN), real);
+  }
+
+  @ParameterizedTest
+  @Tag("gate")
+  @CsvSource({"2, false", "3, true"})
+  void aSpentSiteGetsTheModelAndEndsOnlyARunThatNeedsIt(int needed, boolean early)
+      throws Exception {
+    List<Future<Integer>> sites =
+        NAMES.stream()
+            .map(
+                name ->
+                    join(
+                        name,
+                        SPLIT
+                            + " --privacy-budget delta:1e-5,epsilon:"
+                            + (name.equals("a") ? 2.5 : 3)))
+            .toList();
+    train(
+        RUN
+            + " --model jvm-logistic --aggregator average --step-timeout none"
+            + served().replace("--min-sites 3", "--min-sites " + needed));
+    assertComplete(sites);
+
+    long answers = PrivacyLedger.read(dir.resolve("a-home")).gradients() / 2;
+    assertTrue(answers > 0 && answers < 5);
+    assertEquals(early ? answers : 5, metrics("real").size());
+    assertEquals(
+        early, printed.out().contains("too few sites have privacy budget left"), printed::out);
+    assertTrue(
+        NAMES.stream().allMatch(name -> Files.isDirectory(dir.resolve(name + "-home/model"))));
   }
 }
