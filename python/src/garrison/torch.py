@@ -194,8 +194,9 @@ def train_privately(
             examples with one key. The budget must name this unit, as in `unit:patient`.
 
     Raises:
-        GarrisonError: If privacy does not cover the model, the loss or the task, the budget is
-            spent, or the ledger is damaged or gone; and wherever iterating over the site would.
+        GarrisonError: If privacy does not cover the model, the loss or the task, the budget
+            allows no step of the run, or the ledger is damaged, outdated or gone; and wherever
+            iterating over the site would.
     """
     with extra("privacy"):
         from garrison._sites.privacy.private_loop import PrivateLoop

@@ -3,14 +3,12 @@
 from contextlib import AbstractContextManager, nullcontext
 
 from garrison._errors import GarrisonError
+from garrison._sites.privacy.budget_guard import BudgetGuard
 from garrison._sites.stages import Poisson
 from garrison._sites.storage import limits
 from garrison._sites.storage.home import Home
+from garrison._sites.storage.limits import Exhausted
 from garrison._sites.task import Task
-
-
-class Exhausted(GarrisonError):
-    """A refusal after which even a site that stays waits for no other task."""
 
 
 class Loop:
@@ -25,6 +23,8 @@ class Loop:
     """How many examples it trains on."""
     units = 0
     """How many rows or groups a private loop samples from."""
+    budget: BudgetGuard | None = None
+    """Set by `using`, if the loop charges one."""
 
     def using(self, home: Home) -> AbstractContextManager[None]:
         """Around all runs, while the site holds the home."""

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from garrison._errors import GarrisonError
-from garrison._sites.loop import Exhausted, Loop, check_task
+from garrison._sites.loop import Loop, check_task
 from garrison._sites.model.layout import Description
 from garrison._sites.model.loading import load_into
 from garrison._sites.network import wire
@@ -21,6 +21,7 @@ from garrison._sites.network.session import Session
 from garrison._sites.results import Results
 from garrison._sites.round import Round
 from garrison._sites.storage.home import Home
+from garrison._sites.storage.limits import Exhausted
 from garrison._sites.task import Task, hello
 
 LOG = logging.getLogger("garrison")
@@ -28,7 +29,7 @@ _POLL = 0.2
 
 
 class Redial(Exception):
-    """The site hung up to wait for its member's approval, which has now come."""
+    """The site hung up for an approval that has now come, or to join again as spent."""
 
 
 class TaskRefused(GarrisonError):
@@ -53,6 +54,8 @@ class Participant:
         self._identity, self._home, self._offer = identity, home, offer
         self._loop, self._results = loop, results
         self._offered = self._pending = self._accepted = self._refusal = ""
+        self.awaits_result = False
+        """Whether it last joined only for the final model, for lack of privacy budget."""
         self.session: Session | None = None
         """That of the latest call in which the site joined."""
 
@@ -76,12 +79,24 @@ class Participant:
             self._announce(task)
         examples, scores = self._disclosed(task)
         answers = Answers(task, call, self._home.log, self._offer.local_attack)
-        answers.join(examples, scores, self._remark(task))
+        budget = self._loop.budget
+        self.awaits_result = bool(budget and budget.awaits_result(task))
+        unit = budget.ledger.account.unit if budget else ""
+        answers.join(examples, scores, self._remark(task), unit, self.awaits_result)
         task.layout.receive_frozen(call.frames)
         self.session = Session(answers, self._home, self._results, scores)
         seat = "to evaluate" if task.evaluate_only else f"in seat {message.seat} of {message.seats}"
         LOG.info("joined %s %s", self._identity.address, seat)
-        yield from self.session.rounds(call.frames)
+        yield from self.session.rounds(call.frames, lambda: self._return_if_spent(answers))
+
+    def _return_if_spent(self, answers: Answers) -> None:
+        if self.awaits_result:
+            raise wire.violation("a step for a site whose privacy budget is spent")
+        if (budget := self._loop.budget) and budget.awaits_result(answers.task):
+            reason = budget.why_spent(answers.task)
+            LOG.warning("%s; the site stays for the final model", reason)
+            answers.leave_to_return(reason)
+            raise Redial
 
     def has_final_model(self) -> bool:
         return bool(self.session and self.session.has_final_model)
@@ -196,4 +211,9 @@ class Participant:
             "its number of examples": examples,
         }
         sends = ", ".join(what for what, is_sent in sent.items() if is_sent) or "nothing"
-        return [f"server: {self._identity.address}", *task.describe(), f"this site sends: {sends}"]
+        return [
+            f"server: {self._identity.address}",
+            *task.describe(),
+            f"this site sends: {sends}",
+            *(self._loop.budget.price(task) if self._loop.budget else []),
+        ]

@@ -34,8 +34,8 @@ _BETWEEN_RUNS = 1.0
 class Site:
     """Yields the rounds of a run until it is complete, and reconnects by itself.
 
-    The home remembers `max_steps`, `approve` and `evaluate_only`. None keeps what it has, and 0 or
-    False lifts a limit. These limits are no guarantee of privacy.
+    The home remembers `max_steps`, `approve`, `evaluate_only`, `budget_per_run` and `answer_time`.
+    None keeps what it has, and 0 or False lifts a limit. These limits are no guarantee of privacy.
 
     Args:
         invitation: The file that `garrison site invite` wrote.
@@ -58,6 +58,9 @@ class Site:
         privacy_budget: The differential privacy of all that this home ever sends, as in
             "epsilon:3,delta:1e-5". The home keeps it for good, and then trains only through
             `garrison.torch.train_privately`.
+        budget_per_run: The most that one run may spend of the privacy budget, in percent.
+        answer_time: Under a privacy budget, the seconds that each gradient takes, so that the
+            server cannot time it.
 
     Raises:
         GarrisonError: If an argument, the invitation or the home cannot be used. Iterating raises
@@ -81,6 +84,8 @@ class Site:
         approve: bool | None = None,
         evaluate_only: bool | None = None,
         privacy_budget: str | None = None,
+        budget_per_run: int | None = None,
+        answer_time: float | None = None,
     ) -> None:
         if dtype not in ("float32", "float64", np.float32, np.float64, float):
             raise GarrisonError(f'dtype: expected "float32" or "float64", got {dtype!r}')
@@ -93,8 +98,17 @@ class Site:
         scores = send_scores and evaluate is not None
         self._offer = Contribution(described, examples, scores, local_attack, max_wait)
         self._home = Home(Path(home).expanduser().absolute(), invited.token_hash)
+        of_budget = {"budget_per_run": budget_per_run, "answer_time": answer_time}
+        for name, value in of_budget.items():
+            if value and not (budget or self._home.has_budget()):
+                raise GarrisonError(f"{name}: needs a privacy budget; add privacy_budget")
         self._home.change_limits(
-            {"max_steps": max_steps, "approve": approve, "evaluate_only": evaluate_only}
+            {
+                "max_steps": max_steps,
+                "approve": approve,
+                "evaluate_only": evaluate_only,
+                **of_budget,
+            }
         )
         if budget:
             set_budget(self._home, budget)
@@ -127,4 +141,6 @@ class Site:
                     site.finish()
                 if not self._stay:
                     return
+                if loop.budget and site.session and site.awaits_result:
+                    loop.budget.check_left(site.session.task, "the run is complete")
                 time.sleep(_BETWEEN_RUNS)

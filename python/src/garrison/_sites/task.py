@@ -16,7 +16,8 @@ from garrison._sites.stages import STAGES
 
 _PROTOCOLS = (1, 2)
 _EVALUATE_ONLY = "evaluate-only"
-_FEATURES = ("same-model", _EVALUATE_ONLY, *layout.FEATURES)
+AWAIT_RESULT = "await-result"
+_FEATURES = ("same-model", _EVALUATE_ONLY, AWAIT_RESULT, *layout.FEATURES)
 
 
 def hello(evaluate_only: bool) -> bytes:
@@ -68,6 +69,8 @@ class Task:
         lasting.CopyFrom(self.message)
         for field in "certificate", "seat", "current_step":
             lasting.ClearField(field)
+        # An upgrade of both ends adds this feature, and must not void an approval
+        lasting.features[:] = [name for name in lasting.features if name != AWAIT_RESULT]
         return hashlib.sha256(lasting.SerializeToString(deterministic=True)).hexdigest()[:32]
 
     def steps_left(self) -> int | None:

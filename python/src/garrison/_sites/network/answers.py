@@ -35,12 +35,16 @@ class Answers:
         self._is_old = task.message.protocol == 1
         self._has_warned = False
 
-    def join(self, examples: int, scores: bool, remark: str) -> None:
+    def join(
+        self, examples: int, scores: bool, remark: str, unit: str = "", spent: bool = False
+    ) -> None:
         frame = wire.control(
             "joined",
             examples=examples,
             no_scores=not (scores or self._is_old),
             remark=remark,
+            privacy_unit=unit,
+            spent=spent,
             frozen_wanted=self.task.layout.frozen_wanted,
         )
         self._send("joined", None, len(frame), [frame])
@@ -104,6 +108,13 @@ class Answers:
         kind = "refused" if self._is_old else "leaving"
         self._call.send_last(notice(self._log, self.task.run, kind, reason=reason))
         raise GarrisonError(f"the site left the run, since {reason}; {remedy}")
+
+    def leave_to_return(self, reason: str) -> None:
+        """Says that the site will dial again for the final model."""
+        self._log.add(self.task.run, "left", text=reason)
+        self._call.send_last(
+            notice(self._log, self.task.run, "leaving", reason=reason, returns=True)
+        )
 
     def _send(self, kind: str, step: int | None, size: int, frames: Iterable[bytes]) -> None:
         self._log.add(self.task.run, kind, step=step, size=size)

@@ -36,6 +36,7 @@ class Dialler:
             try:
                 failures = yield from self._attempt(site)
             except Redial:
+                wait, since = _FIRST_WAIT, time.monotonic()
                 continue
             except TaskRefused as refusal:
                 if not self._stays:

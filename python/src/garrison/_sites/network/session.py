@@ -1,7 +1,7 @@
 """Answers the requests of one connection, in their order."""
 
 import logging
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from garrison._sites.network import wire
@@ -24,7 +24,7 @@ class Session:
         self._may_be_final = False
         self.has_final_model = False
 
-    def rounds(self, frames: Iterator[bytes]) -> Iterator[Round]:
+    def rounds(self, frames: Iterator[bytes], before_round: Callable[[], None]) -> Iterator[Round]:
         for kind, message in map(wire.read_control, frames):
             if kind == "averages":
                 self._downloads.add_averages(message.values)
@@ -42,7 +42,7 @@ class Session:
             elif self.task.evaluate_only:
                 raise wire.violation(f"a message {kind} to a site that only evaluates")
             elif kind in ("step", "changed"):
-                yield from self._step(message, self._receive(kind, message, frames))
+                yield from self._step(message, self._receive(kind, message, frames), before_round)
             elif kind == "state_asked":
                 self._answers.checkpoint(message.request)
             elif kind == "state_vector":
@@ -62,13 +62,16 @@ class Session:
         self.has_final_model = True
         return self._results.save()
 
-    def _step(self, asked: Any, model: Model | None) -> Iterator[Round]:
+    def _step(
+        self, asked: Any, model: Model | None, before_round: Callable[[], None]
+    ) -> Iterator[Round]:
         self._last_step, self._may_be_final = asked.step, False
         if model is None:
             self._answers.notify("drifted", step=asked.step)
         # A request that names no worker only keeps the parameters current
         elif asked.workers or not self._downloads.follows_votes:
             self._check_limits(asked)
+            before_round()
             answer = Answer(asked.step, model, self._answers)
             yield Round(asked, self._results.copy(), answer)
             answer.decline_unless_sent()

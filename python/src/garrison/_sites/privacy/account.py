@@ -9,6 +9,8 @@ from garrison._sites.privacy.accountant import ORDERS, conversion, cost
 _BOUNDS = {"epsilon": (0.01, 1000), "delta": (1e-18, 0.1), "rows": (1, 10**9)}
 _MOST_GRADIENTS = 10**15
 _LONGEST_UNIT = 100
+_LEAST_SHARE = 1e-5
+"""Of the budget, for each answer, since a server can time each one."""
 
 
 @dataclass(frozen=True)
@@ -42,13 +44,29 @@ class Account:
         room = self._room(rate, noise, self._order_for(rate, noise))
         return max(0, min(_MOST_GRADIENTS - self.gradients, int(room)))
 
+    def answers_left(self, rate: float, noise: float, each: int) -> int:
+        """Of `each` gradients. Unlike `gradients_left`, this counts the least charge."""
+        order = self._order_for(rate, noise)
+        return max(
+            0, int((self._allowance(order) - self.spent) / self._cost(rate, noise, each, order))
+        )
+
+    def share_of_answer(self, rate: float, noise: float, each: int) -> float:
+        order = self._order_for(rate, noise)
+        allowance = self._allowance(order)
+        return self._cost(rate, noise, each, order) / allowance if allowance > 0 else math.inf
+
+    def share_of(self, part: float) -> float:
+        """The share of the budget that a part of `spent` is."""
+        return part / self._allowance(self.order) if self.gradients else 0
+
     def charged(self, rate: float, noise: float, count: int) -> "Account | None":
-        """The account after more gradients, or None if they do not all fit."""
+        """The account after one more answer, or None if its gradients do not all fit."""
         if count < 1:
             raise ValueError(f"count: expected at least 1, got {count}")
         order, gradients = self._order_for(rate, noise), self.gradients + count
         # Rounded up, so that no cost vanishes beside a large sum
-        spent = math.nextafter(self.spent + count * cost(rate, noise, order), math.inf)
+        spent = math.nextafter(self.spent + self._cost(rate, noise, count, order), math.inf)
         if not (spent <= self._allowance(order) and gradients <= _MOST_GRADIENTS):
             return None
         return replace(self, order=order, spent=spent, gradients=gradients, rate=rate, noise=noise)
@@ -68,6 +86,9 @@ class Account:
                 f" than {other.budget()} allows; leave the budget out to keep {self.budget()}"
             )
         return changed
+
+    def _cost(self, rate: float, noise: float, count: int, order: float) -> float:
+        return max(count * cost(rate, noise, order), _LEAST_SHARE * self._allowance(order))
 
     def _order_for(self, rate: float, noise: float) -> float:
         return self.order or max(ORDERS, key=lambda order: self._room(rate, noise, order))

@@ -2,6 +2,7 @@
 
 import logging
 import math
+import time
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from typing import Protocol
@@ -10,13 +11,14 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError
-from garrison._sites.loop import Exhausted, Loop
+from garrison._sites.loop import Loop
 from garrison._sites.model.layout import Tensors
 from garrison._sites.model.names import listed
 from garrison._sites.network import wire
 from garrison._sites.privacy import noise
+from garrison._sites.privacy.budget_guard import REMEDY, BudgetGuard
 from garrison._sites.privacy.groups import Groups, check_unit
-from garrison._sites.privacy.ledger import Ledger, open_ledger
+from garrison._sites.privacy.ledger import open_ledger
 from garrison._sites.round import Round
 from garrison._sites.site import Site
 from garrison._sites.stages import Poisson, PrivateGradient
@@ -24,7 +26,6 @@ from garrison._sites.storage.home import Home
 from garrison._sites.task import Task
 
 LOG = logging.getLogger("garrison")
-_REMEDY = "join with evaluate_only=True to get the final model"
 
 
 class Learner(Protocol):
@@ -49,7 +50,6 @@ class PrivateLoop(Loop):
         self._learner, self.rows = learner, learner.rows
         self._groups = None if groups is None else Groups(groups, learner.rows)
         self.units = len(self._groups) if self._groups else learner.rows
-        self._ledger: Ledger | None = None
 
     def train(self, site: Site) -> None:
         with closing(site._rounds(self)) as rounds:
@@ -62,10 +62,12 @@ class PrivateLoop(Loop):
     def using(self, home: Home) -> Iterator[None]:
         with ExitStack() as stack:
             if home.has_budget():
-                self._ledger = stack.enter_context(open_ledger(home.path))
+                ledger = stack.enter_context(open_ledger(home.path))
                 home.mark_budget()
+                self.budget = BudgetGuard(home, ledger)
                 if not home.limits.evaluate_only:
-                    check_unit(self._ledger.account.unit, self._groups)
+                    check_unit(ledger.account.unit, self._groups)
+                    self.budget.warn_of_delta(self.units)
             else:
                 LOG.warning("the server decides the privacy loss; give Site a privacy_budget")
             yield
@@ -86,22 +88,11 @@ class PrivateLoop(Loop):
                 f"the site trains {listed(kept)}, which the server does not, and privacy does not"
                 " cover local layers; share or freeze them"
             )
-        if self._ledger and task.steps_left() != 0 and not _steps_left(self._ledger, task):
-            if self._ledger.account.gradients:
-                raise Exhausted(f"{_spent(self._ledger)}; {_REMEDY}")
-            raise GarrisonError(
-                f"one step would exceed the site's privacy budget {self._ledger.account.budget()};"
-                " the server needs more noise or a lower rate"
-            )
+        if self.budget:
+            self.budget.accept(task)
 
     def remark(self, task: Task) -> str:
-        if self._ledger is None or task.evaluate_only:
-            return ""
-        left, planned = _steps_left(self._ledger, task), task.steps_left()
-        if planned is not None and planned <= left:
-            return ""
-        plan = "has no planned end" if planned is None else f"plans {planned}"
-        return f"the site's privacy budget lasts for {left} more steps, and the run {plan}"
+        return self.budget.remark(task) if self.budget and not task.evaluate_only else ""
 
     def answer(self, asked: Round) -> None:
         """Sends one noised gradient, or the decrease over the local steps of plain SGD."""
@@ -110,8 +101,8 @@ class PrivateLoop(Loop):
         factor = (asked.learning_rate or 0) if asked.local_steps else 1
         if steps < 1 or not 0 <= factor < math.inf:
             raise wire.violation("local steps or a learning rate out of range")
-        if self._ledger and not self._ledger.charge(*_mechanism(task), steps):
-            asked._answer.leave(_spent(self._ledger), _REMEDY)
+        if self.budget and not self.budget.charge(task, steps):
+            asked._answer.leave(self.budget.why_spent(task, steps), REMEDY)
         # The server's parameters may be anything
         with np.errstate(all="ignore"):
             update = factor * self._gradient(task, tensors)
@@ -120,13 +111,16 @@ class PrivateLoop(Loop):
             asked._answer.send_vector(self._in_servers_order(task, update))
 
     def _gradient(self, task: Task, tensors: Tensors) -> NDArray[np.float64]:
+        start = time.monotonic()
         rate, stage = task.pipeline[Poisson].rate, task.pipeline[PrivateGradient]
         self._learner.load(tensors)
         rows = self._groups.sample(rate) if self._groups else noise.sample(self.units, rate)
         total = self._learner.clipped_sum(rows, stage.clip)
         noise.add_noise(total, stage.noise * stage.clip)
-        declared = self._ledger.account.rows if self._ledger else 0
+        declared = self.budget.ledger.account.rows if self.budget else 0
         total /= rate * declared if declared else stage.divisor
+        if self.budget:
+            self.budget.await_answer_time(start)
         return total
 
     def _moved(self, tensors: Tensors, decrease: NDArray[np.float64]) -> Tensors:
@@ -144,19 +138,3 @@ class PrivateLoop(Loop):
                 place = self._learner.places.get(task.layout.names.get(tensor.name, tensor.name))
                 parts.append(update[place] if place else np.zeros(math.prod(tensor.shape)))
         return np.concatenate(parts, dtype=np.float32)
-
-
-def _mechanism(task: Task) -> tuple[float, float]:
-    return task.pipeline[Poisson].rate, task.pipeline[PrivateGradient].noise
-
-
-def _steps_left(ledger: Ledger, task: Task) -> int:
-    return ledger.account.gradients_left(*_mechanism(task)) // max(1, int(task.message.local_steps))
-
-
-def _spent(ledger: Ledger) -> str:
-    return (
-        "the site's privacy budget is spent:"
-        f" it has used epsilon {ledger.account.epsilon_spent():.4f}"
-        f" of {ledger.account.epsilon:g}, and one more step of this task would exceed that"
-    )

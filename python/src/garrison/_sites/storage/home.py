@@ -86,12 +86,13 @@ class Home:
             elif os.access(self.path, os.W_OK):
                 # Nobody can then set a limit that this site would miss
                 stack.enter_context(locked(self.path, alone=False))
-            if self.limits.max_steps:
-                if not self.log.file.exists():
+            for name in "max_steps", "budget_per_run":
+                if getattr(self.limits, name) and not self.log.file.exists():
                     raise GarrisonError(
-                        f"{self.log.file} is gone, so max_steps cannot be enforced; restore it,"
+                        f"{self.log.file} is gone, so {name} cannot be enforced; restore it,"
                         " or create it empty to count from zero"
                     )
+            if self.limits.max_steps:
                 self.log.count_updates()
             yield
 

@@ -10,7 +10,16 @@ from typing import Any
 from garrison._sites.storage.files import accessing, check_format, sync, sync_folder
 
 _FORMAT = 1
-_TYPES = {"time": str, "run": str, "kind": str, "step": int, "bytes": int, "text": str}
+_TYPES: dict[str, type | tuple[type, ...]] = {
+    "time": str,
+    "run": str,
+    "kind": str,
+    "step": int,
+    "bytes": int,
+    "text": str,
+    "gradients": int,
+    "run-cost": (int, float),
+}
 
 
 class Log:
@@ -19,6 +28,8 @@ class Log:
         self.is_kept = True
         self.updates = 0
         """Of the whole home, once `count_updates` has been called."""
+        self.charges: dict[str, float] = {}
+        """What the entries of the following updates say about the privacy ledger."""
 
     def add(
         self,
@@ -33,9 +44,11 @@ class Log:
         if not self.is_kept:
             return
         time = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
-        entry = dict(
+        entry: dict[str, Any] = dict(
             format=_FORMAT, time=time, run=run, kind=kind, step=step, bytes=size, text=text
         )
+        if kind == "update":
+            entry |= self.charges
         line = json.dumps({k: v for k, v in entry.items() if v is not None}, separators=(",", ":"))
         with accessing(self.file), open(self.file, "a+b", opener=_open_private) as stream:
             if stream.tell() == 0:
