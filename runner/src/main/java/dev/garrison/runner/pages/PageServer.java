@@ -8,9 +8,9 @@ import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.HttpPort;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.RecordedStep;
 import java.io.IOException;
@@ -26,10 +26,10 @@ import java.util.regex.Pattern;
 
 /**
  * Serves a folder, read-only and to this machine only, with pages that are made for each request.
- * Has one thread of its own.
+ * Has threads of its own.
  */
 public final class PageServer implements AutoCloseable {
-  /** Makes pages. Called by the server's thread. */
+  /** Makes pages. Called by one of the server's threads at a time. */
   @FunctionalInterface
   public interface Pages {
     /** The page of a folder as it is now; empty if it has none. */
@@ -43,7 +43,8 @@ public final class PageServer implements AutoCloseable {
   private static final Map<String, String> TYPES =
       Map.of("png", "image/png", "svg", "image/svg+xml", "pdf", "application/pdf");
   private static final String TEXT = "text/plain; charset=utf-8";
-  private final HttpServer server;
+  private final Object callbacks = new Object();
+  private final HttpPort server;
   private final Path root;
   private final String home;
   private final Pages pages;
@@ -75,41 +76,35 @@ public final class PageServer implements AutoCloseable {
     this.pages = pages;
     try {
       server =
-          HttpServer.create(
-              new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2))), 0);
+          new HttpPort(
+              new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2))),
+              this::answer);
     } catch (SocketException e) {
       throw UserException.option("serve", address, Reason.of(e))
           .withRemedy("take another port")
           .because(e);
     }
-    server.createContext(
-        "/",
-        exchange -> {
-          try (exchange) {
-            answer(exchange);
-          }
-        });
-    server.start();
   }
 
   /** What to open in a browser. */
   public String url() {
     return "http://"
         + HostAndPort.fromParts(
-            InetAddresses.toAddrString(server.getAddress().getAddress()),
-            server.getAddress().getPort())
+            InetAddresses.toAddrString(server.address().getAddress()), server.address().getPort())
         + "/";
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
-    if (!exchange.getRequestMethod().equals("GET")
+    if (!HttpPort.onlyReads(exchange)
         || !LOCAL
             .matcher(String.valueOf(exchange.getRequestHeaders().getFirst("Host")))
             .matches()) {
-      send(exchange, 403, TEXT, text("only GET, and only by a local address"));
+      send(exchange, 403, TEXT, text("only GET and HEAD, and only by a local address"));
     } else if (routes.containsKey(path)) {
-      routes.get(path).handle(exchange);
+      synchronized (callbacks) {
+        routes.get(path).handle(exchange);
+      }
     } else if (path.equals("/")) {
       exchange.getResponseHeaders().set("Location", home);
       exchange.sendResponseHeaders(302, -1);
@@ -125,7 +120,7 @@ public final class PageServer implements AutoCloseable {
   private void serve(HttpExchange exchange, Path file) throws IOException {
     Optional<Html> page =
         file.endsWith(RunPage.FILE) && isInside(file.getParent())
-            ? pages.of(file.getParent())
+            ? page(file.getParent())
             : Optional.empty();
     if (page.isPresent()) {
       send(
@@ -155,6 +150,12 @@ public final class PageServer implements AutoCloseable {
     }
   }
 
+  private Optional<Html> page(Path folder) throws IOException {
+    synchronized (callbacks) {
+      return pages.of(folder);
+    }
+  }
+
   private boolean isInside(Path file) throws IOException {
     return file.startsWith(root) && file.toRealPath().startsWith(root.toRealPath());
   }
@@ -165,15 +166,11 @@ public final class PageServer implements AutoCloseable {
 
   private static void send(HttpExchange exchange, int status, String type, ByteSource content)
       throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", type);
-    exchange.getResponseHeaders().set("Cache-Control", "no-store");
-    exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-    exchange.sendResponseHeaders(status, 0);
-    content.copyTo(exchange.getResponseBody());
+    HttpPort.send(exchange, status, type, content, 0);
   }
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 }
