@@ -30,6 +30,7 @@ public final class MetricsFile implements AutoCloseable {
     if (Files.exists(file) && Files.size(file) > 0) {
       checkHeader(file);
       addChecksumColumn(file);
+      FaultTotals.keep(file, startStep);
       LineFiles.cutAfterLast(file, line -> isHeader(line) || isUpTo(startStep, line));
     }
     writer = LineFiles.append(file);

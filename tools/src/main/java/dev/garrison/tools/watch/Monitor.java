@@ -2,10 +2,13 @@ package dev.garrison.tools.watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.io.ByteSource;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.garrison.core.Reason;
 import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.internal.HttpPort;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.internal.RunStatus;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -20,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Answers {@code /metrics} and {@code /healthz} for one run. Any thread. */
-record Monitor(Path dir, Duration stalledAfter, Clock clock) {
+final class Monitor {
   private record Answer(int status, String type, String text) {
     static Answer line(int status, String text) {
       return new Answer(status, "text/plain; charset=utf-8", text + "\n");
@@ -29,6 +32,22 @@ record Monitor(Path dir, Duration stalledAfter, Clock clock) {
 
   private interface Route {
     Answer get() throws IOException;
+  }
+
+  private final Path dir;
+  private final Duration stalledAfter;
+  private final Clock clock;
+
+  /**
+   * What was last served, since a server of an earlier release stores no totals when it resumes.
+   */
+  @GuardedBy("this")
+  private Optional<RunMetrics> latest = Optional.empty();
+
+  Monitor(Path dir, Duration stalledAfter, Clock clock) {
+    this.dir = dir;
+    this.stalledAfter = stalledAfter;
+    this.clock = clock;
   }
 
   Optional<RunStatus> status() throws IOException {
@@ -43,10 +62,12 @@ record Monitor(Path dir, Duration stalledAfter, Clock clock) {
         exchange -> send(exchange, this::health));
   }
 
-  private Answer metrics() throws IOException {
+  private synchronized Answer metrics() throws IOException {
+    RunMetrics metrics = new RunMetrics(dir, status(), latest);
+    latest = Optional.of(metrics);
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
-    writer.write(text, RunMetrics.of(dir, status()));
+    writer.write(text, metrics.snapshots());
     return new Answer(200, writer.getContentType(), text.toString(UTF_8));
   }
 
@@ -76,10 +97,6 @@ record Monitor(Path dir, Duration stalledAfter, Clock clock) {
       answer = Answer.line(500, Reason.of(e));
     }
     byte[] body = answer.text().getBytes(UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", answer.type());
-    exchange.getResponseHeaders().set("Cache-Control", "no-store");
-    exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-    exchange.sendResponseHeaders(answer.status(), body.length);
-    exchange.getResponseBody().write(body);
+    HttpPort.send(exchange, answer.status(), answer.type(), ByteSource.wrap(body), body.length);
   }
 }

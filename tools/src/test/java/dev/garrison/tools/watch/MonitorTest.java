@@ -6,23 +6,34 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
+import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.PageServer;
 import dev.garrison.runner.pages.RunPage;
+import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.internal.RunStatus;
+import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +106,149 @@ class MonitorTest {
               .filter(one -> one.matches("garrison_run_state.* 1.0"))
               .toList());
     }
+  }
+
+  @Test
+  @SuppressWarnings("try")
+  void bothPortsAnswerGetAndHeadBesideRequestsThatBrokeOff() throws Exception {
+    Monitor monitor = monitor("waiting", 0, 60);
+    String address = "127.0.0.1:" + FreePorts.take(1)[0];
+    try (PageServer server = serve(monitor);
+        MonitorPort port = new MonitorPort(address, monitor.routes());
+        Closer clients = Closer.create()) {
+      for (String url :
+          List.of(
+              server.url() + "healthz",
+              server.url() + "status.json",
+              "http://" + address + "/metrics")) {
+        URI uri = URI.create(url);
+        for (int i = 0; i < 4; i++) {
+          clients
+              .register(new Socket(uri.getHost(), uri.getPort()))
+              .getOutputStream()
+              .write("GET /metrics HTTP/1.1\r\n".getBytes(UTF_8));
+        }
+        Socket client = clients.register(new Socket(uri.getHost(), uri.getPort()));
+        client.setSoTimeout(60_000);
+        String request = uri.getPath() + " HTTP/1.1\r\nHost: " + uri.getAuthority() + "\r\n";
+        client
+            .getOutputStream()
+            .write(
+                ("HEAD " + request + "\r\nGET " + request + "Connection: close\r\n\r\n")
+                    .getBytes(UTF_8));
+        String answers = new String(client.getInputStream().readAllBytes(), UTF_8);
+        assertTrue(answers.matches("(HTTP/1.1 200 OK\r\n(.+\r\n)+\r\n){2}(?s).+"), answers);
+      }
+    }
+  }
+
+  private String metrics(Monitor monitor) throws IOException {
+    try (PageServer server = serve(monitor)) {
+      return get(server.url() + "metrics");
+    }
+  }
+
+  /** Resumes after one step, and skips all up to another. */
+  private void skipSteps(int after, int until) throws IOException {
+    Path file = dir.resolve("metrics.csv");
+    new MetricsFile(file, after).close();
+    for (int step = after + 1; step <= until; step++) {
+      Files.writeString(
+          file,
+          step + "," + until + ",1,1,1,0,0,0,0,0,1,,1 2,,3,1,0,0,\n",
+          StandardOpenOption.APPEND);
+    }
+  }
+
+  private void assertSkipped(double steps, Monitor monitor) throws IOException {
+    String text = metrics(monitor);
+    assertHas("skipped_steps_total " + steps, text);
+    assertHas("missing_proposals_total " + 2 * steps, text);
+    assertHas("malformed_proposals_total " + steps, text);
+  }
+
+  @Test
+  void countersFallForANewRunButNotForAResumedOne() throws IOException {
+    skipSteps(0, 5);
+    skipSteps(2, 3);
+    skipSteps(2, 4);
+    Monitor monitor = monitor("training", 0, 60);
+    assertSkipped(5, monitor);
+    assertTrue(RunFileNames.include(dir.resolve("metrics-totals.json")), "--overwrite removes it");
+    // As under a server of an earlier release
+    Files.delete(dir.resolve("metrics-totals.json"));
+    assertSkipped(5, monitor);
+    skipSteps(4, 6);
+    assertSkipped(6, monitor);
+    Files.delete(dir.resolve("metrics.csv"));
+    skipSteps(0, 1);
+    assertSkipped(1, monitor);
+  }
+
+  @Test
+  @Tag("gate")
+  void theMetricsSingleOutALiarAndOutlastADamagedRecord() throws IOException {
+    Training.run(
+        RunConfig.builder()
+            .experiment("linreg")
+            .aggregator("median")
+            .workers(5)
+            .declaredByzantine(1)
+            .localAttack("blind-inversion,factor:100", 1)
+            .steps(200)
+            .runDir(dir)
+            .quiet()
+            .build());
+    Monitor monitor = monitor("training", 0, 60);
+    String text = metrics(monitor);
+    RunOutcome outcome = RunOutcome.read(dir);
+    var liar = Iterables.getOnlyElement(outcome.suspects());
+    String label = "site=\"" + liar.name() + "\"} ";
+    assertEquals(
+        List.of("garrison_site_faulty{" + label + "1.0"),
+        text.lines().filter(line -> line.matches("garrison_site_faulty.* 1.0")).toList());
+    assertHas("site_finding{finding=\"opposed-or-oversized\"," + label + "1.0", text);
+    assertHas("site_influence{" + label + liar.influence().orElseThrow(), text);
+    assertHas("unreadable_files 0.0", text);
+    Files.writeString(dir.resolve("run.json"), "{");
+    assertHas("unreadable_files 1.0", metrics(monitor));
+  }
+
+  @Test
+  @Tag("gate")
+  void eachSiteHasItsOwnScores(@TempDir Path data) throws IOException {
+    Path schema =
+        Files.writeString(
+            data.resolve("schema.json"),
+            """
+        {"format": 1, "inputs": "table",
+         "columns": [{"name": "x", "kind": "number", "mean": 0, "deviation": 1},
+                     {"name": "z", "kind": "number", "mean": 0, "deviation": 1}],
+         "label": {"name": "y", "kind": "class", "classes": ["a", "b"]}}
+        """);
+    Path low = Files.writeString(data.resolve("low.csv"), "x,z,y\n" + "-1,0,a\n1,0,b\n".repeat(40));
+    Path high =
+        Files.writeString(data.resolve("high.csv"), "x,z,y\n" + "1,0,a\n-1,0,b\n".repeat(40));
+    Training.run(
+        RunConfig.builder()
+            .option("schema", schema.toString())
+            .option(
+                "site-data",
+                Stream.of(low, low, high)
+                    .map(file -> "csv,file:" + file + ",test-file:" + file)
+                    .toArray(String[]::new))
+            .option("model", "jvm-logistic")
+            .learningRate("fixed,initial-rate:3")
+            .aggregator("median")
+            .workers(3)
+            .steps(20)
+            .runDir(dir)
+            .quiet()
+            .build());
+    String text = metrics(monitor("complete", 0, 60));
+    var sites = RunOutcome.read(dir).workers();
+    assertHas("site_score{name=\"top1-X-acc\",site=\"" + sites.get(0).name() + "\"} 1.0", text);
+    assertHas("site_score{name=\"top1-X-acc\",site=\"" + sites.get(2).name() + "\"} 0.0", text);
   }
 
   @Test
