@@ -78,6 +78,8 @@
     <!-- Most tests end before the optimizing compiler would pay. Without it there are no vector
          kernels, so the modules that test those, and the profile "full", clear this -->
     <garrison.test.jit>-XX:TieredStopAtLevel=1</garrison.test.jit>
+    <!-- The options with which .ci/processors imitates another processor -->
+    <garrison.test.processor/>
     <garrison.test.excluded>long | gate</garrison.test.excluded>
     <garrison.full>false</garrison.full>
     <!-- Surefire's and failsafe's own properties, so that a command line can change them -->
@@ -423,7 +425,7 @@
             <excludedGroups>process | ${garrison.test.excluded}</excludedGroups>
             <environmentVariables>
               <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
-              <GARRISON_JAVA_OPTS>-Xshare:auto</GARRISON_JAVA_OPTS>
+              <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto</GARRISON_JAVA_OPTS>
             </environmentVariables>
             <systemPropertyVariables>
               <garrison.root>${project.basedir}/..</garrison.root>
@@ -528,7 +530,7 @@
           <environmentVariables>
             <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
             <!-- No class archive: the process that makes one would outlast its test -->
-            <GARRISON_JAVA_OPTS>-Xshare:auto ${garrison.test.jit}</GARRISON_JAVA_OPTS>
+            <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto ${garrison.test.jit}</GARRISON_JAVA_OPTS>
           </environmentVariables>
           <systemPropertyVariables>
             <garrison.root>${project.basedir}/..</garrison.root>
