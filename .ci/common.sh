@@ -1,8 +1,9 @@
 # shellcheck shell=bash
 # What the checks share. They source this in the root of a clone.
 
-# The latest release: the Java and Python interfaces and the site protocol are held to it
-released=92ac3638
+# The commits of the releases, whose programs must keep working. The latest has the interfaces of them all
+mapfile -t releases < <(awk '!/^#/ { print $1 }' release/releases.txt)
+released=${releases[-1]}
 # Files added since this commit are linted. A new release does not move it.
 linted_since=977222c0
 # Tools and engines that are fetched or built once

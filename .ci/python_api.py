@@ -17,12 +17,23 @@ def load(folder: str) -> Any:
     )
 
 
+def is_harmless(found: Any) -> bool:
+    if found.kind is griffe.BreakageKind.CLASS_REMOVED_BASE:
+        # A base may move between private modules. What it hands down is compared all the same
+        (base,) = found.old_value
+        is_private: bool = base.canonical_path.startswith("garrison._")
+        return is_private and str(base) in map(str, found.obj.bases)
+    # Griffe takes the expression that a constructor assigns to an attribute for a constant
+    return (
+        found.kind is griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE
+        and "instance-attribute" in found.obj.labels
+    )
+
+
 old, new = map(load, sys.argv[1:])
 breaks = [
     f"{found.obj.path}: {found.explain()}"
     for found in griffe.find_breaking_changes(old, new)
-    # Griffe takes the expression that a constructor assigns to an attribute for a constant
-    if found.kind is not griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE
-    or "instance-attribute" not in found.obj.labels
+    if not is_harmless(found)
 ]
 sys.exit("\n".join(breaks) or 0)

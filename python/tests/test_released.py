@@ -1,10 +1,10 @@
-"""Against the latest release, whose python/src .ci/python puts in GARRISON_RELEASED_PYTHON."""
+"""Against the releases, which come from the history of this clone."""
 
 import csv
-import os
 import shutil
 import subprocess
 import sys
+from pathlib import Path
 
 import numpy as np
 import pytest
@@ -14,8 +14,10 @@ from safetensors.numpy import load_file, save_file
 
 from garrison import Site
 
-RELEASED = os.environ.get("GARRISON_RELEASED_PYTHON")
-pytestmark = pytest.mark.skipif(not RELEASED, reason="needs GARRISON_RELEASED_PYTHON")
+RELEASES = [
+    line.split()[0] for line in (HOME / "release/releases.txt").read_text().splitlines()[1:]
+]
+WITHOUT_LIMITS = "92ac3638"
 
 OLD_SITE = """
 import sys
@@ -29,14 +31,18 @@ print("final", site.tensors["w"][-1])
 """
 
 
-@pytest.fixture
-def built():
-    """The folder of the whole release."""
-    return subprocess.check_output([HOME / ".ci/released"], text=True).strip()
+def build(commit):
+    """The folder of a whole release."""
+    return Path(subprocess.check_output([HOME / ".ci/released", commit], text=True).strip())
 
 
-def test_a_released_site_trains_beside_one_of_today(federation, start, tmp_path):
-    train_in_python(federation, start, tmp_path)
+@pytest.fixture(params=RELEASES)
+def built(request):
+    return build(request.param)
+
+
+def test_a_released_site_trains_beside_one_of_today(built, federation, start, tmp_path):
+    train_in_python(built, federation, start, tmp_path)
 
 
 @pytest.mark.long
@@ -46,7 +52,7 @@ def test_old_and_new_sites_of_both_languages_share_a_federation(
 ):
     """One run for each language, since either the server or the sites bring the model's code."""
     federation.release = built if old_server else HOME
-    train_in_python(federation, start, tmp_path)
+    train_in_python(built, federation, start, tmp_path)
     federation.experiment, rows = JavaClient(federation).experiment, "csv,file:rows.csv"
     for name in "old", "new":
         federation.revoke(name)
@@ -90,11 +96,12 @@ def checksum(run):
 
 def test_a_released_site_refuses_a_home_with_limits(server, start):
     server.site(max_steps=1)
-    released = start(sys.executable, "-c", OLD_SITE, RELEASED, server.invitation, server.home)
+    sources = build(WITHOUT_LIMITS) / "python/src"
+    released = start(sys.executable, "-c", OLD_SITE, sources, server.invitation, server.home)
     assert "GarrisonError" in finish(released, 1) and not server.keys
 
 
-def train_in_python(federation, start, tmp_path):
+def train_in_python(built, federation, start, tmp_path):
     initial = {"w": np.zeros(70_000, "f4"), "n.running_mean": np.zeros(3, "f4")}
     save_file(initial, tmp_path / "initial.safetensors")
     old, new = federation.invite("old"), federation.invite("new")
@@ -102,7 +109,7 @@ def train_in_python(federation, start, tmp_path):
         "--aggregator average --nb-workers 2 --min-sites 2 --worker-momentum 0.5 --max-step 3"
         " --export-dir out"
     )
-    released = start(sys.executable, "-c", OLD_SITE, RELEASED, *old)
+    released = start(sys.executable, "-c", OLD_SITE, built / "python/src", *old)
     for round in Site(*new, max_wait=0):
         round.send({name: tensor + 4 for name, tensor in round.tensors.items()}, 0.5)
     # The mean update is 8, of which momentum passes 4, 6 and 7
@@ -120,13 +127,15 @@ def train_in_python(federation, start, tmp_path):
         ("torch.py", "def save(", "def other(", "save"),
         ("_rule.py", "def __call__(", "def other(", "Rule.__call__"),
         ("_rule.py", "seed: int", "other: int", "seed"),
+        ("_served.py", "def state_dict(", "def other(", "state_dict"),
         ("_site.py", "def tensors(", "def other(", "Site.tensors"),
-        ("_session.py", "def send(", "def other(", "Round.send"),
+        ("_round.py", "def send(", "def other(", "Round.send"),
         ("keras/__init__.py", "load_weights", "other", "load_weights"),
     ],
 )
 def test_the_api_check_notices_a_removal(file, before, after, named, start, tmp_path):
-    source = shutil.copytree(RELEASED, tmp_path / "src") / "garrison" / file
+    released = build(RELEASES[-1]) / "python/src"
+    source = shutil.copytree(released, tmp_path / "src") / "garrison" / file
     source.write_text(source.read_text().replace(before, after))
-    check = start(sys.executable, HOME / ".ci/python_api.py", RELEASED, tmp_path / "src")
+    check = start(sys.executable, HOME / ".ci/python_api.py", released, tmp_path / "src")
     assert named in finish(check, 1)

@@ -7,22 +7,25 @@ import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSpec;
+import dev.garrison.testing.Release;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("extras")
 class StoredCredentialsTest {
   private static final String CLUSTER = "{\"ps\": [\"a:1\"], \"workers\": [\"b:2\"]}";
 
-  @Test
-  void thoseOfTheLatestReleaseAreReadUnchangedAndTheirAuthorityStillSigns(@TempDir Path dir)
-      throws Exception {
+  @ParameterizedTest
+  @MethodSource(Release.EACH)
+  void thoseOfAReleaseAreReadUnchangedAndTheirAuthorityStillSigns(
+      Release earlier, @TempDir Path dir) throws Exception {
     Path clusters = dir.resolve("clusters");
-    try (URLClassLoader release = LatestRelease.classes()) {
+    try (URLClassLoader release = earlier.classes()) {
       Class<?> spec = release.loadClass(ClusterSpec.class.getName());
       Class<?> slot = release.loadClass(TaskId.class.getName());
       Class<?> store = release.loadClass(CredentialStore.class.getName());

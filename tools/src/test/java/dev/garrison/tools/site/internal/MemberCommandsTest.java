@@ -10,8 +10,8 @@ import com.google.common.io.MoreFiles;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.Release;
 import dev.garrison.tools.predict.internal.Predicting;
-import dev.garrison.tools.upgrade.LatestRelease;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -151,10 +151,10 @@ class MemberCommandsTest extends SiteCommands {
   @Test
   @Tag("process")
   @Tag("extras")
-  void theLatestReleaseRefusesAHomeWithABudget() throws Exception {
+  void aReleaseWithoutBudgetsRefusesAHomeWithABudget() throws Exception {
     stop.ask();
     assertEquals(130, site(joining("a", TABLE + " --privacy-budget epsilon:3,delta:1e-5")));
-    Outcome old = Outcome.of(LatestRelease.program(Site.class, words(joining("a", TABLE))));
+    Outcome old = Outcome.of(Release.of("0.2.0").program(Site.class, words(joining("a", TABLE))));
     assertEquals(2, old.status());
     assertHas("has format 2", old.err());
   }

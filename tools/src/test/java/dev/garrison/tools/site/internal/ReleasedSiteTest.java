@@ -1,21 +1,25 @@
 package dev.garrison.tools.site.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.runner.Main;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.Release;
 import dev.garrison.testing.RunningProgram;
-import dev.garrison.tools.upgrade.LatestRelease;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Takes half a minute, since it starts six JVMs of the latest release. */
+/** Takes half a minute, since it starts six JVMs of each release. */
 @Tag("process")
 @Tag("extras")
 class ReleasedSiteTest extends SiteCommands {
@@ -26,20 +30,20 @@ class ReleasedSiteTest extends SiteCommands {
    * The release writes the federation, the invitations, one home and the first half of the run.
    * Then the server and site a are upgraded, while site b goes back to the release.
    */
-  @Test
+  @ParameterizedTest
+  @MethodSource(Release.EACH)
   @Timeout(600)
-  void sitesAndServersOfBothVersionsContinueOneRun() throws Exception {
-    inviteWithTheRelease();
+  void sitesAndServersOfBothVersionsContinueOneRun(Release release) throws Exception {
+    inviteWith(release);
     try (RunningProgram server =
-            new RunningProgram(
-                LatestRelease.program(Main.class, words(training(UNTIL + 3 + served()))));
-        RunningProgram site = releasedSite("a")) {
+            new RunningProgram(release.program(Main.class, words(training(UNTIL + 3 + served()))));
+        RunningProgram site = releasedSite(release, "a", TABLE)) {
       List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
       assertEquals(0, server.status(), server::text);
       assertEquals(0, site.status(), site::text);
       assertComplete(others);
     }
-    try (RunningProgram site = releasedSite("b")) {
+    try (RunningProgram site = releasedSite(release, "b", TABLE)) {
       List<Future<Integer>> others = List.of(join("a", TABLE), join("c", TABLE));
       train(UNTIL + 6 + served());
       assertEquals(0, site.status(), site::text);
@@ -48,18 +52,39 @@ class ReleasedSiteTest extends SiteCommands {
     assertRehearsalIsTheSame(UNTIL + 6, TABLE);
   }
 
-  private RunningProgram releasedSite(String name) throws Exception {
-    return new RunningProgram(LatestRelease.program(Site.class, words(joining(name, TABLE))));
+  @Test
+  @Timeout(600)
+  void aHomeKeepsTheLedgerLimitsAndLogOfARelease() throws Exception {
+    String run = "--privacy rate:0.2,noise:3 " + UNTIL;
+    String limited = TABLE + " --max-steps 50 --privacy-budget epsilon:3,delta:1e-5";
+    try (RunningProgram site = releasedSite(Release.of("0.3.0"), "a", limited)) {
+      List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
+      train(run + 3 + served());
+      assertEquals(0, site.status(), site::text);
+      assertComplete(others);
+    }
+    String log = Files.readString(dir.resolve("a-home/log.jsonl"));
+
+    List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
+    train(run + 5 + served());
+    assertComplete(sites);
+    assertEquals(5, PrivacyLedger.read(dir.resolve("a-home")).gradients());
+    assertTrue(printed.out().contains("--max-steps 50"), printed::out);
+    assertTrue(Files.readString(dir.resolve("a-home/log.jsonl")).startsWith(log));
   }
 
-  private void inviteWithTheRelease() throws Exception {
+  private RunningProgram releasedSite(Release release, String name, String data) throws Exception {
+    return new RunningProgram(release.program(Site.class, words(joining(name, data))));
+  }
+
+  private void inviteWith(Release release) throws Exception {
     MoreFiles.deleteRecursively(dir.resolve("fed"), RecursiveDeleteOption.ALLOW_INSECURE);
     for (String name : NAMES) {
       Files.delete(dir.resolve(name + ".invite"));
       String command =
           "invite %s --federation @fed --address 127.0.0.1:%d --out @%1$s.invite"
               .formatted(name, port);
-      Outcome outcome = Outcome.of(LatestRelease.program(Site.class, words(command)));
+      Outcome outcome = Outcome.of(release.program(Site.class, words(command)));
       assertEquals(0, outcome.status(), outcome.err());
     }
   }
