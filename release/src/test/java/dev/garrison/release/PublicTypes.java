@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the types that other packages can name. Reads sources, whose indentation the formatter
- * fixes, so that no module has to be built.
+ * Finds the types that other packages can name, except those marked {@code @Internal}. Reads
+ * sources, whose indentation the formatter fixes, so that no module has to be built.
  */
 final class PublicTypes {
   private static final Pattern DECLARATION =
@@ -48,6 +48,7 @@ final class PublicTypes {
   static List<String> in(String packageName, String source) {
     List<String> names = new ArrayList<>();
     List<Scope> open = new ArrayList<>(List.of(new Scope(packageName, true, false)));
+    boolean internal = false;
     for (String line : source.lines().toList()) {
       Matcher type = DECLARATION.matcher(line);
       if (type.lookingAt() && type.group(1).length() / 2 < open.size()) {
@@ -56,12 +57,18 @@ final class PublicTypes {
         String name = outer.name() + (depth == 0 ? "." : "$") + type.group(4);
         boolean visible =
             outer.visible()
+                && !internal
                 && (outer.isInterface() || type.group(2).matches("(public|protected) .*"));
         open.subList(depth + 1, open.size()).clear();
         open.add(new Scope(name, visible, type.group(3).endsWith("interface")));
         if (visible) {
           names.add(name);
         }
+        internal = false;
+      } else if (line.isBlank()) {
+        internal = false;
+      } else if (line.strip().equals("@Internal")) {
+        internal = true;
       }
     }
     return names;
