@@ -162,12 +162,30 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.5.0</version>
+            <executions>
+              <execution>
+                <id>overview</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <commandlineArgs>Overview.java api.txt target/overview.html</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <sourcepath>../core/src/main/java:../aggregators/src/main/java:../attacks/src/main/java:../experiments/src/main/java:../cluster/src/main/java:../runner/src/main/java</sourcepath>
               <outputDirectory>${project.build.directory}/site</outputDirectory>
-              <overview>${project.basedir}/overview.html</overview>
+              <overview>${project.build.directory}/overview.html</overview>
               <doctitle>Garrison</doctitle>
               <windowtitle>Garrison</windowtitle>
             </configuration>
