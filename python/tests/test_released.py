@@ -1,9 +1,11 @@
 """Against the releases, which come from the history of this clone."""
 
 import csv
+import pickle
 import shutil
 import subprocess
 import sys
+from importlib.util import find_spec
 from pathlib import Path
 
 import numpy as np
@@ -13,6 +15,7 @@ from conftest import HOME, finish, result
 from safetensors.numpy import load_file, save_file
 
 from garrison import Site
+from garrison._moved import MOVED
 
 RELEASES = [
     line.split()[0] for line in (HOME / "release/releases.txt").read_text().splitlines()[1:]
@@ -88,6 +91,24 @@ def test_a_released_run_of_tensors_resumes_with_its_momentum(built, federation, 
             round.send({name: tensor + 8 for name, tensor in round.tensors.items()}, 0.5)
         finish(server)
     np.testing.assert_equal(dict(site.tensors), {"w": [17] * 3, "frozen": [25] * 2, "count": 24})
+
+
+@pytest.mark.parametrize(
+    "file", sorted(HOME.glob("python/tests/releases/*.pickle")), ids=lambda f: f.stem
+)
+def test_pickled_rules_and_attacks_go_on_as_under_their_release(file):
+    cases = pickle.loads(file.read_bytes())
+    assert len(cases) == 3
+    for pickled, state, rows, expected in cases:
+        one = pickle.loads(pickled)
+        assert one(np.array(rows)).tolist() == expected
+        assert one(np.array(rows)).tolist() != expected, "the case needs no state"
+        one.load_state_dict(state)
+        assert one(np.array(rows)).tolist() == expected
+
+
+def test_every_earlier_name_of_a_module_leads_to_one():
+    assert [name for name in MOVED.values() if not find_spec(name)] == []
 
 
 def checksum(run):
