@@ -3,7 +3,7 @@
 # Runs NAME/commands.txt with the built release in HOME, and stores the folders in NAME.
 # A line has a folder, a program, and the words before the folder's path.
 # FOLDER.resumed is the evaluation that the release reached when given the command again.
-# 92ac3638/server.resumed has a second line from an AMD processor, on which its attack's search ends elsewhere.
+# A run with a searching attack has none, since the processor's rounding decides where a search ends.
 # Two files of 92ac3638 are made apart: keras-export by keras_export.py, and table.predicted by its predict on units.csv.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
@@ -20,7 +20,7 @@ while read -r -u 3 -a words; do
   [[ ! -e $here/$1/$name ]] || continue
   command=("$home/bin/${words[1]}" "${words[@]:2}")
   "${command[@]}" "$name"
-  if [[ ${words[1]} == runner ]]; then
+  if [[ ${words[1]} == runner && ${words[*]} != *optimal-* ]]; then
     cp -r "$name" "$name.again"
     "${command[@]}" "$name.again"
     tail -n 1 "$name.again/eval" >"$here/$1/$name.resumed"

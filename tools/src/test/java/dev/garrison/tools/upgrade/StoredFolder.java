@@ -12,6 +12,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.redteam.RedTeam;
 import dev.garrison.tools.signsgd.SignSgd;
+import dev.garrison.tools.site.internal.Site;
 import dev.garrison.tools.sweep.Sweep;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -37,6 +38,8 @@ record StoredFolder(Path original, Path dir, List<String> line) {
           RedTeam.class,
           "signsgd",
           SignSgd.class,
+          "site",
+          Site.class,
           "sweep",
           Sweep.class);
 

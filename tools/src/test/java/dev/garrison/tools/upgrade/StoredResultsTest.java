@@ -28,7 +28,8 @@ class StoredResultsTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"7340539/redteam", "977222c0/redteam", "92ac3638/redteam"})
+  @ValueSource(
+      strings = {"7340539/redteam", "977222c0/redteam", "92ac3638/redteam", "b80da6d9/redteam"})
   @Tag("gate")
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
     StoredFolder team = StoredFolder.copy(name, folder);
@@ -79,7 +80,7 @@ class StoredResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"977222c0/sweeps", "92ac3638/sweeps"})
+  @ValueSource(strings = {"977222c0/sweeps", "92ac3638/sweeps", "b80da6d9/sweeps"})
   void aSweepIsQueriedAsItIs(String name) throws IOException {
     StoredFolder sweeps = StoredFolder.copy(name, folder);
     Path sweep = sweeps.dir().resolve("grid");
@@ -108,11 +109,19 @@ class StoredResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7340539/study", "977222c0/study", "92ac3638/study"})
+  @ValueSource(strings = {"7340539/study", "977222c0/study", "92ac3638/study", "b80da6d9/study"})
   void aStudyKeepsItsResult(String name) throws IOException {
     StoredFolder study = StoredFolder.copy(name, folder);
     assertEquals(1, study.again(0).result("epoch"));
     assertEquals(contents(study.original()), contents(study.dir()));
+  }
+
+  @Test
+  void aSummaryGivesTheSchemaThatItsReleaseMade() throws IOException {
+    StoredFolder schema = StoredFolder.copy("b80da6d9/merged.json", folder);
+    Files.delete(schema.dir());
+    schema.again(0);
+    assertEquals(Files.readString(schema.original()), Files.readString(schema.dir()));
   }
 
   @ParameterizedTest

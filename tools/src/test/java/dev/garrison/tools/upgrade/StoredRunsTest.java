@@ -24,6 +24,7 @@ import dev.garrison.runner.records.RunChange;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
+import dev.garrison.testing.Release;
 import dev.garrison.testing.RunningProgram;
 import dev.garrison.tools.evaluate.Evaluate;
 import dev.garrison.tools.plot.Plot;
@@ -57,13 +58,12 @@ class StoredRunsTest {
   }
 
   private static void assertResumedLikeItsRelease(StoredFolder run) throws IOException {
-    double reached = loss(run.dir().resolve("eval"));
-    // A line for each result that the release gives, depending on the processor
-    assertTrue(
-        EvaluationFile.read(Path.of(run.original() + ".resumed")).stream()
-            .anyMatch(
-                line -> Math.abs(line.metrics().get(EvaluationLine.LOSS) - reached) <= LAST_BITS),
-        "the release does not reach the loss " + reached);
+    assertEquals(
+        loss(Path.of(run.original() + ".resumed")), loss(run.dir().resolve("eval")), LAST_BITS);
+    assertResumed(run);
+  }
+
+  private static void assertResumed(StoredFolder run) throws IOException {
     assertTrue(
         Files.readString(run.dir().resolve("eval"))
             .startsWith(Files.readString(run.original().resolve("eval"))));
@@ -92,7 +92,10 @@ class StoredRunsTest {
         "977222c0/table",
         "977222c0/top-k",
         "977222c0/local-steps",
-        "92ac3638/peers"
+        "92ac3638/peers",
+        "b80da6d9/table",
+        "b80da6d9/best",
+        "b80da6d9/private"
       })
   @Timeout(300)
   @Tag("gate")
@@ -124,13 +127,31 @@ class StoredRunsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"92ac3638/server", "92ac3638/rehearsal"})
+  @ValueSource(strings = {"92ac3638/rehearsal", "b80da6d9/server", "b80da6d9/rehearsal"})
   void aRunWithRecordedProposalsOrSitesHasAPageAndResumes(String name) throws IOException {
     StoredFolder run = StoredFolder.copy(name, folder);
     assertTrue(RunPage.of(run.dir()).orElseThrow().toString().contains("Ended at step 2"));
     assertEquals(contents(run.original()), contents(run.dir()));
     run.again(0);
     assertResumedLikeItsRelease(run);
+  }
+
+  /** Rounding decides where the attack's search ends, so the release runs on this processor too. */
+  @Test
+  @Tag("process")
+  @Tag("extras")
+  void aSearchingAttackResumesAsUnderItsRelease(@TempDir Path other) throws Exception {
+    StoredFolder twin = StoredFolder.copy("92ac3638/server", other);
+    Outcome released =
+        Outcome.of(Release.of("0.2.0").program(Main.class, twin.words().toArray(String[]::new)));
+    assertEquals(0, released.status(), released.err());
+
+    StoredFolder run = StoredFolder.copy("92ac3638/server", folder);
+    assertTrue(RunPage.of(run.dir()).orElseThrow().toString().contains("Ended at step 2"));
+    assertEquals(contents(run.original()), contents(run.dir()));
+    run.again(0);
+    assertEquals(loss(twin.dir().resolve("eval")), loss(run.dir().resolve("eval")), LAST_BITS);
+    assertResumed(run);
   }
 
   @Test
