@@ -26,11 +26,15 @@ record Desk(Path folder) {
 
   /** The README and all pages, relative to the root. */
   static List<String> pages() throws IOException {
-    try (Stream<Path> files = Files.walk(ROOT.resolve("docs"), FileVisitOption.FOLLOW_LINKS)) {
+    return pages(ROOT);
+  }
+
+  static List<String> pages(Path root) throws IOException {
+    try (Stream<Path> files = Files.walk(root.resolve("docs"), FileVisitOption.FOLLOW_LINKS)) {
       return Stream.concat(
               Stream.of("README.md"),
               files
-                  .map(file -> ROOT.relativize(file).toString())
+                  .map(file -> root.relativize(file).toString())
                   .filter(name -> name.endsWith(".md"))
                   .sorted())
           .toList();

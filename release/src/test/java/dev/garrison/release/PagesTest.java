@@ -1,11 +1,13 @@
 package dev.garrison.release;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.internal.ShortForm;
+import dev.garrison.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +28,9 @@ class PagesTest {
   /** Options that read what an earlier command of the page has written. */
   private static final Pattern NEEDS_FILES = Pattern.compile("--(from |init-from |server @)");
 
+  /** Without a final ampersand, after which the shell could end before the words are printed. */
+  private static final String TRAINING = "(?m)^\\$ garrison train (.*?)(?: [>&].*)?$";
+
   @TempDir private Path folder;
 
   static List<String> pages() throws IOException {
@@ -36,8 +42,7 @@ class PagesTest {
   static List<String> trainingArguments() throws IOException {
     List<String> arguments = new ArrayList<>();
     for (String page : pages()) {
-      // Without a final &, after which the shell could end before the words are printed
-      arguments.addAll(Desk.all("(?m)^\\$ garrison train (.*?)(?: [>&].*)?$", Desk.read(page)));
+      arguments.addAll(Desk.all(TRAINING, Desk.read(page)));
     }
     return arguments;
   }
@@ -52,6 +57,17 @@ class PagesTest {
   @MethodSource("trainingArguments")
   void trainingCommandsAreAccepted(String arguments) throws Exception {
     parse(arguments);
+  }
+
+  @ParameterizedTest
+  @MethodSource(Release.EACH)
+  @Tag("extras")
+  void theTrainingCommandsOfAReleaseAreAccepted(Release release) throws IOException {
+    for (String page : Desk.pages(release.home())) {
+      for (String arguments : Desk.all(TRAINING, Files.readString(release.home().resolve(page)))) {
+        assertDoesNotThrow(() -> parse(arguments), page + ": " + arguments);
+      }
+    }
   }
 
   @Test

@@ -10,15 +10,18 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class GridTest {
   @TempDir private Path folder;
@@ -122,8 +125,20 @@ class GridTest {
 
   @Test
   void everyPublishedGridConfiguresRuns() throws IOException {
-    for (Path file : MoreFiles.listFiles(Path.of("..", "examples", "published"))) {
-      for (boolean quick : List.of(false, true)) {
+    assertGridsConfigureRuns(Path.of("../examples/published"));
+  }
+
+  @ParameterizedTest
+  @MethodSource(Release.EACH)
+  @Tag("extras")
+  void everyGridOfAReleaseConfiguresRuns(Release release) throws IOException {
+    assertGridsConfigureRuns(release.home().resolve("examples/published"));
+    assertGridsConfigureRuns(release.home().resolve("examples/sweeps"));
+  }
+
+  private static void assertGridsConfigureRuns(Path examples) throws IOException {
+    for (Path file : MoreFiles.listFiles(examples)) {
+      for (boolean quick : List.of(false, examples.endsWith("published"))) {
         Grid.read(file, false, quick)
             .cells()
             .forEach(
