@@ -165,7 +165,7 @@ final class Handshake {
     }
     String remark = PeerText.clean(joined.getRemark());
     if (seats.note(member, remark) && !remark.isEmpty()) {
-      log.warn(member, remark);
+      log.remark(member, remark);
     }
     if (joined.getKernelFallback() && fallenBack.add("site " + member.name())) {
       log.warn(member, "oneDNN failed its check there, so it computes without, which is slower");

@@ -1,8 +1,10 @@
 package dev.garrison.cluster.internal.hub;
 
+import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.garrison.cluster.internal.federation.Member;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -10,8 +12,23 @@ import org.apache.logging.log4j.Logger;
 final class SiteLog {
   private static final Logger LOG = LogManager.getLogger();
   private static final int LINES_PER_MINUTE = 10;
+  private static final int MOST_REMARKS = 3;
 
   private final Multiset<Integer> lines = HashMultiset.create();
+  private final Multiset<Integer> remarks = ConcurrentHashMultiset.create();
+  private volatile Consumer<String> outcome = line -> {};
+
+  void remarksTo(Consumer<String> listener) {
+    outcome = listener;
+  }
+
+  /** Logs a site's own warning. Only its first few reach the run's outcome, which has a bound. */
+  void remark(Member site, String text) {
+    warn(site, text);
+    if (remarks.add(site.number(), 1) < MOST_REMARKS) {
+      outcome.accept("site " + site.name() + ": " + text);
+    }
+  }
 
   void info(Member site, String event) {
     if (mayLog(site.number())) {

@@ -178,6 +178,12 @@ public final class SitePool implements SeatedPool {
     return port.get().number();
   }
 
+  /** Hands over the warnings with which sites join, from any thread. */
+  @Internal
+  public void remarksTo(Consumer<String> listener) {
+    log.remarksTo(listener);
+  }
+
   /** Hands over the text of {@code sites.json} now, every second, and after {@link #scores}. */
   public void reportTo(Consumer<String> writer) {
     report = () -> writer.accept(seats.text());

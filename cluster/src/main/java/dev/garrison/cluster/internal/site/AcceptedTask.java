@@ -2,6 +2,7 @@ package dev.garrison.cluster.internal.site;
 
 import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.internal.update.Custody;
+import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -14,6 +15,7 @@ import dev.garrison.experiments.internal.sites.SiteData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
@@ -33,17 +35,24 @@ final class AcceptedTask implements AutoCloseable {
   private final HomeModels models;
   private final Experiment experiment;
   private final Custody custody;
+  private final List<String> farOff;
   private Optional<Replica> replica = Optional.empty();
   private boolean kept;
 
   AcceptedTask(
-      Membership member, OfferedTask offer, SiteData data, Experiment experiment, Custody custody)
+      Membership member,
+      OfferedTask offer,
+      SiteData data,
+      Experiment experiment,
+      Custody custody,
+      List<String> farOff)
       throws IOException {
     this.data = StoredTask.absolute(data.spec(), member.policy().registry());
     models = new HomeModels(member.home().folder().path()).exportingFor(data);
     this.member = member;
     this.offer = offer;
     this.custody = custody;
+    this.farOff = farOff;
     this.experiment = experiment;
   }
 
@@ -54,6 +63,15 @@ final class AcceptedTask implements AutoCloseable {
   /** That of the worker, if the task is private. */
   Custody custody() {
     return custody;
+  }
+
+  /** A line for the operator if columns are far off the schema. A private task sends none. */
+  Optional<String> remark() {
+    return farOff.isEmpty() || offer.isPrivate()
+        ? Optional.empty()
+        : Optional.of(
+            "has columns that are far off the schema, which may spoil the model: "
+                + PeerText.clean(String.join(", ", farOff)));
   }
 
   Experiment experiment() {

@@ -18,7 +18,9 @@ import dev.garrison.experiments.internal.sites.SiteData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -149,10 +151,16 @@ final class Admission {
     Optional<BudgetGuard> budget = member.consent().budget();
     Optional<PrivateExamples> covered =
         budget.map(guard -> PrivateExamples.read(source, guard.unit(), schema));
+    Path home = member.home().folder().path();
+    List<String> farOff = new ArrayList<>();
     Split data =
         covered
             .map(PrivateExamples::data)
-            .orElseGet(() -> source.readAtSite(schema, member.home().folder().path()));
+            .orElseGet(
+                () ->
+                    member.consent().hasLimits()
+                        ? source.readAtSite(schema, home)
+                        : source.readAtSite(schema, home, farOff::add));
     Experiment experiment = offer.recipe().on(data, model);
     if (covered.isEmpty()) {
       DataCheck.quick(experiment);
@@ -191,7 +199,7 @@ final class Admission {
         budget
             .map(guard -> guard.custody(covered.orElseThrow().units()))
             .orElse(Custody.secret(used -> {}));
-    return new AcceptedTask(member, offer, source, experiment, custody);
+    return new AcceptedTask(member, offer, source, experiment, custody, farOff);
   }
 
   /** The run is complete, so the same task would be a new one. */

@@ -77,6 +77,10 @@ final class Consent {
     return budget;
   }
 
+  boolean hasLimits() {
+    return !limits.inForce().isEmpty();
+  }
+
   boolean onlyEvaluates() {
     return limits.has(Limit.EVALUATE_ONLY);
   }

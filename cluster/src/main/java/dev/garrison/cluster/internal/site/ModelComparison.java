@@ -109,7 +109,7 @@ public final class ModelComparison implements AutoCloseable {
       if (Files.exists(home.resolve(SPLIT))) {
         Files.copy(home.resolve(SPLIT), copy.resolve(SPLIT));
       }
-      return data.readAtSite(schema, copy);
+      return data.readAtSite(schema, copy, farOff -> {});
     } finally {
       MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
     }

@@ -85,7 +85,7 @@ final class ServerConnection implements AutoCloseable {
                 "the site's privacy budget is spent for this run; it stays for the final model")
             : member.consent().shortfall(offer);
     shortfall.ifPresent(LOG::warn);
-    shortfall.filter(line -> !offer.isOfVersion1()).ifPresent(joined::setRemark);
+    shortfall.or(task::remark).filter(line -> !offer.isOfVersion1()).ifPresent(joined::setRemark);
     if (!offer.onlyEvaluates() && !joined.getSpent()) {
       joined.setExamples(task.experiment().train().size());
       try {

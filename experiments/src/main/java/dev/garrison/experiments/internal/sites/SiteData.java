@@ -8,6 +8,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.Split;
@@ -25,6 +26,7 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads one party's examples by a federation's schema. Its errors may quote them. */
@@ -131,7 +133,7 @@ public final class SiteData {
    * @throws UserException if they do not fit the schema
    */
   public Split read(Path schemaFile) {
-    return load(schemaFile, Optional.empty());
+    return load(schemaFile, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -139,17 +141,24 @@ public final class SiteData {
    * unless it is accepted, and the home remembers each row's side of the test split.
    */
   public Split readAtSite(Path schemaFile, Path home) {
-    return load(schemaFile, Optional.of(home));
+    return load(schemaFile, Optional.of(home), Optional.empty());
   }
 
-  private Split load(Path schemaFile, Optional<Path> home) {
+  /** The same, but such a column only gives a warning, and {@code farOff} gets its name. */
+  @Internal
+  public Split readAtSite(Path schemaFile, Path home, Consumer<String> farOff) {
+    return load(schemaFile, Optional.of(home), Optional.of(farOff));
+  }
+
+  private Split load(Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
     Schema schema = Schema.read(schemaFile);
     return switch (kind) {
       case "csv" ->
           table(
               spec.args().containsKey("schema") ? spec : spec.set("schema", schemaFile.toString()),
               schema,
-              home);
+              home,
+              farOff);
       case "npz" -> {
         Split data = NpzData.load(place(), schema.label()).split();
         yield checked(
@@ -162,7 +171,8 @@ public final class SiteData {
     };
   }
 
-  private Split table(PluginSpec source, Schema schema, Optional<Path> home) {
+  private Split table(
+      PluginSpec source, Schema schema, Optional<Path> home, Optional<Consumer<String>> farOff) {
     SiteTableArguments given = source.bind(SiteTableArguments.class);
     Table table =
         SiteTable.load(
@@ -170,7 +180,8 @@ public final class SiteData {
             given.further(),
             SchemaAnnotations.read(given.reading().schema().orElseThrow()),
             given.accept(),
-            home);
+            home,
+            farOff);
     return checked(
         new Split(table.train(), table.test(), Optional.of(place())), table.schema(), schema);
   }

@@ -1,8 +1,10 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -39,6 +42,18 @@ public final class SiteTable {
       SchemaAnnotations annotations,
       Optional<String> accept,
       Optional<Path> home) {
+    return load(request, options, annotations, accept, home, Optional.empty());
+  }
+
+  /** The same, but if {@code tolerated} is present, it gets such columns' names after a warning. */
+  @Internal
+  public static Table load(
+      TableRequest request,
+      TableOptions options,
+      SchemaAnnotations annotations,
+      Optional<String> accept,
+      Optional<Path> home,
+      Optional<Consumer<String>> tolerated) {
     boolean splitIsChosen =
         request.testFile().isPresent() || options.split().isPresent() || options.hashes();
     Optional<SplitMemory> memory =
@@ -51,7 +66,8 @@ public final class SiteTable {
           accept
               .map(list -> columns(list, table.schema(), new Notes(request.file())))
               .orElse(Set.of());
-      check(loader.misfits(), accepted, home.isPresent());
+      check(loader.misfits(), accepted, home.isPresent() && tolerated.isEmpty());
+      tolerated.ifPresent(Sets.difference(loader.misfits().keySet(), accepted)::forEach);
       warnOfUnscaled(table, request);
       if (memory.isPresent()) {
         memory.get().save();
@@ -69,7 +85,7 @@ public final class SiteTable {
     if (stops && problem.isPresent()) {
       throw new UserException(problem.get());
     }
-    problem.ifPresent(text -> LOG.warn("{} (a real site would stop here)", text));
+    problem.ifPresent(text -> LOG.warn("{} (a site with a limit would stop here)", text));
   }
 
   static Optional<String> problem(Map<String, String> misfits, Set<String> accepted) {

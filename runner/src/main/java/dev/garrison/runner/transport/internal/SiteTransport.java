@@ -166,6 +166,7 @@ public final class SiteTransport implements Transport {
                           some ->
                               new ArrivalWindow(
                                   some.buffer(), some.beforeTheRule(config)::weight))));
+      pool.remarksTo(notes::warn);
       if (!HostFlags.MIN_SITES.isGiven(config.options())) {
         pool.skipDeclinedSteps();
       }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.internal.federation.Invitation;
 import dev.garrison.runner.Main;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.internal.RunStatus;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.testing.FreePorts;
@@ -72,7 +73,7 @@ class OperatorTest extends SiteCommands {
 
     Future<Integer> server =
         threads.submit(() -> Main.run(stop, server("--until-step 2 --record-proposals 1")));
-    assertSite(2, "column x: is far off", joining("a", "csv,file:@days.csv"));
+    assertSite(2, "column x: is far off", joining("a", "csv,file:@days.csv --min-rows 2"));
     Files.writeString(dir.resolve("map.json"), "{columns: {x: {divide: 1000}}}");
     assertComplete(List.of(join("a", "csv,file:@days.csv,mapping:@map.json"), server));
     assertEquals(RunStatus.State.COMPLETE, status().state());
@@ -81,6 +82,20 @@ class OperatorTest extends SiteCommands {
         "rw-------",
         PosixFilePermissions.toString(
             Files.getPosixFilePermissions(dir.resolve("real/proposals/step-1.gz"))));
+  }
+
+  @Test
+  @Tag("gate")
+  void aSiteWithoutLimitsTrainsOnAFarOffColumnAndTheReportSaysSo() throws Exception {
+    Files.writeString(
+        dir.resolve("days.csv"),
+        Files.readString(dir.resolve("a.csv")).replaceAll("([1-9]\\d*),", "$1000,"));
+    Future<Integer> server = threads.submit(() -> Main.run(stop, server("--until-step 2")));
+    assertComplete(List.of(join("a", "csv,file:@days.csv"), server));
+    String warning =
+        "site a: has columns that are far off the schema, which may spoil the model: x";
+    assertTrue(RunOutcome.read(dir.resolve("real")).warnings().contains(warning));
+    assertTrue(Files.readString(dir.resolve("real/report.html")).contains(warning.substring(1)));
   }
 
   private String predictions(String model, String table) throws IOException {
