@@ -56,6 +56,7 @@ final class Consent {
       throw UserException.option(
           "local-attack", "a site that only evaluates sends no update; leave it out");
     }
+    ForeignFiles.check(home.folder().path(), restricted);
     closer.register(HomeFiles.lock(home.folder(), restricted));
     if (restricted) {
       home.excludeOlderReleases();

@@ -75,10 +75,10 @@ public final class ModelComparison implements AutoCloseable {
     Split examples;
     try {
       SiteData given = new SiteData(registry, data.orElse(stored.data()));
-      source = PrivacyLedger.exists(home) ? IndependentRows.of(given) : given;
+      source = ForeignFiles.hasOwnLedger(home) ? IndependentRows.of(given) : given;
       Path schema = saved.joint().resolve(Schema.FILE_NAME);
       examples =
-          PrivacyLedger.exists(home)
+          ForeignFiles.hasOwnLedger(home)
               ? PrivateExamples.read(source, PrivacyLedger.read(home).budget().unit(), schema)
                   .data()
               : read(source, schema, home);

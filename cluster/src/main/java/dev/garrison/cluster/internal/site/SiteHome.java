@@ -14,7 +14,6 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
-import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +148,7 @@ final class SiteHome {
 
   /** Whether the home was ever given a privacy budget, even if its ledger is gone. */
   boolean hasBudget() {
-    return budgeted || PrivacyLedger.exists(folder.path());
+    return budgeted || ForeignFiles.hasOwnLedger(folder.path());
   }
 
   void markBudget() throws IOException {

@@ -98,7 +98,8 @@ public final class SiteLimits {
 
   /** An unknown key is refused, since ignoring it would lift a limit. */
   static SiteLimits read(PrivateFolder home) throws IOException {
-    Optional<String> text = home.readText(FILE);
+    Optional<String> text =
+        ForeignFiles.in(home.path()).contains(FILE) ? Optional.empty() : home.readText(FILE);
     if (text.isEmpty()) {
       return NONE;
     }

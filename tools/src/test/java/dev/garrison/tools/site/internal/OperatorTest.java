@@ -98,6 +98,21 @@ class OperatorTest extends SiteCommands {
     assertTrue(Files.readString(dir.resolve("real/report.html")).contains(warning.substring(1)));
   }
 
+  @Test
+  @Tag("gate")
+  void aMembersOwnFilesInTheHomeMatterOnlyOnceALimitIsSet() throws Exception {
+    Path home =
+        Files.createDirectory(
+            dir.resolve("a-home"),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Files.writeString(home.resolve("limits.json"), "{\"name\": \"zurich\"}");
+    Files.writeString(home.resolve("privacy.json"), "our notes");
+    assertSite(2, "your own file limits.json", joining("a", "csv,file:@a.csv --min-rows 2"));
+    Future<Integer> server = threads.submit(() -> Main.run(stop, server("--until-step 1")));
+    assertComplete(List.of(join("a", "csv,file:@a.csv"), server));
+    assertEquals("our notes", Files.readString(home.resolve("privacy.json")));
+  }
+
   private String predictions(String model, String table) throws IOException {
     try (TrainedModel loaded = TrainedModel.load(dir.resolve(model))) {
       StringBuilder text = new StringBuilder();
