@@ -11,6 +11,7 @@ import numpy as np
 
 from garrison._sites.model.layout import Tensors
 from garrison._sites.network.downloads import Model
+from garrison._sites.round import Trained
 from garrison._sites.scores import Evaluate, Scores, read_scores
 from garrison._sites.storage.files import write_private
 from garrison._sites.storage.home import Home
@@ -29,6 +30,7 @@ class Results:
         self._run, self._step = "", 0
         self._is_scored = False
         self.scores: Scores = {}
+        self.trained: Trained | None = None
         self.around_evaluate: Callable[[], AbstractContextManager[None]] = nullcontext
 
     def receive(self, task: Task, step: int, model: Model) -> None:

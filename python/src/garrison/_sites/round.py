@@ -1,9 +1,10 @@
 """One step, as a member's loop sees it."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from garrison._errors import GarrisonError
+from garrison._precision import Widened
 from garrison._sites.delta import Delta
 from garrison._sites.model.description import Module, is_module
 from garrison._sites.model.layout import Tensors
@@ -51,6 +52,16 @@ class Round:
         self._answer.send(trained, None if loss is None else number("send: the loss", loss))
 
 
+class Trained(NamedTuple):
+    """A round's result with changed frozen tensors, which the server may yet ask for."""
+
+    run: str
+    step: int
+    state_size: int
+    tensors: Widened
+    loss: float | None
+
+
 class Answer:
     """The one answer to a step."""
 
@@ -58,6 +69,7 @@ class Answer:
         self.task, self.leave = answers.task, answers.leave
         self._step, self._answers = step, answers
         self._model: Model | None = model
+        self.trained: Trained | None = None
 
     def send(self, trained: Mapping[str, Any] | Module, loss: float | None) -> None:
         if loss is None and self.task.message.protocol == 1:
@@ -65,9 +77,18 @@ class Answer:
         layout = self.task.layout
         delta = Delta(layout.match(trained), layout.weights, layout.state)
         parameters, state = self._close()
+        if layout.changed and (copy := layout.snapshot(trained)):
+            self.trained = Trained(
+                self.task.run, self._step, self.task.message.state_size, copy, loss
+            )
         self._answers.update(
             self._step, lambda: delta.decrease(parameters), delta.state(state), loss
         )
+
+    def repeats(self, earlier: Trained) -> bool:
+        """Whether the server asks for that step again, now that frozen tensors travel."""
+        is_same = (earlier.run, earlier.step) == (self.task.run, self._step)
+        return is_same and bool(earlier.state_size < self.task.message.state_size)
 
     def send_vector(self, update: Vector) -> None:
         """Sends a gradient or decrease, with no loss and with the server's own statistics."""

@@ -62,6 +62,9 @@ class Layout:
         """The site's name for each of the server's, except for obsolete constants."""
         self._obsolete: Tensors = {}
         self._frozen, self._may_warn = self._site.frozen, True
+        self._positions = {tensor.name: k for k, tensor in enumerate(task.held_tensors)}
+        self.changed: list[int] = []
+        """The positions of the held tensors that were frozen, and differed at the last `match`."""
         self.frozen_wanted = self._lacks_frozen()
         self.remark = "; ".join(self._matching.remarks)
         if self.remark:
@@ -135,6 +138,22 @@ class Layout:
         matched.types = {name: types[own] for name, own in travelling.items() if own in types}
         return matched
 
+    def snapshot(self, trained: Mapping[str, Any] | Module) -> Widened | None:
+        """A copy of the shared tensors under the site's names, unless too many to ever travel."""
+        tensors, _ = tensors_of(trained)
+        names = self._names_in(shapes_of(tensors))
+        shared = (name for name in (*self._task.travelling, *self._task.hashes) if name in names)
+        own = {self.names[name]: names[name] for name in shared}
+        shapes = shapes_of({name: tensors[given] for name, given in own.items()})
+        if sum(map(math.prod, shapes.values())) > _MOST_VALUES:
+            return None
+        if all(hasattr(tensors[given], "detach") for given in own.values()):
+            tensors = arrays_of(tensors, own.values())
+        copy = Widened({name: np.asarray(tensors[given]).copy() for name, given in own.items()})
+        types = stated_types(tensors)
+        copy.types = {name: types[given] for name, given in own.items() if given in types}
+        return copy
+
     def _names_in(self, shapes: Shapes) -> dict[str, str]:
         """As `names`, for tensors that may be wrapped otherwise, and lack what does not travel."""
         own = pair(self._site.shapes, shapes)
@@ -152,12 +171,14 @@ class Layout:
         if self._site.module is not None:
             # Hashing a whole base model in each round would be slow, and no optimizer changes it
             names = {theirs: ours for theirs, ours in names.items() if ours not in marks.frozen}
-        if self._may_warn and (changed := self._differing(tensors, names)):
+        changed = dict.fromkeys(self._differing(tensors, names))
+        self.changed = [self._positions[theirs] for theirs in names if names[theirs] in changed]
+        if self._may_warn and changed:
             self._may_warn = False
             LOG.warning(
-                "the site has changed %s, which the server has frozen, so the change is not sent;"
-                " keep those layers frozen and in eval mode, or ask the operator for"
-                " --experiment tensors,marks:false",
+                "the site has changed %s, which the server has frozen, so the change counts only"
+                " if most sites make one; keep those layers frozen and in eval mode, or ask the"
+                " operator for --experiment tensors,marks:false",
                 listed(changed),
             )
 

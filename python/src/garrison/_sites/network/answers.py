@@ -54,8 +54,15 @@ class Answers:
     ) -> None:
         seat, codec = self._seat, self.task.pipeline.codec
         size = codec.size(self._dimension) + 4 * (self.task.message.state_size + (loss is not None))
+        changed = " ".join(map(str, self.task.layout.changed))
         end = wire.control(
-            "answered", worker=seat, step=step, sent=True, loss=loss, loss_withheld=loss is None
+            "answered",
+            worker=seat,
+            step=step,
+            sent=True,
+            loss=loss,
+            loss_withheld=loss is None,
+            problem=changed and f"changed frozen tensors: {changed}",
         )
         # A diverged update is sent as it is, for the server's rule to handle
         with np.errstate(all="ignore"):

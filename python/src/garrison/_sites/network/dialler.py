@@ -78,6 +78,9 @@ class Dialler:
                 return []
             if site.session is not earlier:
                 self._routes.insert(0, self._routes.pop(k))
+                if details == "the task has changed":
+                    self._had_seat = True
+                    raise Redial
                 return [details]
             failures.append(details)
         return failures

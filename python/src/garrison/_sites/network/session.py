@@ -73,8 +73,19 @@ class Session:
             self._check_limits(asked)
             before_round()
             answer = Answer(asked.step, model, self._answers)
-            yield Round(asked, self._results.copy(), answer)
+            if not self._send_again(answer):
+                yield Round(asked, self._results.copy(), answer)
+            self._results.trained = answer.trained
             answer.decline_unless_sent()
+
+    def _send_again(self, answer: Answer) -> bool:
+        """Spares the loop a second round of the step in which it unfroze layers."""
+        earlier, self._results.trained = self._results.trained, None
+        if earlier is None or not answer.repeats(earlier):
+            return False
+        earlier.tensors.update(self._results.copy() | earlier.tensors)
+        answer.send(earlier.tensors, earlier.loss)
+        return True
 
     def _check_limits(self, asked: Any) -> None:
         task, limits = self.task.message, self._home.limits

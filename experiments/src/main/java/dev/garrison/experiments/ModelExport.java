@@ -97,6 +97,13 @@ public final class ModelExport {
       DataShape data,
       Optional<Experiment> experiment,
       Parameters parameters) {
+    int own = model.state(data).stream().mapToInt(Weight::size).sum();
+    if (model instanceof Graphless tensors
+        && parameters.state().map(Parameters::dimension).orElse(0) > own
+        && tensors.unfrozen().isPresent()) {
+      savedModel(dir, (Model) tensors.unfrozen().get(), data, experiment, parameters);
+      return;
+    }
     int dimension = length("parameters", model.weights(data), Optional.of(parameters));
     float[] averages = new float[length("running averages", model.state(data), parameters.state())];
     parameters.state().ifPresent(state -> state.copyTo(averages));

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
@@ -83,6 +84,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private final NodeReports reports;
   private final Backoff backoff = new Backoff(new SplittableRandom());
   private Optional<Connection> connection = Optional.empty();
+  private OptionalInt laterStateSize = OptionalInt.empty();
   private Optional<NodeMessages> inbox = Optional.empty();
   private Optional<StateReceiver> memoryAsked = Optional.empty();
   private Optional<String> refusal = Optional.empty();
@@ -243,7 +245,11 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
 
   private long proposalBytes() {
     return codec.vectorBytes(Math.toIntExact(open.getDimension()))
-        + (long) Float.BYTES * open.getStateSize();
+        + (long) Float.BYTES * laterStateSize.orElse(open.getStateSize());
+  }
+
+  synchronized void expectAverages(int size) {
+    laterStateSize = OptionalInt.of(size);
   }
 
   /** Ends the step; its parameters may be closed after this. */

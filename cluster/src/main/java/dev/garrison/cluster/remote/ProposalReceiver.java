@@ -57,7 +57,7 @@ final class ProposalReceiver {
   private Payload row;
   private int next;
   private float loss;
-  private final RunningAverages averages;
+  private RunningAverages averages;
   private float[] itsAverages = {};
 
   /**
@@ -83,6 +83,10 @@ final class ProposalReceiver {
     this.tallies = tallies;
     this.board = board;
     this.datagrams = datagrams;
+  }
+
+  synchronized void expectAverages(int size) {
+    averages = new RunningAverages(size);
   }
 
   int worker() {

@@ -206,6 +206,13 @@ public final class RemotePool implements WorkerPool {
     skipsDeclined = true;
   }
 
+  /** Changes the number of running averages in a proposal, while no site is connected. */
+  @Internal
+  public void expectAverages(int size) {
+    workers.receptions().forEach(one -> one.expectAverages(size));
+    links.forEach(link -> link.expectAverages(size));
+  }
+
   @Override
   public void awaitReady(Duration patience) {
     readiness.await(patience, longestWait, stopAsked);

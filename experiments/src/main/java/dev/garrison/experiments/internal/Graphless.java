@@ -1,8 +1,10 @@
 package dev.garrison.experiments.internal;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** A model that has weights but no graph, since only the sites have its code. */
 public interface Graphless {
@@ -20,5 +22,13 @@ public interface Graphless {
   /** Its tensors that do not travel. */
   default ImmutableList<KeptTensor> kept() {
     return ImmutableList.of();
+  }
+
+  /**
+   * The same model, with the tensors that only its file froze as state; empty if none can travel.
+   */
+  @Internal
+  default Optional<Graphless> unfrozen() {
+    return Optional.empty();
   }
 }

@@ -28,13 +28,12 @@ final class Handshake {
   private static final int MOST_PENDING = 10;
 
   private final Federation federation;
-  private final TaskOffer offer;
+  private volatile TaskOffer offer;
   private final Seats seats;
   private final SpentSites spent;
   private final List<SeatRoute> routes;
   private final SiteLog log;
   private final Set<String> fallenBack = ConcurrentHashMap.newKeySet();
-  private volatile Task planned;
 
   Handshake(
       Federation federation, TaskOffer offer, Seats seats, List<SeatRoute> routes, SiteLog log) {
@@ -44,14 +43,22 @@ final class Handshake {
     spent = new SpentSites(seats, routes.size());
     this.routes = routes;
     this.log = log;
-    planned = offer.task();
   }
 
   /** Adds the run's length to the task. Any thread. */
   void plan(OptionalLong steps, int localSteps) {
-    Task.Builder task = offer.task().toBuilder().setLocalSteps(localSteps);
+    Task.Builder task = offer.task().toBuilder().clearPlannedSteps().setLocalSteps(localSteps);
     steps.ifPresent(task::setPlannedSteps);
-    planned = task.build();
+    offer = new TaskOffer(task.build(), offer.files(), offer.frozen());
+  }
+
+  TaskOffer offer() {
+    return offer;
+  }
+
+  /** The caller ends all calls that have the earlier one. */
+  void replace(TaskOffer next) {
+    offer = next;
   }
 
   /**
@@ -105,7 +112,8 @@ final class Handshake {
     session.helloDeadline.cancel(false);
     Negotiation negotiation =
         new Negotiation(
-            hello, planned.toBuilder().setRun(seats.run()).setCurrentStep(seats.step()).build());
+            hello,
+            offer.task().toBuilder().setRun(seats.run()).setCurrentStep(seats.step()).build());
     session.negotiation = negotiation;
     Optional<String> refusal = negotiation.refusal();
     if (refusal.isPresent()) {

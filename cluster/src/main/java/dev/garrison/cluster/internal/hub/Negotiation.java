@@ -66,8 +66,12 @@ record Negotiation(Hello hello, Task task) {
     return lacking.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the run needs %s, which the site lacks; upgrade the site, or ask for a run without that"
-                .formatted(String.join(" and ", lacking)));
+            "the run needs %s, which the site lacks; upgrade the site, or ask for a run without that%s"
+                .formatted(
+                    String.join(" and ", lacking),
+                    task.getHeldTensorsCount() > 0 && !has(SiteFeatures.HELD_TENSORS)
+                        ? " (marks:false)"
+                        : ""));
   }
 
   private List<String> lackingForUpdates() {

@@ -25,7 +25,11 @@ final class ScoreCollector implements AutoCloseable {
   void ask(List<SiteSession> sites) {
     connected = sites.size();
     for (SiteSession site : sites) {
-      if (site.reportsScores && !requests.containsKey(site)) {
+      // A model from before a change of the task does not fit a site that has joined since
+      boolean fits =
+          site.negotiation.task().getStateSize()
+              <= model.state().map(Parameters::dimension).orElse(0);
+      if (fits && site.reportsScores && !requests.containsKey(site)) {
         requests.put(site, site.call.scores().add(step, model));
       }
     }

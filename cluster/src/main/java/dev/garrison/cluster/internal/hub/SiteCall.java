@@ -39,6 +39,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
   private volatile ClientCall.Listener<Frame<ToServer>> pool;
   private volatile boolean closed;
   private volatile boolean mayReturn;
+  private volatile String problem = "";
 
   SiteCall(ServerCall<Frame<ToServer>, Frame<ToNode>> call, SiteRegistry registry) {
     this.call = call;
@@ -93,9 +94,24 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
       request(1);
     } else if (pool == null || message.hasLeaving()) {
       registry.received(this, message);
+    } else if (message.hasAnswered()) {
+      problem = message.getAnswered().getProblem();
+      // Such changes are no failure of the worker
+      pool.onMessage(
+          FrozenChanges.areIn(problem)
+              ? new Frame.Control<>(
+                  message.toBuilder()
+                      .setAnswered(message.getAnswered().toBuilder().clearProblem())
+                      .build())
+              : frame);
     } else {
       pool.onMessage(frame);
     }
+  }
+
+  /** That of the site's latest answer to a step; mostly empty. */
+  String problem() {
+    return problem;
   }
 
   private boolean confirms(FinalModelReceived received) {

@@ -17,15 +17,19 @@ import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.internal.RunUpdates;
 import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.cluster.internal.TensorSites;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.Member;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.federation.SiteScores;
+import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.wire.PeerText;
+import dev.garrison.core.DataShape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.Model;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.sites.Federated;
@@ -42,6 +46,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -52,9 +57,10 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Workers that are sites: a {@link RemotePool} whose connections come in through an open port. */
-public final class SitePool implements SeatedPool {
+public final class SitePool implements SeatedPool, TensorSites {
   private static final Logger LOG = LogManager.getLogger();
   private static final Duration GLANCE = Duration.ofMillis(50);
+  private static final Duration REJOIN_WITHIN = Duration.ofSeconds(30);
 
   /**
    * How a run waits for its sites; see {@link RemotePool} for the other components.
@@ -72,7 +78,7 @@ public final class SitePool implements SeatedPool {
   private final Federation federation;
   private final Patience patience;
   private final int count;
-  private final long modelBytes;
+  private volatile long modelBytes;
   private final long taskBytes;
   private final MissedSteps missed;
   private final Seats seats;
@@ -324,6 +330,40 @@ public final class SitePool implements SeatedPool {
     return sites.keySet().stream().allMatch(String::isEmpty)
         ? Optional.empty()
         : Optional.of(String.join(" and ", parts));
+  }
+
+  @Internal
+  @Override
+  public Map<Integer, List<String>> changedFrozen() {
+    Task task = handshake.offer().task();
+    Map<Integer, List<String>> changes = new TreeMap<>();
+    if (task.getHeldTensorsCount() > 0) {
+      for (SiteSession site : registry.joined()) {
+        site.seat.ifPresent(
+            seat -> changes.put(seat, FrozenChanges.names(site.call.problem(), task)));
+      }
+    }
+    changes.values().removeIf(List::isEmpty);
+    return changes;
+  }
+
+  @Internal
+  @Override
+  public void replaceModel(Model model, DataShape shape, long step) {
+    TaskOffer next = handshake.offer().on(model, shape);
+    int stateSize = next.task().getStateSize();
+    int connected = registry.joined().size();
+    // Sites get the state that was collected last when they return
+    pool.state();
+    seats.at(step);
+    modelBytes = Float.BYTES * (next.task().getDimension() + stateSize);
+    registry.replaceTask(next, () -> pool.expectAverages(stateSize));
+    long end = System.nanoTime() + REJOIN_WITHIN.toNanos();
+    while (registry.joined().size() < connected
+        && end - System.nanoTime() > 0
+        && !patience.stopAsked().getAsBoolean()) {
+      Uninterruptibles.sleepUninterruptibly(GLANCE);
+    }
   }
 
   private void noteMissed(StepRequest request, StepResults results) {

@@ -166,6 +166,18 @@ final class SiteRegistry {
     thread.execute(() -> end(call, status));
   }
 
+  /** Changes the task, and has each site that knows the earlier one dial again. */
+  void replaceTask(TaskOffer next, Runnable beforeAnyJoins) {
+    thread.await(
+        () -> {
+          handshake.replace(next);
+          endEach(
+              session -> session.negotiation != null,
+              Status.UNAVAILABLE.withDescription("the task has changed"));
+          beforeAnyJoins.run();
+        });
+  }
+
   private void endEach(Predicate<SiteSession> which, Status status) {
     sessions.values().stream().filter(which).toList().forEach(session -> end(session.call, status));
   }

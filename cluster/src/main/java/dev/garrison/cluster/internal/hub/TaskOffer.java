@@ -21,6 +21,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Model;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.internal.Graphless;
@@ -61,23 +62,7 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
             .setWorkerThreads(run.replica().workerThreads());
     StageMessages.write(update, task);
     if (experiment.recipe().isEmpty()) {
-      DataShape shape = experiment.train().shape();
-      experiment.model().weights(shape).forEach(weight -> task.addTensors(tensor(weight)));
-      experiment
-          .model()
-          .state(shape)
-          .forEach(weight -> task.addTensors(tensor(weight).setState(true)));
-      List<KeptTensor> kept =
-          experiment.model() instanceof Graphless model ? model.kept() : List.of();
-      kept.forEach(tensor -> task.addHeldTensors(held(tensor)));
-      if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
-        throw new UserException(
-            "the tensors' names and shapes exceed the limit of 252 KiB; shorten the names");
-      }
-      return new TaskOffer(
-          task.build(),
-          ByteString.EMPTY,
-          ByteSource.concat(Lists.transform(kept, KeptTensor::values)));
+      return ofTensors(task, experiment.model(), experiment.train().shape());
     }
     SiteRecipe recipe = experiment.recipe().get();
     ByteString schema = ByteString.copyFromUtf8(recipe.schema().toJson());
@@ -96,6 +81,28 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
       task.clearUnits();
     }
     return new TaskOffer(task.build(), schema.concat(graph), ByteSource.empty());
+  }
+
+  /** The same task on a model with the same parameters and other state. */
+  TaskOffer on(Model model, DataShape shape) {
+    int stateSize = model.state(shape).stream().mapToInt(Weight::size).sum();
+    return ofTensors(
+        task.toBuilder().clearTensors().clearHeldTensors().setStateSize(stateSize), model, shape);
+  }
+
+  private static TaskOffer ofTensors(Task.Builder task, Model model, DataShape shape) {
+    model.weights(shape).forEach(weight -> task.addTensors(tensor(weight)));
+    model.state(shape).forEach(weight -> task.addTensors(tensor(weight).setState(true)));
+    List<KeptTensor> kept = model instanceof Graphless tensors ? tensors.kept() : List.of();
+    kept.forEach(tensor -> task.addHeldTensors(held(tensor)));
+    if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+      throw new UserException(
+          "the tensors' names and shapes exceed the limit of 252 KiB; shorten the names");
+    }
+    return new TaskOffer(
+        task.build(),
+        ByteString.EMPTY,
+        ByteSource.concat(Lists.transform(kept, KeptTensor::values)));
   }
 
   private static HeldTensor.Builder held(KeptTensor tensor) {

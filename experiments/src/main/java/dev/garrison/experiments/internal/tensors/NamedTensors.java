@@ -5,11 +5,14 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.io.ByteSource;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Pass;
@@ -26,6 +29,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
@@ -38,6 +44,8 @@ public final class NamedTensors implements Model, Graphless {
   private final List<StoredTensor> state;
   private final Supplier<ImmutableList<KeptTensor>> kept;
   private final TensorExport export;
+  private final boolean hasFrozenMarks;
+  private final Supplier<Optional<Graphless>> unfrozen;
 
   NamedTensors(TensorFiles files, TensorRoles roles) {
     parameters = roles.names(Role.TRAINED).stream().map(files.tensors()::get).toList();
@@ -54,6 +62,56 @@ public final class NamedTensors implements Model, Graphless {
     travelling().forEach(NamedTensors::checkValues);
     kept = Suppliers.memoize(() -> describe(files, roles));
     export = new TensorExport(files, roles);
+    hasFrozenMarks = !roles.frozenByMarks().isEmpty();
+    unfrozen = Suppliers.memoize(() -> unfreeze(files, roles, MOST_VALUES - values));
+  }
+
+  private static Optional<Graphless> unfreeze(TensorFiles files, TensorRoles roles, long room) {
+    Map<String, StoredTensor> able =
+        new HashMap<>(Maps.toMap(roles.frozenByMarks(), files.tensors()::get));
+    if (able.values().stream().mapToLong(StoredTensor::size).sum() > room) {
+      return Optional.empty();
+    }
+    able.values().removeIf(tensor -> firstUnfit(tensor).isPresent());
+    return able.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new NamedTensors(files, new TensorRoles(roles, able.keySet())));
+  }
+
+  /** Whether {@link #unfrozen} may be present, which takes reading all frozen values to know. */
+  @Internal
+  public boolean hasFrozenMarks() {
+    return hasFrozenMarks;
+  }
+
+  @Internal
+  @Override
+  public Optional<Graphless> unfrozen() {
+    return unfrozen.get();
+  }
+
+  /** The number of values in its state. */
+  @Internal
+  public int stateSize() {
+    return Math.toIntExact(state.stream().mapToLong(StoredTensor::size).sum());
+  }
+
+  /** This model's state: the values of a model with a part of it, and the file's for the rest. */
+  @Internal
+  public float[] stateAfter(NamedTensors before, float[] values) {
+    Set<String> known = Set.copyOf(Lists.transform(before.state, StoredTensor::name));
+    FloatBuffer earlier = FloatBuffer.wrap(values);
+    float[] all = new float[stateSize()];
+    int at = 0;
+    for (StoredTensor tensor : state) {
+      if (known.contains(tensor.name())) {
+        earlier.get(all, at, (int) tensor.size());
+      } else {
+        tensor.copyTo(all, at);
+      }
+      at += (int) tensor.size();
+    }
+    return all;
   }
 
   private Iterable<StoredTensor> travelling() {
@@ -61,6 +119,16 @@ public final class NamedTensors implements Model, Graphless {
   }
 
   private static void checkValues(StoredTensor tensor) {
+    OptionalDouble unfit = firstUnfit(tensor);
+    if (unfit.isPresent()) {
+      throw new UserException(
+              "%s: expected finite floats, or integers up to 2^24, got %s"
+                  .formatted(Escape.excerpt(tensor.name()), unfit.getAsDouble()))
+          .withRemedy("name such constants in frozen:LAYERS, or leave them out of the file");
+    }
+  }
+
+  private static OptionalDouble firstUnfit(StoredTensor tensor) {
     double most = tensor.type().isFloat() ? Float.MAX_VALUE : 1 << 24;
     ByteBuffer values = StoredTensor.buffer(Block.MOST_BYTES);
     for (Block block : tensor.blocks()) {
@@ -68,13 +136,11 @@ public final class NamedTensors implements Model, Graphless {
       while (values.hasRemaining()) {
         double value = tensor.type().get(values);
         if (!(Math.abs(value) <= most)) {
-          throw new UserException(
-                  "%s: expected finite floats, or integers up to 2^24, got %s"
-                      .formatted(Escape.excerpt(tensor.name()), value))
-              .withRemedy("name such constants in frozen:LAYERS, or leave them out of the file");
+          return OptionalDouble.of(value);
         }
       }
     }
+    return OptionalDouble.empty();
   }
 
   private static ImmutableList<KeptTensor> describe(TensorFiles files, TensorRoles roles) {

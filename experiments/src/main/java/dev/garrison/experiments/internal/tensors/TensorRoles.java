@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
@@ -49,6 +50,9 @@ final class TensorRoles {
   private final Map<String, Role> roles = new TreeMap<>();
   private final Map<String, String> sources = new HashMap<>();
 
+  /** Frozen by the file's marks, and by no argument. */
+  private final Set<String> marked = new HashSet<>();
+
   TensorRoles(TensorFiles files, Choices choices) {
     this.files = files;
     int format = files.mark("garrison.format").map(UserJson::integer).orElse(1);
@@ -75,6 +79,22 @@ final class TensorRoles {
     listed(LOCAL).forEach(name -> roles.put(source(name.text()), Role.LOCAL));
     sources.forEach(
         (alias, source) -> roles.put(alias, of(source) == Role.LOCAL ? Role.LOCAL : Role.TIED));
+    if (choices.train().isEmpty()) {
+      marked.addAll(names(Role.FROZEN));
+      choices.frozen().ifPresent(layers -> marked.removeAll(matching("frozen", layers)));
+    }
+  }
+
+  /** The same roles, with some frozen tensors as state. */
+  TensorRoles(TensorRoles before, Set<String> unfrozen) {
+    files = before.files;
+    sources.putAll(before.sources);
+    roles.putAll(before.roles);
+    unfrozen.forEach(name -> roles.put(name, Role.STATE));
+  }
+
+  ImmutableSet<String> frozenByMarks() {
+    return ImmutableSet.copyOf(marked);
   }
 
   /** Integers, and what the metadata list or else the frameworks' names for running statistics. */

@@ -7,6 +7,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.internal.tensors.NamedTensors;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
@@ -77,6 +78,11 @@ public final class InitialWeights {
       }
     }
     long size = wanted.stream().mapToLong(Weight::size).sum();
+    if (size < stored.values().length
+        && experiment.model() instanceof NamedTensors model
+        && model.unfrozen().orElse(model) instanceof NamedTensors unfrozen) {
+      size += (long) unfrozen.stateSize() - model.stateSize();
+    }
     if (size != stored.values().length) {
       throw misfit(stored.values().length + " weights", Long.toString(size));
     }

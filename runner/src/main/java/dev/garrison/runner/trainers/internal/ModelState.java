@@ -13,8 +13,10 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.tensors.NamedTensors;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.state.Checkpoint;
@@ -72,7 +74,12 @@ public final class ModelState implements Stateful {
     RunConfig config = parts.sending();
     Replica replica = parts.replica();
     if (replica.stateSize() == 0) {
-      if (Flags.STATE_AGGREGATOR.isGiven(config.options())) {
+      if (parts.experiment().model() instanceof NamedTensors model && model.hasFrozenMarks()) {
+        if (Flags.STATE_AGGREGATOR.isGiven(config.options())) {
+          // A mistake in the rule shows now, not when the tensors become state
+          of(parts, cohort, weights, new float[0]);
+        }
+      } else if (Flags.STATE_AGGREGATOR.isGiven(config.options())) {
         throw UserException.option(
             OPTION,
             "the model has no running averages, as those with batch normalization have; leave it"
@@ -80,6 +87,13 @@ public final class ModelState implements Stateful {
       }
       return Optional.empty();
     }
+    return Optional.of(of(parts, cohort, weights, replica.initialState()));
+  }
+
+  /** The same with given first values. */
+  @Internal
+  public static ModelState of(TrainerParts parts, Cohort cohort, Weights weights, float[] first) {
+    RunConfig config = parts.sending();
     PluginSpec spec = config.stateAggregator();
     RuleContext context = RunRules.context(parts.registry(), config, cohort);
     Aggregator rule = RunRules.inOption(OPTION, () -> rule(config, spec, context));
@@ -94,8 +108,8 @@ public final class ModelState implements Stateful {
         LOG.warn("the running averages ignore --weights: --{} {}", OPTION, e.getMessage());
       }
     }
-    double decay = StrictMath.pow(replica.stateDecay(), config.rounds().batches());
-    return Optional.of(new ModelState(rule, replica.initialState(), decay));
+    double decay = StrictMath.pow(parts.replica().stateDecay(), config.rounds().batches());
+    return new ModelState(rule, first, decay);
   }
 
   /** Builds the rule for the reports. */

@@ -22,6 +22,7 @@ import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.internal.Adversary;
+import dev.garrison.runner.trainers.internal.ModelState;
 import dev.garrison.runner.trainers.internal.ServerGradient;
 import dev.garrison.runner.trainers.internal.StepBuffers;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -149,6 +151,13 @@ final class ParameterServer implements AutoCloseable {
    * @return what {@code user} returns; false if no step was made
    */
   boolean advance(StepUser user) {
+    return advance(user, round -> Optional.empty());
+  }
+
+  /**
+   * The same, but if {@code otherState} gives the model other state, the workers are asked again.
+   */
+  boolean advance(StepUser user, Function<StepResults, Optional<ModelState>> otherState) {
     long start = System.nanoTime();
     if (previousEnd == 0) {
       previousEnd = start;
@@ -163,6 +172,12 @@ final class ParameterServer implements AutoCloseable {
       round.close();
       phase = StepPhase.BETWEEN_STEPS;
       return false;
+    }
+    Optional<ModelState> other = otherState.apply(round);
+    if (other.isPresent()) {
+      round.close();
+      model.replaceState(other.get());
+      return advance(user, otherState);
     }
     Audit.Outcome checked = check(request, round);
     long computed = System.nanoTime();

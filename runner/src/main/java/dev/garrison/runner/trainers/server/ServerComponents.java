@@ -63,8 +63,8 @@ final class ServerComponents implements AutoCloseable {
   final WorkerPool pool;
   final ServerGraph graph;
 
-  /** The model's running averages, if it has any. */
-  final Optional<ModelState> state;
+  /** The model's running averages, if it has any. {@link Unfreezing} may replace them. */
+  Optional<ModelState> state;
 
   final Optional<Adversary> adversary;
 

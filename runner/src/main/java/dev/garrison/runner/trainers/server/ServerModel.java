@@ -16,7 +16,7 @@ final class ServerModel implements AutoCloseable {
   private final Optimizer optimizer;
   private final LearningRate learningRate;
   private final ServerGraph graph;
-  private final Optional<ModelState> state;
+  private Optional<ModelState> state;
   private Parameters parameters;
 
   /** The change of the parameters since the previous step, if it has a short form. */
@@ -52,6 +52,12 @@ final class ServerModel implements AutoCloseable {
    */
   Parameters parameters() {
     return parameters;
+  }
+
+  void replaceState(ModelState next) {
+    state = Optional.of(next);
+    parameters.close();
+    parameters = whole(graph.current());
   }
 
   Optional<Change> change() {

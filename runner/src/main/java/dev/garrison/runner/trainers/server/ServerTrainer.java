@@ -41,6 +41,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   private final TrainerParts run;
   private final ServerComponents parts;
   private final ServerState state;
+  private final Optional<Unfreezing> unfreezing;
   private final RowDistances distances;
   private final Senders senders;
   private final Optional<BufferAccount> buffers;
@@ -56,6 +57,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     this.run = run;
     this.parts = new ServerComponents(run);
     this.state = new ServerState(parts);
+    this.unfreezing = Unfreezing.of(run, parts, state);
     this.buffers =
         Arrivals.areFair(run.config())
             ? Optional.of(new BufferAccount(parts.pool))
@@ -73,12 +75,17 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
 
   @Override
   public void initializeTrained(float[] parameters, float[] averages) {
+    unfreezing.ifPresent(some -> some.restore(0, averages.length));
     parts.state.orElseThrow().startFrom(averages);
     initialize(parameters);
   }
 
   @Override
   public void restore(Checkpoint checkpoint, boolean withChanges) {
+    Parameters averages = checkpoint.under(Checkpoint.MODEL_STATE).get(Checkpoint.AVERAGES);
+    if (averages != null) {
+      unfreezing.ifPresent(some -> some.restore(checkpoint.step(), averages.dimension()));
+    }
     state.restore(checkpoint, withChanges);
     server = server(checkpoint.step());
   }
@@ -138,7 +145,8 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
           current = step;
           return listener.accept(
               senders.ofWorkers(report), () -> report.skipped() ? Map.of() : distances.of(step));
-        });
+        },
+        round -> unfreezing.flatMap(some -> some.consider(step(), round)));
   }
 
   @Override

@@ -1,0 +1,34 @@
+package dev.garrison.cluster.internal.hub;
+
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Ints;
+import dev.garrison.cluster.internal.proto.HeldTensor;
+import dev.garrison.cluster.internal.proto.Task;
+import java.util.List;
+
+/** Reads which frozen tensors a site has changed, as docs/site-protocol.md defines it. */
+final class FrozenChanges {
+  private static final String PREFIX = "changed frozen tensors: ";
+
+  private FrozenChanges() {}
+
+  static boolean areIn(String problem) {
+    return problem.startsWith(PREFIX);
+  }
+
+  /** The tensors' names. Words that are no position of a frozen tensor are passed over. */
+  static List<String> names(String problem, Task task) {
+    if (!areIn(problem)) {
+      return List.of();
+    }
+    return Splitter.on(' ')
+        .splitToStream(problem.substring(PREFIX.length()))
+        .map(Ints::tryParse)
+        .filter(k -> k != null && k >= 0 && k < task.getHeldTensorsCount())
+        .distinct()
+        .map(task::getHeldTensors)
+        .filter(tensor -> tensor.getRole() == HeldTensor.Role.FROZEN)
+        .map(HeldTensor::getName)
+        .toList();
+  }
+}
