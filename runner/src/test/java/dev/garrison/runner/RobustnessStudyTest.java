@@ -86,6 +86,9 @@ class RobustnessStudyTest {
   @Test
   void theRecommendationRanksByTheWorstAttacksMeanOverSeeds() throws Exception {
     stub("garrison", "touch schema.json");
+    Files.copy(
+        Path.of("../examples/recommendation/tables.sh"),
+        Files.createDirectories(root.resolve("examples/recommendation")).resolve("tables.sh"));
     stub(
         "redteam",
         """

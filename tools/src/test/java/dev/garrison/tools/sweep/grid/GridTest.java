@@ -136,6 +136,13 @@ class GridTest {
     assertGridsConfigureRuns(release.home().resolve("examples/sweeps"));
   }
 
+  @Test
+  void theRecommendationStudyHasTheRunsThatTheManualCounts() {
+    Grid grid = Grid.read(Path.of("../examples/recommendation/recommendation.json"), false, false);
+    assertEquals(1632, grid.cells().size() * grid.seeds().size());
+    grid.cells().forEach(cell -> assertDoesNotThrow(() -> RunConfig.of(cell.options())));
+  }
+
   private static void assertGridsConfigureRuns(Path examples) throws IOException {
     for (Path file : MoreFiles.listFiles(examples)) {
       for (boolean quick : List.of(false, examples.endsWith("published"))) {
