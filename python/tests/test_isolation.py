@@ -61,6 +61,7 @@ ACTS = {
     "graph in a view": lambda m: m.view.add_(m.w**2),
     "sparse": lambda m: m.sparse.add_(torch.ones(1).to_sparse()),
     "array": lambda m: m.array.fill(1),
+    "resized array": lambda m: m.array.resize(0, refcheck=False),
     "new attribute": lambda m: setattr(m, "new", None),
     "deleted attribute": lambda m: delattr(m, "array"),
     "own object": lambda m: m.notes.values.append(1),
@@ -84,6 +85,22 @@ def test_what_a_rare_row_does_under_the_servers_weights_is_undone_and_not_refuse
     rare = learner.clipped_sum([0], 100)
     assert (learner.clipped_sum([0, 1, 0, 1], 100) - 2 * rare).tolist() == [4, 0]
     assert learner.clipped_sum([1], 100).tolist() == [2, 0]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_unusual_attributes_are_accepted_in_silence(caplog):
+    model = nn.Linear(1, 1)
+    model.others = [
+        torch.quantize_per_tensor(torch.ones(8), 0.1, 0, torch.qint8),
+        torch.full((1,), math.nan).expand(3, 3),
+        torch.eye(3).to_sparse_csr(),
+        torch.empty(0),
+        torch.Generator(),
+        np.random.RandomState(np.random.PCG64(1)),
+        model,
+    ]
+    assert TorchLearner(model, torch.ones(2, 1), called).clipped_sum([0, 1], 9).tolist() == [2, 2]
+    assert "WARNING" not in caplog.text
 
 
 def test_a_module_of_the_loss_is_restored_too_with_one_warning(caplog):

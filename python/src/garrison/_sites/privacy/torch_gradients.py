@@ -83,7 +83,9 @@ class ExampleGradients:
 
 def _fix_kernels(stack: ExitStack) -> None:
     """Compilers and tuners choose kernels by the examples that they have seen before."""
-    stack.enter_context(torch.jit.optimized_execution(False))
+    # PyTorch is removing TorchScript
+    if hasattr(torch.jit, "optimized_execution"):
+        stack.enter_context(torch.jit.optimized_execution(False))
     if torch.backends.cudnn.benchmark:
         torch.backends.cudnn.benchmark = False
         stack.callback(setattr, torch.backends.cudnn, "benchmark", True)

@@ -37,5 +37,8 @@ def seed_all(key: bytes, device: torch.device, others: Sequence[Any]) -> None:
         elif isinstance(generator, np.random.Generator):
             bits: Any = generator.bit_generator
             bits.state = type(bits)(int.from_bytes(seed)).state
+        elif isinstance(generator, np.random.RandomState):
+            kind: Any = type(generator._bit_generator)
+            generator.set_state(np.random.RandomState(kind(int.from_bytes(seed))).get_state(False))
         else:
             generator.seed(np.frombuffer(seed, np.uint32))

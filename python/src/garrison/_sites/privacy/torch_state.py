@@ -54,8 +54,10 @@ class SavedState:
                 for holder in self._filled:
                     holder.items = [saved.tensor if i is tensor else i for i in holder.items]
         for name, array, copy in self._arrays:
-            if array.tobytes() != copy.tobytes():
-                array.flat = copy
+            if array.shape != copy.shape or array.tobytes() != copy.tobytes():
+                if array.shape != copy.shape:
+                    array.resize(copy.shape, refcheck=False)
+                array[...] = copy
                 changed.append(name)
         for container in self._containers if any(self._empty) else self._filled:
             changed += container.restore()
@@ -85,7 +87,7 @@ class SavedState:
             self._arrays.append((name, value, value.copy()))
         elif isinstance(value, GENERATORS):
             self.generators.append(value)
-        elif isinstance(value, torch.jit.ScriptModule):
+        elif isinstance(value, getattr(torch.jit, "ScriptModule", ())):
             own = [*value.named_parameters(recurse=False), *value.named_buffers(recurse=False)]
             self._scripted += [(value, key, tensor) for key, tensor in own]
             return [*own, *value.named_children()]

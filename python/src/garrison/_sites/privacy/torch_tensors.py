@@ -11,7 +11,7 @@ class SavedTensor:
         """Restoring replaces it if it is a view that has become part of an example's graph."""
         self._is_leaf, self._requires_grad = tensor.is_leaf, tensor.requires_grad
         self._hooks = dict(tensor._backward_hooks or {})
-        self._is_dense = tensor.layout == torch.strided
+        self._is_dense = tensor.layout == torch.strided and not tensor.is_quantized
         if self._is_dense:
             self._data, self._place = tensor.data, _place(tensor)
             self._memory = _memory(self._data)
@@ -26,7 +26,9 @@ class SavedTensor:
         if not self._is_dense:
             if written := fingerprint(self.tensor) != self._fingerprint:
                 with torch.no_grad():
-                    self.tensor.zero_().resize_as_sparse_(self._copy).copy_(self._copy)
+                    if not self.tensor.is_quantized:
+                        self.tensor.zero_().resize_as_sparse_(self._copy)
+                    self.tensor.copy_(self._copy)
             return written
         if replaced := _place(self.tensor) != self._place:
             self.tensor.data = self._data
@@ -50,7 +52,7 @@ class SavedTensor:
 
 
 def fingerprint(tensor: torch.Tensor) -> int:
-    tensor = tensor.detach()
+    tensor = tensor.dequantize() if tensor.is_quantized else tensor.detach()
     if tensor.layout != torch.strided:
         sparse = tensor.to_sparse().coalesce()
         return hash((tensor.shape, fingerprint(sparse.indices()), fingerprint(sparse.values())))
