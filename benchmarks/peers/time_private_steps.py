@@ -1,15 +1,16 @@
 """time_private_steps.py MODEL BATCH MODE...: prints the milliseconds of a step of DP-SGD in Opacus.
 
 The inputs are in memory and no DataLoader runs. The noise comes from PyTorch's fast, ordinary generator.
+The mode `site` is the step of Garrison's PyTorch site instead, with its cryptographic generator.
 """
 
 import statistics
 import sys
 import warnings
 from collections.abc import Callable
+from pathlib import Path
 
 import torch
-from opacus import PrivacyEngine
 from time_rules import calls_ms
 from time_steps import EXAMPLES, build
 from torch import nn
@@ -19,12 +20,39 @@ from torch.utils.data import DataLoader, TensorDataset
 def opacus_cnn() -> nn.Module:
     first = [nn.Conv2d(1, 16, 8, 2, padding=3), nn.ReLU(), nn.MaxPool2d(2, 1)]
     second = [nn.Conv2d(16, 32, 4, 2), nn.ReLU(), nn.MaxPool2d(2, 1)]
-    return nn.Sequential(*first, *second, nn.Flatten(), nn.Linear(512, 32), nn.ReLU(), nn.Linear(32, 10))
+    return nn.Sequential(
+        *first, *second, nn.Flatten(), nn.Linear(512, 32), nn.ReLU(), nn.Linear(32, 10)
+    )
+
+
+def site_step(net: nn.Module, data: TensorDataset, batch: int) -> Callable[[], None]:
+    sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "python/src"))
+    from garrison._sites.privacy import noise
+    from garrison._sites.privacy.torch_learner import TorchLearner
+
+    learner = TorchLearner(
+        net, data, lambda model, one: nn.functional.cross_entropy(model(one[0]), one[1])
+    )
+    tensors = {name: tensor.numpy().copy() for name, tensor in net.state_dict().items()}
+
+    def step() -> None:
+        learner.load(tensors)
+        total = learner.clipped_sum(noise.sample(EXAMPLES, batch / EXAMPLES), 1.5)
+        noise.add_noise(total, 1.3 * 1.5)
+        for name, place in learner.places.items():
+            tensors[name] -= 0.01 / batch * total[place].reshape(tensors[name].shape)
+
+    return step
 
 
 def private_step(model: str, batch: int, mode: str) -> Callable[[], None]:
     net = opacus_cnn() if model == "opacus-cnn" else build(model)[0]
     xs, ys = torch.rand(EXAMPLES, 1, 28, 28), torch.randint(10, (EXAMPLES,))
+    if mode == "site":
+        return site_step(net, TensorDataset(xs, ys), batch)
+    # Opacus must not count towards the site's memory
+    from opacus import PrivacyEngine
+
     net, optimizer, *rest = PrivacyEngine().make_private(
         module=net,
         optimizer=torch.optim.SGD(net.parameters(), 0.01),
@@ -51,7 +79,7 @@ def main() -> None:
     for mode in sys.argv[3:]:
         step = private_step(sys.argv[1], int(sys.argv[2]), mode)
         # oneDNN prepares its kernels anew for each batch size
-        calls_ms(step, 1.5, 2)
+        calls_ms(step, 0 if mode == "site" else 1.5, 2)
         print("ms", statistics.median(calls_ms(step, 1, 2)), flush=True)
 
 
