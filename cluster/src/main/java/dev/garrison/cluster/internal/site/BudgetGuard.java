@@ -92,6 +92,14 @@ final class BudgetGuard {
     } catch (UserException e) {
       throw e.inOption("data");
     }
+    String group = policy.data().spec().args().get("split-by");
+    // Before the site dials, since the first charge fixes the unit
+    if (group != null && unit.isEmpty()) {
+      LOG.warn(
+          "the privacy budget protects single rows, not the groups of split-by:{}; if those are persons, add unit:{} to the budget before any of it is spent",
+          group,
+          group);
+    }
   }
 
   /**

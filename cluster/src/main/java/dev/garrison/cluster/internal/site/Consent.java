@@ -183,11 +183,12 @@ final class Consent {
       return Optional.empty();
     }
     return Optional.of(
-        "the planned run does not fit: the site's %s allows %s more steps, and the run has %s; the site will leave early"
+        "the planned run does not fit: the site's %s allows %s more steps, and the run has %s; the site will %s early"
             .formatted(
                 allowed == affordable ? "privacy budget" : "--max-steps",
                 allowed,
-                planned.isPresent() ? planned.getAsLong() + " to go" : "no stated end"));
+                planned.isPresent() ? planned.getAsLong() + " to go" : "no stated end",
+                allowed == affordable && offer.letsSpentSitesWait() ? "stop training" : "leave"));
   }
 
   /**

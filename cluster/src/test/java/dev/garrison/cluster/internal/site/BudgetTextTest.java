@@ -1,0 +1,32 @@
+package dev.garrison.cluster.internal.site;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.experiments.internal.privacy.PrivacyBudget;
+import dev.garrison.experiments.internal.privacy.SampledGaussian;
+import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.sites.PrivateExamples;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class BudgetTextTest {
+  private static String warnings(String budget, int units) {
+    return String.join(
+        "\n",
+        BudgetText.warnings(
+            PrivacyBudget.parse("epsilon:3," + budget),
+            new SampledGaussian(0.05, 1.7294),
+            new PrivateExamples(
+                null, SamplingUnits.ofRows(new int[units]), units, 1, Map.of("patient", 10))));
+  }
+
+  @Test
+  void aMemberHearsWhereItsBudgetProtectsLessThanItSeemsTo() {
+    assertEquals("", warnings("delta:1e-5,unit:patient", 6000));
+    assertTrue(warnings("delta:1e-5", 6000).contains("an epsilon of up to about 52.3, not 3"));
+    assertTrue(warnings("delta:0.01,unit:patient", 84).endsWith("choose delta:1e-3 or less"));
+    assertTrue(
+        warnings("delta:1e-5,unit:patient", 0).contains("spends the privacy budget on noise"));
+  }
+}
