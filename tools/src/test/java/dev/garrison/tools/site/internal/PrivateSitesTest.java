@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
+import dev.garrison.runner.config.RunConfig;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -66,5 +68,19 @@ class PrivateSitesTest extends ThreePlaces {
         early, printed.out().contains("too few sites have privacy budget left"), printed::out);
     assertTrue(
         NAMES.stream().allMatch(name -> Files.isDirectory(dir.resolve(name + "-home/model"))));
+  }
+
+  @Test
+  void aCrashWouldUndoFewSteps() {
+    OptionValues options =
+        OptionValues.none()
+            .with("sites", "fed")
+            .with("schema", "s.json")
+            .with("nb-workers", "3")
+            .with("aggregator", "average")
+            .with("privacy", "rate:0.05,noise:2")
+            .with("max-step", "400");
+    assertEquals(4, RunConfig.of(options).checkpoint().delta());
+    assertEquals(-1, RunConfig.of(options.with("checkpoint-period", "60")).checkpoint().delta());
   }
 }
