@@ -4,12 +4,16 @@ import re
 import time
 
 import grpc
+import numpy as np
 import pytest
+from conftest import finish
 from private_site import BUDGET, Ones, private, updates
+from safetensors.numpy import save_file
 from test_budget import OUTAGE, local, train
 
-from garrison import GarrisonError
+from garrison import GarrisonError, Site
 from garrison._sites.privacy.ledger import read
+from garrison._sites.privacy.private_loop import PrivateLoop
 from garrison._sites.storage.approvals import Approvals
 
 
@@ -25,6 +29,19 @@ def test_a_spent_site_stays_for_the_model_of_a_run_that_it_paid_for(server):
         with pytest.raises(GarrisonError, match="privacy budget is spent"):
             train(server, script, stay=True)
     assert len(updates(server)) == 5 and len(server.got("final_model_received")) == 2
+
+
+def test_a_real_server_completes_the_run_and_names_the_unit(federation, tmp_path):
+    save_file({"w": np.zeros(1, "f4")}, tmp_path / "initial.safetensors")
+    site = Site(*federation.invite("zurich"), max_wait=0, privacy_budget=f"{BUDGET},unit:patient")
+    server = federation.listen(
+        "--aggregator average --nb-workers 1 --max-step 9 --checkpoint-dir -"
+        " --privacy rate:1,noise:3.5 --batch-size 2"
+    )
+    PrivateLoop(Ones(4), groups=[1, 1, 2, 2]).train(site)
+    said = finish(server)
+    assert "ends at step 5, since too few sites" in said and "for each patient at zurich" in said
+    assert (tmp_path / "zurich/model.safetensors").exists()
 
 
 def test_the_approval_names_the_price_and_outlasts_an_upgrade(server):
