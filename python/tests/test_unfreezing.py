@@ -68,6 +68,7 @@ def test_most_sites_unfreeze_a_layer_and_it_stays_so_after_a_resume(run, tmp_pat
     ends, output = run(f"{RUN} --f 1 --until-step 4", sites=3, unfreezing=2)
     assert ends == [([0, 1, 2, 3], 2), ([0, 1, 2, 3], 2), ([0, 1, 2, 2, 3], 2)]
     assert "step 2: 2 of 3 sites changed frozen tensors" in output
+    assert "write the file" not in output
     assert UNFROZEN in (tmp_path / "run/report.html").read_text()
     ends, _ = run(f"{RUN} --f 1 --until-step 5 --export-dir out", sites=3, unfreezing=2)
     assert ends == [([4], 3)] * 3

@@ -47,6 +47,8 @@ class Description:
     module: Any = None
     frozen: FrozenValues | None = None
     """Only without a module: the values that complete each round's tensors."""
+    once_frozen: set[tuple[str, str]] = field(default_factory=set)
+    """The run and the server's name of each tensor that a task has listed as frozen."""
 
 
 def is_module(model: object) -> bool:

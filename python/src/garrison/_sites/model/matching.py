@@ -16,7 +16,7 @@ class TaskTensors:
     """A task's tensors by role, under the server's names. Refuses an inconsistent task."""
 
     def __init__(self, task: Any) -> None:
-        held = task.held_tensors
+        self.run, held = task.run, task.held_tensors
         self.shapes = {tensor.name: tuple(tensor.shape) for tensor in (*task.tensors, *held)}
         self.weights = {t.name: tuple(t.shape) for t in task.tensors if not t.state}
         self.state = {t.name: tuple(t.shape) for t in task.tensors if t.state}
@@ -102,7 +102,10 @@ class Matching:
 
     def _note_unmarked(self) -> None:
         travelling = [self.names[name] for name in self._task.travelling if name in self.names]
-        if frozen := [name for name in travelling if name in self._site.marks.frozen]:
+        self._site.once_frozen |= {(self._task.run, name) for name in self._task.hashes}
+        # The file is not to blame for what the run has unfrozen
+        marked = {self.names.get(n) for run, n in self._site.once_frozen if run == self._task.run}
+        if frozen := [n for n in travelling if n in self._site.marks.frozen and n not in marked]:
             count = sum(math.prod(self._site.shapes[name]) for name in frozen)
             self.remarks.append(
                 f"{count} values are frozen at the site but not in the server's file, so they"

@@ -77,7 +77,7 @@ final class Retries {
     }
     LogManager.getLogger()
         .warn(
-            "step {} is skipped, since {} sent no valid proposal in {} tries; with --min-sites it would wait",
+            "step {}: {} sent no valid proposal in {} tries; with --min-sites the step would wait",
             step,
             PeerText.clean(Joiner.on(", ").join(Lists.transform(declined, NodeLink::node))),
             made + 1);
