@@ -5,6 +5,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.internal.tuning.GraphSession;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt64;
 
@@ -16,7 +17,7 @@ final class BatchedClipping implements ClippedSum {
   private final ClippingGraph graph;
   private final SessionCall call;
   private final Lock inUse;
-  private final ClippedSum alone;
+  private final Supplier<ClippedSum> perExample;
   private final BatchTensors tensors;
   private final TInt64 seedTensor = TInt64.scalarOf(0);
   private final TFloat32 countTensor = TFloat32.scalarOf(0);
@@ -25,27 +26,26 @@ final class BatchedClipping implements ClippedSum {
   private final float[] included;
   private final float[] part;
 
+  /** Null until an example is left out. */
+  private ClippedSum alone;
+
   BatchedClipping(
       ClippingGraph graph,
       GraphSession session,
       Lock inUse,
       DataShape data,
       int dimension,
-      ClippedSum alone) {
+      Supplier<ClippedSum> perExample) {
     this.graph = graph;
     this.call = new SessionCall(session.session(), session.graph(), graph.feeds(), graph.fetches());
     this.inUse = inUse;
-    this.alone = alone;
+    this.perExample = perExample;
     this.tensors = new BatchTensors(data, graph.size());
     this.losses = new float[graph.size()];
     this.included = new float[graph.size()];
     this.part = new float[dimension];
     // Unused places keep their earlier values, which must at least be defined
     tensors.set(new Batch(data, graph.size()));
-    // A session's first run is slow, which would tell a server that some example was left out
-    try (Parameters zeros = Parameters.copyOf(part)) {
-      alone.add(zeros, new Batch(data, 1), 0, 1, new Seed(0), 1, new double[dimension]);
-    }
   }
 
   @Override
@@ -62,7 +62,7 @@ final class BatchedClipping implements ClippedSum {
       boolean any = false;
       for (int i = 0; i < count; i++) {
         if (included[i] == 0) {
-          loss += alone.add(parameters, batch, first + i, first + i + 1, seed, clip, sum);
+          loss += alone().add(parameters, batch, first + i, first + i + 1, seed, clip, sum);
         } else {
           any = true;
           loss += Float.isFinite(losses[i]) ? losses[i] : 0;
@@ -103,6 +103,13 @@ final class BatchedClipping implements ClippedSum {
     }
   }
 
+  private ClippedSum alone() {
+    if (alone == null) {
+      alone = perExample.get();
+    }
+    return alone;
+  }
+
   @Override
   public void close() {
     call.close();
@@ -110,6 +117,8 @@ final class BatchedClipping implements ClippedSum {
     seedTensor.close();
     countTensor.close();
     clipTensor.close();
-    alone.close();
+    if (alone != null) {
+      alone.close();
+    }
   }
 }

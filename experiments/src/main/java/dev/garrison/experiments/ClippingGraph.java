@@ -46,7 +46,8 @@ record ClippingGraph(
   /**
    * Every run has a multiple of this many examples. Matrix products work on tiles of 4, 6 or 8
    * rows, and round a partial tile otherwise. One added example moves the later ones, and hostile
-   * parameters could magnify such roundings until it changed all their gradients.
+   * parameters could magnify such roundings until it changed all their gradients. The softmax has
+   * no such tiles, so a site with a budget does not use this graph.
    */
   private static final int TILE = 24;
 

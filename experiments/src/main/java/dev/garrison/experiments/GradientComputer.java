@@ -4,6 +4,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Timeline;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -22,20 +23,29 @@ public final class GradientComputer extends Lane implements AutoCloseable {
   private final int dimension;
   private final int stateSize;
   private final Gradients gradients;
+  private final Supplier<ClippedSum> clippingAlone;
   private final Supplier<ClippedSum> clipping;
+  private boolean alone;
 
   /** Null until it is needed, like the copy of the parameters. */
   private ClippedSum clipped;
 
   private float[] weights;
 
-  GradientComputer(ModelGraph graph, Gradients gradients, Supplier<ClippedSum> clipping) {
-    this(graph, graph.dimension(), graph.stateSize(), gradients, clipping);
+  GradientComputer(
+      ModelGraph graph, Gradients gradients, GradientSessions sessions, int batchSize) {
+    this(
+        graph,
+        graph.dimension(),
+        graph.stateSize(),
+        gradients,
+        () -> sessions.clipping(batchSize),
+        () -> sessions.perExampleClipping());
   }
 
   GradientComputer(
-      int dimension, int stateSize, Gradients gradients, Supplier<ClippedSum> clipping) {
-    this(null, dimension, stateSize, gradients, clipping);
+      int dimension, int stateSize, Gradients gradients, Supplier<ClippedSum> clippingAlone) {
+    this(null, dimension, stateSize, gradients, clippingAlone, clippingAlone);
   }
 
   private GradientComputer(
@@ -43,7 +53,9 @@ public final class GradientComputer extends Lane implements AutoCloseable {
       int dimension,
       int stateSize,
       Gradients gradients,
-      Supplier<ClippedSum> clipping) {
+      Supplier<ClippedSum> clipping,
+      Supplier<ClippedSum> clippingAlone) {
+    this.clippingAlone = clippingAlone;
     this.dimension = dimension;
     this.stateSize = stateSize;
     this.clipping = clipping;
@@ -104,7 +116,21 @@ public final class GradientComputer extends Lane implements AutoCloseable {
       throw new UserException(
           "differential privacy does not cover batch normalization, whose statistics mix and reveal the examples; take a model without it, or with group normalization");
     }
-    clipped = clipping.get();
+    clipped = (alone ? clippingAlone : clipping).get();
+  }
+
+  /**
+   * Has {@link #addClipped} compute each example alone from now on, as a guarantee against hostile
+   * parameters needs. Kernels round some places of a batch differently, such parameters can magnify
+   * that, and one added example moves all later ones to other places.
+   */
+  @Internal
+  public synchronized void isolateExamples() {
+    if (!alone && clipped != null) {
+      clipped.close();
+      clipped = null;
+    }
+    alone = true;
   }
 
   /**

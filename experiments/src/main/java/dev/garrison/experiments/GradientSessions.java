@@ -80,7 +80,7 @@ final class GradientSessions implements AutoCloseable {
     GraphSession session =
         clippingSessions.computeIfAbsent(batchSize, size -> clippingSession(graph.get()));
     return new BatchedClipping(
-        graph.get(), session, use.readLock(), data, model.dimension(), perExampleClipping());
+        graph.get(), session, use.readLock(), data, model.dimension(), this::perExampleClipping);
   }
 
   private GraphSession clippingSession(ClippingGraph graph) {
@@ -93,7 +93,8 @@ final class GradientSessions implements AutoCloseable {
         : GraphSession.of(graph.graph(), open);
   }
 
-  private synchronized ClippedSum perExampleClipping() {
+  /** Like {@link #clipping}, but never in batches. */
+  synchronized ClippedSum perExampleClipping() {
     if (!model.isRegularized()) {
       return new PerExampleClipping(gradients(1), server.isEmpty(), data, model.dimension());
     }

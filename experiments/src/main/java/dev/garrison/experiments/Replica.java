@@ -220,7 +220,8 @@ public final class Replica implements AutoCloseable, LaneSource {
         model instanceof JvmModel
             ? new SoftmaxGradients(data, batchSize, options)
             : sessions.gradients(batchSize),
-        () -> sessions.clipping(batchSize));
+        sessions,
+        batchSize);
   }
 
   /**

@@ -62,6 +62,10 @@ public final class Custody {
         : spec.sample().open(experiment, shard, random);
   }
 
+  boolean hasBudget() {
+    return units.isPresent();
+  }
+
   AnswerTime answerTime() {
     return time;
   }

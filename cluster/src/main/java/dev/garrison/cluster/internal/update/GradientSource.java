@@ -32,6 +32,9 @@ public final class GradientSource implements AutoCloseable {
   /** Computes a gradient, and returns its loss; NaN if that has to stay at the site. */
   public float compute(GradientRequest request) {
     spec.privacy().ifPresent(custody::charge);
+    if (custody.hasBudget()) {
+      request.lane().isolateExamples();
+    }
     long start = System.nanoTime();
     float loss = spec.gradient().compute(request, samples, random);
     custody.answerTime().await(start);

@@ -3,10 +3,12 @@ package dev.garrison.cluster.internal.update;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.OneDnn;
@@ -20,12 +22,15 @@ import dev.garrison.experiments.models.JvmLogistic;
 import dev.garrison.experiments.models.Logistic;
 import dev.garrison.experiments.models.Mlp;
 import dev.garrison.experiments.models.OpacusCnn;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.hipparchus.util.MathArrays;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +39,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SensitivityTest {
   private static final long SEED = Boolean.getBoolean("garrison.nightly") ? System.nanoTime() : 1;
   private static final DataShape SHAPE = new DataShape(ImmutableList.of(15, 18, 1), 3);
+
+  /** The gradients are summed in double precision. */
+  private static final double ROUNDING = 1e-9;
 
   private enum Weights {
     HUGE,
@@ -63,22 +71,12 @@ class SensitivityTest {
         GradientComputer lane = replica.lane(batchSize)) {
       for (Weights kind : Weights.values()) {
         try (Parameters parameters = Parameters.copyOf(weights(kind, model, random))) {
-          GradientRequest request =
-              new GradientRequest(
-                  0,
-                  parameters,
-                  List.of(),
-                  lane,
-                  new Batch(SHAPE, batchSize),
-                  () -> new double[replica.dimension()],
-                  new float[0],
-                  new float[0]);
+          Site site = new Site(model, lane, parameters, new Batch(SHAPE, batchSize));
           // Every size up to past the batch and two tiles, so that each border is crossed
           for (int others = 0; others <= 50; others++) {
-            double distance = distance(request, others, kind, random);
-            // The other gradients are summed in single precision, in another order
+            double distance = distance(site, others, kind, random);
             assertTrue(
-                distance <= 1 + 1e-4,
+                distance <= 1 + ROUNDING,
                 "seed %s, %s, %s others: %s".formatted(SEED, kind, others, distance));
             largest = Math.max(largest, distance);
           }
@@ -86,6 +84,36 @@ class SensitivityTest {
       }
     }
     assertTrue(largest > 0.99, "no gradient was clipped");
+  }
+
+  /**
+   * In a large batch, the softmax rounds the last class of a few places differently. Two classes
+   * have equal logits and huge opposite weights, so at those places the rounding decides the
+   * gradient.
+   */
+  @Test
+  void anAddedRowMovesNoOtherToAPlaceThatRoundsDifferently() {
+    int classes = 35;
+    Batch batch = new Batch(new DataShape(ImmutableList.of(1), classes), 342);
+    Model model = new Mlp("1", Cnn.Init.PYTORCH);
+    List<Visit> visits =
+        IntStream.range(0, 400).mapToObj(k -> new Visit(k, k % 3 * 9 - 9, 0)).toList();
+    try (Replica replica = new Replica(model, batch.shape(), new ReplicaOptions(1, false, 0, 0));
+        GradientComputer lane = replica.lane(batch.size())) {
+      for (int bias = 14; bias <= 22; bias++) {
+        float[] values = new float[replica.dimension()];
+        values[1] = 1e-30f;
+        values[4] = 0x1p40f;
+        values[1 + classes] = -0x1p40f;
+        Arrays.fill(values, 4 + classes, values.length, -bias / 7f);
+        try (Parameters parameters = Parameters.copyOf(values)) {
+          Site site = new Site(model, lane, parameters, batch);
+          double distance =
+              MathArrays.distance(site.sum(visits), site.sum(visits.subList(1, visits.size())));
+          assertTrue(distance <= 1 + ROUNDING, "bias " + bias + ": " + distance);
+        }
+      }
+    }
   }
 
   /** Cancelling weights sum to zero over equal inputs, so that rounding decides the class. */
@@ -105,42 +133,54 @@ class SensitivityTest {
     return values;
   }
 
-  private static double distance(
-      GradientRequest request, int others, Weights kind, SplittableRandom random) {
+  private static double distance(Site site, int others, Weights kind, SplittableRandom random) {
     List<Visit> visits = new ArrayList<>();
     for (int k = 0; k < others; k++) {
       visits.add(new Visit(k, (float) random.nextGaussian(), random.nextInt(3)));
     }
-    double[] without = sum(request, visits);
+    double[] without = site.sum(visits);
     for (int k = random.nextBoolean() ? 1 : random.nextInt(2, 51); k > 0; k--) {
       float value = kind == Weights.OVERFLOWING ? (float) Math.pow(10, random.nextInt(5, 40)) : 1;
       visits.add(random.nextInt(visits.size() + 1), new Visit(-1, value, random.nextInt(3)));
     }
-    return MathArrays.distance(without, sum(request, visits));
+    return MathArrays.distance(without, site.sum(visits));
   }
 
-  private static double[] sum(GradientRequest request, List<Visit> visits) {
-    double[] sum = request.zeros().get();
-    SamplingUnits patients =
-        SamplingUnits.ofGroups(visits.stream().mapToLong(Visit::patient).toArray());
-    Seed seed = new Seed(SEED);
-    try (Samples samples =
-        new PoissonBatches(new Visits(visits), patients, 1, request.batch().size(), () -> seed)) {
-      samples.read(
-          request,
-          (batch, count) ->
-              request.lane().addClipped(request.parameters(), batch, count, seed, 1, sum));
+  /** The stages of a site with a budget. */
+  private record Site(Model model, GradientComputer lane, Parameters parameters, Batch batch) {
+    /** The stage adds its noise to another array, so this one keeps the exact sum. */
+    double[] sum(List<Visit> visits) {
+      double[] sum = new double[parameters.dimension()];
+      SamplingUnits patients =
+          SamplingUnits.ofGroups(visits.stream().mapToLong(Visit::patient).toArray());
+      Dataset data =
+          new Visits(batch.shape(), visits.isEmpty() ? List.of(new Visit(0, 0, 0)) : visits);
+      try (GradientSource source =
+          new GradientSource(
+              UpdateSpec.of(0, 0, ChosenCodec.FLOAT32.spec()).with(new Privacy(1, 1, 1, 1)),
+              Custody.SIMULATED.budgeted(patients, Duration.ZERO),
+              Experiment.of(data, data, model, batch.size(), (all, parts, seed) -> new int[1][0]),
+              new int[0],
+              new Seed(SEED),
+              new Seed(SEED))) {
+        source.compute(
+            new GradientRequest(
+                0,
+                parameters,
+                List.of(),
+                lane,
+                batch,
+                () -> sum,
+                new float[sum.length],
+                new float[0]));
+      }
+      return sum;
     }
-    return sum;
   }
 
   private record Visit(long patient, float value, int label) {}
 
-  private record Visits(List<Visit> all) implements Dataset {
-    @Override
-    public DataShape shape() {
-      return SHAPE;
-    }
+  private record Visits(DataShape shape, List<Visit> all) implements Dataset {
 
     @Override
     public int size() {
@@ -151,8 +191,8 @@ class SensitivityTest {
     public void read(int index, Batch batch, int slot) {
       Arrays.fill(
           batch.inputs(),
-          slot * SHAPE.features(),
-          (slot + 1) * SHAPE.features(),
+          slot * shape.features(),
+          (slot + 1) * shape.features(),
           all.get(index).value());
       batch.targets()[slot] = target(index);
     }
