@@ -8,7 +8,6 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,12 +66,11 @@ public final class PrivateTable {
   private PrivateRows read(Path path, Optional<String> unit) {
     Notes own = new Notes(path);
     Mapping mapping = Mapping.of(options.mapping());
-    // The schema must not choose the line that says which column is the unit's
+    boolean header = unit.isPresent() || Matching.table(schema, own).notation().header();
+    // The schema's names must not help to find the header: they could be one patient's cells
     try (TableFile file =
-        unit.isPresent()
-            ? TableFile.open(
-                path, request.format().orHeader(true), List.of(unit.get()), false, mapping, own)
-            : Matching.open(path, request.format(), schema, mapping, own)) {
+        TableFile.openPrivately(
+            path, request.format().orHeader(header), unit.stream().toList(), mapping, own)) {
       Fields fields = new Matching(file, schema).fields(true);
       if (path.equals(request.file())) {
         ImposedSchema.checkColumns(request, file, fields);

@@ -22,6 +22,7 @@ final class TableFile implements AutoCloseable {
   private final Records records;
   private final TableFormat format;
   private final Notes notes;
+  private final boolean rowsAlone;
   private final Optional<Row> header;
   private final ColumnNames written;
   private final ColumnNames names;
@@ -39,8 +40,10 @@ final class TableFile implements AutoCloseable {
       TableFormat format,
       List<String> expected,
       boolean numericNames,
+      boolean rowsAlone,
       Mapping mapping,
       Notes notes) {
+    this.rowsAlone = rowsAlone;
     this.records = records;
     this.format = format;
     this.notes = notes;
@@ -75,7 +78,7 @@ final class TableFile implements AutoCloseable {
       Row padded = new Row(top.line(), Stream.concat(Stream.of(""), top.cells().stream()).toList());
       written = new ColumnNames(Optional.of(padded), padded.width(), notes);
     } else {
-      written = new ColumnNames(header, width(top), notes);
+      written = new ColumnNames(header, rowsAlone ? top.width() : width(top), notes);
     }
     mapped = mapping.match(written, notes);
     names = mapped.isEmpty() ? written : renamed();
@@ -95,7 +98,20 @@ final class TableFile implements AutoCloseable {
     return new ColumnNames(Optional.of(new Row(headerLine(), cells)), cells.size(), notes);
   }
 
-  private Row map(Row row) {
+  /** Adds or drops spare separators at a row's end, by the header alone. */
+  private Row fitted(Row row) {
+    int width = written.size();
+    Row longer = row.width() > width ? row : header.orElse(row);
+    int common = Math.min(width, row.width());
+    boolean spare =
+        longer.width() > common && longer.cells().stream().skip(common).allMatch(String::isEmpty);
+    return spare
+        ? new Row(row.line(), IntStream.range(0, width).mapToObj(row::cell).toList())
+        : row;
+  }
+
+  private Row map(Row read) {
+    Row row = rowsAlone && read != null ? fitted(read) : read;
     if (row == null || mapped.isEmpty() || row.width() != written.size()) {
       return row;
     }
@@ -149,14 +165,31 @@ final class TableFile implements AutoCloseable {
       boolean numericNames,
       Mapping mapping,
       Notes notes) {
+    return open(file, format, expected, numericNames, false, mapping, notes);
+  }
+
+  private static TableFile open(
+      Path file,
+      TableFormat format,
+      List<String> expected,
+      boolean numericNames,
+      boolean rowsAlone,
+      Mapping mapping,
+      Notes notes) {
     List<String> sources = mapping.sources(expected);
     Records records = Records.open(file, format, sources, notes);
     try {
-      return new TableFile(records, format, sources, numericNames, mapping, notes);
+      return new TableFile(records, format, sources, numericNames, rowsAlone, mapping, notes);
     } catch (RuntimeException e) {
       records.close();
       throw e;
     }
+  }
+
+  /** Opens a file so that no vote among its rows decides which of them have the right width. */
+  static TableFile openPrivately(
+      Path file, TableFormat format, List<String> expected, Mapping mapping, Notes notes) {
+    return open(file, format, expected, false, true, mapping, notes);
   }
 
   private List<Row> firstRows() {

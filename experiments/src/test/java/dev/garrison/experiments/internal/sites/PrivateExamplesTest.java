@@ -113,6 +113,34 @@ class PrivateExamplesTest extends SiteTables {
   }
 
   @Test
+  void noSchemaFindsAPatientByNamingItsColumnsAfterThatPatientsCells() throws IOException {
+    Path schema =
+        write(
+            "probe.json",
+            "{format: 1, inputs: table, columns: [{name: Ada, kind: category, categories: [a, b]}],"
+                + " label: {name: yes, kind: class, classes: [no, yes]}}");
+    for (String patient : List.of("", "Ada,north,yes\n")) {
+      Path file = write("words.csv", "name,town,ill\nBo,south,no\n" + patient + "Cy,north,no\n");
+      assertRefused(
+          "lacks the columns",
+          () -> PrivateExamples.read(data(file, "test-file:" + file), Optional.empty(), schema));
+    }
+  }
+
+  @Test
+  void oneRowDoesNotDecideWhetherThoseWithASpareSeparatorCount() throws IOException {
+    String rows = "40,0,no\n".repeat(5) + "60,1,yes,\n".repeat(5);
+    for (String header : List.of("age,sex,ill\n", "age,sex,ill,\n")) {
+      for (String more : List.of("", "50,0,no,\n")) {
+        Path file = write("spare.csv", header + rows + more + "1,1,no,,stray\n70,0\n");
+        assertEquals(
+            more.isEmpty() ? 10 : 11,
+            read(file, Optional.empty(), "test-file:" + file).units().count());
+      }
+    }
+  }
+
+  @Test
   void anUnreadableRowIsNeverSampledAndSpoilsNoOther() throws IOException {
     Path file =
         write(
