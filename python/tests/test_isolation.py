@@ -25,11 +25,18 @@ class Notes:
         self.values = [0]
 
 
+class Slotted:
+    __slots__ = ("value",)
+
+
 class Stateful(nn.Module):
     """Acts on inputs above its threshold. Any trace of that changes the later gradients."""
 
+    shared, common = 0, torch.zeros(())
+
     def __init__(self, act):
         super().__init__()
+        self.slotted = Slotted()
         self.w, self.threshold = nn.Parameter(torch.ones(1)), nn.Parameter(torch.tensor(99.0))
         self.frozen = nn.Parameter(torch.zeros(1), requires_grad=False)
         self.register_buffer("buffer", torch.zeros(1), persistent=False)
@@ -40,6 +47,7 @@ class Stateful(nn.Module):
         tensors = self.frozen, self.buffer, self.view, self.sparse.to_dense()
         traces = sum(tensor.sum() for tensor in tensors) + self.array[0] + sum(self.notes.values)
         traces += len(self.cache) + hasattr(self, "new") + (not self.training)
+        traces += self.shared + self.common + getattr(self.slotted, "value", 0)
         output = self.w**2 * x * (1 + traces + (self.w.grad is not None))
         if x.max() > self.threshold:
             self.act(self)
@@ -65,6 +73,9 @@ ACTS = {
     "new attribute": lambda m: setattr(m, "new", None),
     "deleted attribute": lambda m: delattr(m, "array"),
     "own object": lambda m: m.notes.values.append(1),
+    "class's attribute": lambda m: setattr(Stateful, "shared", 1),
+    "class's tensor": lambda m: m.common.add_(1),
+    "slot": lambda m: setattr(m.slotted, "value", 1),
     "cache": lambda m: m.cache.update(a=1),
     "mode": lambda m: m.eval(),
     "type": lambda m: m.bfloat16(),
@@ -109,6 +120,25 @@ def test_a_module_of_the_loss_is_restored_too_with_one_warning(caplog):
     learner = TorchLearner(model, data, lambda m, x: criterion(m["w"] * x))
     assert learner.clipped_sum([0, 0, 1], 1000) == [201]
     assert caplog.text.count("changes 'criterion.frozen'") == 1
+
+
+def test_variables_that_the_loss_changes_are_named_once_and_keep_their_values(caplog):
+    calls, scale, constants = 0, torch.ones(()), [math.nan, np.ones(2)]
+
+    def loss(model, x):
+        nonlocal calls
+        calls += 1
+        if model.bias > 5:
+            scale.mul_(2)
+        return model(x) * len(constants)
+
+    learner = TorchLearner(nn.Linear(1, 1), torch.ones(3, 1), loss)
+    assert "changes 'calls' outside" in caplog.text
+    learner.load({"bias": np.full(1, 9, "f4")})
+    for _ in range(2):
+        learner.clipped_sum([0], 1)
+    assert "changes 'scale' outside" in caplog.text and scale == 4
+    assert caplog.text.count("outside the model") == 2
 
 
 def test_evaluate_leaves_nothing_in_the_model_for_the_next_run(server):

@@ -1,18 +1,17 @@
 """A PyTorch model's gradients, each from the same state and with the same kernels."""
 
-import inspect
 import os
 import signal
 import sys
 import traceback
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager, suppress
-from functools import partial
+from contextlib import ExitStack, contextmanager
 from typing import Any
 
 import torch
 
 from garrison._errors import GarrisonError
+from garrison._sites.privacy.loss_variables import variables_of
 from garrison._sites.privacy.torch_batches import Collate, batch_of
 from garrison._sites.privacy.torch_checks import fixed_normalizations
 from garrison._sites.privacy.torch_seeds import forked_generators, seed_all
@@ -40,7 +39,10 @@ class ExampleGradients:
         self._parts = [part.view(weight.shape) for part, weight in parts]
 
     def save_state(self) -> SavedState:
-        return SavedState({"": self.model, **_modules_of(self._loss)}, self._dataset)
+        """With the modules that the loss is or names, such as a criterion or a teacher."""
+        named = {"": self.model, **variables_of(self._loss)}
+        modules = {name: one for name, one in named.items() if isinstance(one, torch.nn.Module)}
+        return SavedState(modules, self._dataset)
 
     @contextmanager
     def training(self) -> Iterator[SavedState]:
@@ -91,23 +93,6 @@ def _fix_kernels(stack: ExitStack) -> None:
         stack.callback(setattr, torch.backends.cudnn, "benchmark", True)
     if "torch._dynamo" in sys.modules and hasattr(torch.compiler, "set_stance"):
         stack.enter_context(torch.compiler.set_stance("force_eager"))
-
-
-def _modules_of(loss: Any) -> dict[str, torch.nn.Module]:
-    """The modules that a loss is or refers to directly, such as a criterion or a teacher."""
-    owner = getattr(loss, "__self__", loss)
-    named = {"loss": owner, **getattr(owner, "__dict__", {})}
-    if isinstance(loss, partial):
-        named |= {f"argument {k}": value for k, value in enumerate(loss.args)}
-        named |= loss.keywords | _modules_of(loss.func)
-    elif inspect.isfunction(function := getattr(loss, "__func__", loss)):
-        code = function.__code__
-        named |= {n: function.__globals__[n] for n in code.co_names if n in function.__globals__}
-        for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
-            # A variable that is not assigned yet holds no module
-            with suppress(ValueError):
-                named[name] = cell.cell_contents
-    return {name: value for name, value in named.items() if isinstance(value, torch.nn.Module)}
 
 
 @contextmanager

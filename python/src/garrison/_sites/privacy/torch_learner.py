@@ -16,6 +16,7 @@ from garrison._sites.model.description import inner_model
 from garrison._sites.model.layout import Tensors
 from garrison._sites.model.loading import load_into
 from garrison._sites.model.names import listed
+from garrison._sites.privacy.loss_variables import contents_of
 from garrison._sites.privacy.torch_gradients import ExampleGradients
 from garrison._sites.privacy.torch_trial import Trial
 
@@ -45,7 +46,8 @@ class TorchLearner:
                 f"dataset: expected one with a length and an index, got {type(dataset).__name__};"
                 " the site draws the batches itself, so give a loader's .dataset"
             )
-        self.rows, self._model = len(dataset), model
+        self.rows, self._model, self._loss = len(dataset), model, loss
+        self._written = set[str]()
         if not self.rows:
             raise GarrisonError("dataset: it has no examples; check how it is loaded")
         # These wrappers keep state of their own between calls
@@ -61,7 +63,8 @@ class TorchLearner:
         named = model.state_dict(keep_vars=True).items()
         self.places = {name: places[id(tensor)] for name, tensor in named if id(tensor) in places}
         self._dimension, self._warnings = ends[-1], set[str]()
-        Trial(self._gradients, self.rows, self._warn_of_failure).run()
+        with self._watching_variables():
+            Trial(self._gradients, self.rows, self._warn_of_failure).run()
         if batched:
             LOG.info("each example is computed alone; batched=True is ignored")
 
@@ -71,7 +74,7 @@ class TorchLearner:
     def clipped_sum(self, rows: Sequence[int], clip: float) -> NDArray[np.float64]:
         """Refuses nothing: a server's weights could provoke that for one row, to detect it."""
         total = torch.zeros(self._dimension, dtype=torch.float64, device="cpu")
-        with self._gradients.training() as state:
+        with self._watching_variables(), self._gradients.training() as state:
             for row in rows:
                 try:
                     gradient = self._gradients.compute([row], state)
@@ -102,6 +105,20 @@ class TorchLearner:
             for layer, mode in modes:
                 layer.training = mode
             torch.clear_autocast_cache()
+
+    @contextmanager
+    def _watching_variables(self) -> Iterator[None]:
+        """Undoing such changes would erase the member's own counters and records."""
+        before = contents_of(self._loss)
+        yield
+        changed = {name for name, now in contents_of(self._loss).items() if now != before.get(name)}
+        if news := changed - self._written:
+            self._written |= news
+            LOG.warning(
+                "the loss changes %s outside the model; if its result depends on that, one example"
+                " affects the others, and the privacy budget does not hold",
+                listed(sorted(news)),
+            )
 
     def _warn_of_failure(self, error: Exception) -> None:
         self._warn(

@@ -4,6 +4,7 @@ import sys
 from collections import deque
 from collections.abc import Iterable, Mapping
 from functools import cache
+from inspect import ismemberdescriptor
 from operator import is_
 from types import SimpleNamespace
 from typing import Any
@@ -28,6 +29,7 @@ class SavedState:
         self._tensors: list[tuple[str, SavedTensor]] = []
         self._arrays: list[tuple[str, Any, Any]] = []
         self._containers: list[_SavedContainer] = []
+        self._others: list[_SavedAttributes] = []
         self._scripted: list[tuple[Any, str, torch.Tensor]] = []
         seen, waiting = {id(dataset): dataset}, deque[tuple[str, Any]](modules.items())
         while waiting:
@@ -61,6 +63,8 @@ class SavedState:
                 changed.append(name)
         for container in self._containers if any(self._empty) else self._filled:
             changed += container.restore()
+        for attributes in self._others:
+            changed += attributes.restore()
         for module, name, tensor in self._scripted:
             if getattr(module, name) is not tensor:
                 setattr(module, name, tensor)
@@ -85,6 +89,8 @@ class SavedState:
             return [("", vars(value))]
         if isinstance(value, np.ndarray) and value.flags.writeable:
             self._arrays.append((name, value, value.copy()))
+        elif isinstance(value, type):
+            return self._save_others(name, value) if _is_own(value.__module__) else ()
         elif isinstance(value, GENERATORS):
             self.generators.append(value)
         elif isinstance(value, getattr(torch.jit, "ScriptModule", ())):
@@ -94,8 +100,45 @@ class SavedState:
         elif isinstance(value, torch.nn.Module | SimpleNamespace) or _is_own(
             type(value).__module__
         ):
-            return [("", getattr(value, "__dict__", None))]
+            kinds = [("", kind) for kind in type(value).__mro__ if _is_own(kind.__module__)]
+            return [("", getattr(value, "__dict__", None)), *kinds, *self._save_others(name, value)]
         return ()
+
+    def _save_others(self, name: str, owner: object) -> Iterable[tuple[object, Any]]:
+        if not (isinstance(owner, type) or _slots(type(owner))):
+            return ()
+        self._others.append(saved := _SavedAttributes(name, owner))
+        return saved.items.items()
+
+
+class _SavedAttributes:
+    """A class's attributes or an object's slots, which are in no dictionary that can be written."""
+
+    def __init__(self, name: str, owner: object) -> None:
+        self._name, self._owner = name, owner
+        self.items = self._current()
+
+    def _current(self) -> dict[str, Any]:
+        owner = self._owner
+        if isinstance(owner, type):
+            return {key: value for key, value in vars(owner).items() if not key.endswith("__")}
+        return {key: getattr(owner, key) for key in _slots(type(owner)) if hasattr(owner, key)}
+
+    def restore(self) -> list[str]:
+        now, saved, absent = self._current(), self.items, object()
+        keys = [key for key in now | saved if now.get(key, absent) is not saved.get(key, absent)]
+        base: Any = type if isinstance(self._owner, type) else object
+        for key in keys:
+            if key in saved:
+                base.__setattr__(self._owner, key, saved[key])
+            else:
+                base.__delattr__(self._owner, key)
+        return [_joined(self._name, key) for key in keys]
+
+
+def _slots(kind: type) -> list[str]:
+    own = (vars(base) for base in kind.__mro__ if vars(base).get("__slots__"))
+    return [key for names in own for key, one in names.items() if ismemberdescriptor(one)]
 
 
 class _SavedContainer:
