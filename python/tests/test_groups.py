@@ -57,6 +57,10 @@ def test_keys_that_could_split_a_person_are_refused(keys, reason):
         Groups(keys, 2)
 
 
+def test_spaces_around_a_key_are_ignored_as_at_a_java_site():
+    assert len(Groups(["p7", "p7 ", " p7", "p8"], 4)) == 2
+
+
 def test_groups_are_taken_independently_and_their_rows_equally_often():
     persons = Groups(list("aab"), 3)
     counts = Counter(tuple(sorted(persons.sample(0.4))) for _ in range(10_000))

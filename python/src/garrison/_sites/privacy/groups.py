@@ -70,7 +70,7 @@ def _plain(key: Any, row: int) -> Hashable:
             f"groups[{row}]: expected a text or a number, got {key!r}; give every example its"
             " key, or leave that example out"
         )
-    return key
+    return key.strip() if isinstance(key, str) else key
 
 
 def _kind(key: Hashable) -> Hashable:
