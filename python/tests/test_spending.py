@@ -93,6 +93,12 @@ def test_no_answer_is_free_or_early(server):
     assert times[1] - times[0] >= 0.2 and account.share_of(account.spent) == pytest.approx(1e-5)
 
 
+def test_scoring_a_final_model_takes_the_answer_time_too(server):
+    times = []
+    train(server, [run(), "final", lambda: times.append(time.monotonic())], answer_time=0.3)
+    assert time.monotonic() - times[0] >= 0.3
+
+
 @pytest.mark.parametrize("rows", [6000, 20_000])
 def test_only_the_member_hears_of_a_large_delta(server, caplog, rows):
     train(server, [run()], learner=Ones(rows))

@@ -119,6 +119,7 @@ class Participant:
             )
 
     def _score_final_model(self) -> None:
+        start = time.monotonic()
         try:
             self._results.score_unless_done()
         except Exception:
@@ -127,6 +128,9 @@ class Participant:
             # A server could make its model fail on one row, and see whether the site returns
             self._results.scores = {}
             LOG.exception("evaluate failed on the final model, so Site.scores is empty")
+        if self._loop.budget:
+            # The next call of a site that stays would show how long that took
+            self._loop.budget.await_answer_time(start)
 
     def _check(self, message: Any, call: Call) -> Task:
         home, run = self._home, wire.printable(message.run, 32)

@@ -124,8 +124,8 @@ class BudgetGuard:
         if (took := time.monotonic() - start) > fixed and not self._was_late:
             self._was_late = True
             LOG.warning(
-                "a gradient took %.3f s, which is over answer_time, and the server can see that;"
-                " raise it",
+                "a gradient or the final scoring took %.3f s, which is over answer_time, and the"
+                " server can see that; raise it",
                 took,
             )
         time.sleep(fixed - (time.monotonic() - start) % fixed)

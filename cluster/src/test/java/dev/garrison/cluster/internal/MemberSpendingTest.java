@@ -125,4 +125,15 @@ class MemberSpendingTest extends MemberFixture {
     assertTrue(System.nanoTime() - start >= 300e6);
     assertShown("--answer-time 0.15");
   }
+
+  @Test
+  void scoringTheFinalModelTakesTheAnswerTimeToo() throws Exception {
+    Future<Boolean> site = join(BUDGETED.withLimit(Limit.ANSWER_TIME, 900));
+    MockServer.Call call = offer(run(1)).joined();
+    assertTrue(call.deliver(9).hasFinalModelReceived());
+    long start = System.nanoTime();
+    call.end(Status.OK);
+    assertTrue(site.get());
+    assertTrue(System.nanoTime() - start >= 900e6);
+  }
 }

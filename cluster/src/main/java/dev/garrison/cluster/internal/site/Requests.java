@@ -145,9 +145,13 @@ final class Requests implements DialledCall.Handler {
     }
   }
 
-  /** Scores a private run's final model after the call, when no further request can time that. */
+  /**
+   * Scores a private run's final model after the call, when no further request can time that. The
+   * next call of a site that stays still could.
+   */
   void scoreResult() {
-    unscored.ifPresent(model -> task.score("final model", model));
+    unscored.ifPresent(
+        model -> task.custody().inAnswerTime(() -> task.score("final model", model)));
   }
 
   /** The result of a complete run in protocol 1: the model evaluated after the last step. */

@@ -27,7 +27,7 @@ final class AnswerTime {
     long took = System.nanoTime() - start;
     if (took > nanos && !warned.getAndSet(true)) {
       LOG.warn(
-          "a gradient took {} ms, which is over --answer-time, and the server can see that; raise it",
+          "a gradient or the final scoring took {} ms, which is over --answer-time, and the server can see that; raise it",
           TimeUnit.NANOSECONDS.toMillis(took));
     }
     // A server that hangs up must not cut this short

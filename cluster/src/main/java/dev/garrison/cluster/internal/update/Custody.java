@@ -62,6 +62,14 @@ public final class Custody {
         : spec.sample().open(experiment, shard, random);
   }
 
+  /** Runs other work on the examples so that it takes the time that a gradient does. */
+  @Internal
+  public void inAnswerTime(Runnable work) {
+    long start = System.nanoTime();
+    work.run();
+    time.await(start);
+  }
+
   boolean hasBudget() {
     return units.isPresent();
   }
