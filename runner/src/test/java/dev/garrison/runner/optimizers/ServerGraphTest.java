@@ -35,7 +35,10 @@ class ServerGraphTest {
     }
   }
 
-  /** The C library returns blocks of this size to the system as soon as they are freed. */
+  /**
+   * The gradient's memory is free for the next tensor. On some processors, TensorFlow keeps freed
+   * blocks in a pool, so the process need not shrink in between.
+   */
   @Test
   @EnabledOnOs(OS.LINUX)
   void keepsNoCopyOfTheGradientBetweenSteps() throws IOException {
@@ -44,8 +47,10 @@ class ServerGraphTest {
       server.initialize(vector);
       long before = residentBytes();
       server.apply(vector, 0.5f, 1).close();
-      long grown = residentBytes() - before;
-      assertTrue(grown < Float.BYTES * (long) vector.length / 2, grown + " bytes more");
+      try (Parameters next = Parameters.copyOf(vector)) {
+        long grown = residentBytes() - before;
+        assertTrue(grown < 1.5 * Float.BYTES * next.dimension(), grown + " bytes more");
+      }
     }
   }
 
