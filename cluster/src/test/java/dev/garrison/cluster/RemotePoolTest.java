@@ -48,7 +48,7 @@ class RemotePoolTest extends WorkerPoolContract {
   private static final StepTimeout SHORT = new FixedTimeout(Duration.ofMillis(300));
   private static final StepTimeout NONE = FixedTimeout.none();
 
-  private final TestNodes nodes = new TestNodes(2, Optional.empty());
+  private TestNodes nodes = new TestNodes(2, Optional.empty());
   private final AtomicBoolean stop = new AtomicBoolean();
 
   @AfterEach
@@ -206,9 +206,16 @@ class RemotePoolTest extends WorkerPoolContract {
     }
   }
 
+  /** On one core, a blocked worker would hold up the others of its node, so each gets its own. */
+  private void prepareToBlock() {
+    BlockingAttack.reset();
+    nodes.close();
+    nodes = new TestNodes(WORKERS, Optional.empty());
+  }
+
   @Test
   void aWorkerThatIsLateIsAbsentUntilItIsDone() throws InterruptedException {
-    BlockingAttack.reset();
+    prepareToBlock();
     AdjustableTimeout timeout = new AdjustableTimeout(SHORT.now());
     // The step needs the four others, so it waits for them however long they take
     try (RemotePool pool = open(attacked("blocking", 0, 1), timeout, 4)) {
@@ -231,7 +238,7 @@ class RemotePoolTest extends WorkerPoolContract {
   /** An asynchronous server goes on with others, and takes what it was asked for long ago. */
   @Test
   void whatComesLaterCountsWhenItComes() throws InterruptedException {
-    BlockingAttack.reset();
+    prepareToBlock();
     List<Long> stale = new ArrayList<>();
     ArrivalWindow window =
         new ArrivalWindow(
