@@ -42,6 +42,48 @@ final class ColumnMisfits {
     return found;
   }
 
+  /**
+   * The columns of numbers in which so many cells are far off, or shrunk, that a site with a
+   * privacy budget stops. Each cell is judged alone. So for a uniform secret, one of n rows changes
+   * whether there is such a column with a probability of at most 5/n, whatever the schema.
+   *
+   * @param total the number of rows, with the unusable ones
+   * @param secret from 0 to 1; it places the thresholds
+   */
+  static Map<String, String> gross(
+      Schema schema, Fields fields, Rows rows, int total, double secret, Notes notes) {
+    List<Column> columns = new ArrayList<>(Matching.table(schema, notes).columns());
+    columns.add(asColumn(schema.label()));
+    Map<String, String> found = new LinkedHashMap<>();
+    for (int k = 0; k < columns.size(); k++) {
+      if (columns.get(k) instanceof Column.Numeric column && hasScale(column)) {
+        Scaling scaling = column.scaling();
+        double[] values =
+            DoubleStream.of(rows.present(k))
+                .filter(value -> !isIndicator(new double[] {value}, scaling))
+                .toArray();
+        long small =
+            DoubleStream.of(values)
+                .filter(value -> value != 0 && isNearZero(value, scaling))
+                .count();
+        if (far(values, scaling) > (FAR_SHARE + 0.4 * secret) * total
+            || small > (0.7 + 0.2 * secret) * total) {
+          Field field = fields.all().get(k);
+          found.put(field.name(), notes.about(field + ": " + farOff(Stats.of(values), scaling)));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static boolean hasScale(Column.Numeric column) {
+    return !column.scaling().equals(Scaling.NONE) && !ConstantColumns.includes(column);
+  }
+
+  private static long far(double[] values, Scaling scaling) {
+    return DoubleStream.of(values).filter(value -> Math.abs(scaling.apply(value)) > FAR).count();
+  }
+
   static Column asColumn(Label label) {
     return label instanceof Label.Value value
         ? new Column.Numeric(label.name(), false, value.scaling(), value.scaling().mean())
@@ -63,24 +105,25 @@ final class ColumnMisfits {
 
   private static Optional<String> numbers(Column.Numeric column, double[] values) {
     Scaling scaling = column.scaling();
-    if (values.length == 0 || scaling.equals(Scaling.NONE) || ConstantColumns.includes(column)) {
+    if (values.length == 0 || !hasScale(column)) {
       return Optional.empty();
     }
     if (isIndicator(values, scaling)) {
       return Optional.empty();
     }
-    long far =
-        DoubleStream.of(values).filter(value -> Math.abs(scaling.apply(value)) > FAR).count();
     Stats own = Stats.of(values);
-    if (far <= FAR_SHARE * values.length
+    if (far(values, scaling) <= FAR_SHARE * values.length
         && !isShrunk(own.mean(), own.populationStandardDeviation(), scaling)) {
       return Optional.empty();
     }
-    return Optional.of(
-        "is far off the schema's scale, with %s here and %s there"
-            .formatted(
-                moments(own.mean(), own.populationStandardDeviation()),
-                moments(scaling.mean(), scaling.deviation())));
+    return Optional.of(farOff(own, scaling));
+  }
+
+  private static String farOff(Stats own, Scaling scaling) {
+    return "is far off the schema's scale, with %s here and %s there"
+        .formatted(
+            moments(own.mean(), own.populationStandardDeviation()),
+            moments(scaling.mean(), scaling.deviation()));
   }
 
   /** Zeros and ones have no unit, and what is rare elsewhere may be common at one site. */
@@ -93,10 +136,12 @@ final class ColumnMisfits {
 
   /** Values in too large a unit crowd near zero, which is seldom many deviations away. */
   static boolean isShrunk(double mean, double deviation, Scaling scaling) {
-    return deviation > 0
-        && SHRUNK * deviation < scaling.deviation()
-        && SHRUNK * Math.abs(mean) < Math.abs(scaling.mean())
-        && Math.abs(scaling.apply(mean)) > 1;
+    return deviation > 0 && SHRUNK * deviation < scaling.deviation() && isNearZero(mean, scaling);
+  }
+
+  private static boolean isNearZero(double value, Scaling scaling) {
+    return SHRUNK * Math.abs(value) < Math.abs(scaling.mean())
+        && Math.abs(scaling.apply(value)) > 1;
   }
 
   static String moments(double mean, double deviation) {

@@ -7,6 +7,7 @@ import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,17 +15,21 @@ import java.util.Set;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * A site's table under a privacy budget. A server sees whether the site joins, so no cell that
- * misfits the server's schema leads to a refusal. One thread.
+ * A site's table under a privacy budget. A server sees whether the site joins, so no single cell
+ * that misfits the server's schema leads to a refusal. One thread.
  */
 @Internal
 public final class PrivateTable {
+  /** Drawn once, so that a server gains nothing by having the site join again. */
+  private static final double SECRET = new SecureRandom().nextDouble();
+
   private final TableRequest request;
   private final TableOptions options;
   private final SchemaAnnotations annotations;
   private final Notes notes;
   private final Schema schema;
   private final Map<String, String> misfits = new LinkedHashMap<>();
+  private final Map<String, String> grossMisfits = new LinkedHashMap<>();
   private final PrivateRows rows;
   private final PrivateRows testRows;
   private final int[] train;
@@ -81,6 +86,8 @@ public final class PrivateTable {
       fields.compareUnits(annotations);
       Placeholders.check(fields, usable.values(), own);
       ColumnMisfits.of(schema, fields, usable, own).forEach(misfits::putIfAbsent);
+      ColumnMisfits.gross(schema, fields, usable, read.all().length, SECRET, own)
+          .forEach(grossMisfits::putIfAbsent);
       return read;
     }
   }
@@ -89,13 +96,16 @@ public final class PrivateTable {
    * Reports the columns that are far off the schema.
    *
    * @param accept those that may be, like {@code a+b}
-   * @param ownSchema whether the member has fixed the schema, so that a misfit can be refused
+   * @param ownSchema whether the member has fixed the schema, so that any misfit can be refused
    */
   public void checkFit(Optional<String> accept, boolean ownSchema) {
-    Optional<String> problem =
-        SiteTable.problem(
-            misfits, accept.map(list -> SiteTable.columns(list, schema, notes)).orElse(Set.of()));
+    Set<String> accepted =
+        accept.map(list -> SiteTable.columns(list, schema, notes)).orElse(Set.of());
+    Optional<String> problem = SiteTable.problem(misfits, accepted);
     if (!ownSchema) {
+      if (!accepted.containsAll(grossMisfits.keySet())) {
+        throw new UserException(SiteTable.problem(grossMisfits, accepted).orElseThrow());
+      }
       problem.ifPresent(
           text ->
               LogManager.getLogger()

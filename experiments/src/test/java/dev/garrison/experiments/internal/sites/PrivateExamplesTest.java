@@ -98,7 +98,7 @@ class PrivateExamplesTest extends SiteTables {
         List.of(
             List.of(age.formatted(10), "{name: patient, kind: class, classes: [P0, nobody]}"),
             List.of("{name: patient, kind: category, categories: [P0, nobody]}", ill),
-            List.of(age.formatted("1e-38"), ill))) {
+            List.of(age.formatted("1e-39"), ill))) {
       Path schema =
           write(
               "probe.json",
@@ -138,6 +138,19 @@ class PrivateExamplesTest extends SiteTables {
             read(file, Optional.empty(), "test-file:" + file).units().count());
       }
     }
+  }
+
+  @Test
+  void aColumnInAnotherUnitStopsTheSiteUnlessItIsAccepted() throws IOException {
+    for (double factor : new double[] {365, 0.03}) {
+      Path file = table("units.csv", "age,sex,ill", 40, k -> factor * age(k) + ",0,no");
+      assertRefused("column age: is far off", () -> read(file, Optional.empty()));
+      assertTrue(read(file, Optional.empty(), "accept:age").units().count() > 0);
+    }
+    // The schema's classes leave only this row usable, so it must not decide
+    Path file =
+        table("one.csv", "age,sex,ill", 40, k -> k == 0 ? "9999,0,no" : age(k) + ",0,other");
+    assertEquals(1, read(file, Optional.empty(), "test-file:" + file).units().count());
   }
 
   @Test
