@@ -100,6 +100,7 @@ final class BudgetGuard {
           group,
           group);
     }
+    PrivateExamples.unitWarnings(policy.data(), unit).forEach(LOG::warn);
   }
 
   /**

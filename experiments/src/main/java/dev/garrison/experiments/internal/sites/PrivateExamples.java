@@ -1,5 +1,9 @@
 package dev.garrison.experiments.internal.sites;
 
+import dev.garrison.experiments.internal.tables.UnitWarnings;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.List;
 import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
@@ -52,6 +56,21 @@ public record PrivateExamples(
               .formatted(unit.get(), data.kind()));
     }
     return IndependentRows.of(data);
+  }
+
+  /** What speaks against a budget's unit, as far as that shows before there is a task. */
+  public static List<String> unitWarnings(SiteData given, Optional<String> unit) {
+    // A pipe can be read only once
+    if (!given.kind().equals("csv") || !Files.isRegularFile(given.place())) {
+      return List.of();
+    }
+    try {
+      SiteTableArguments table = checked(given, unit).spec().bind(SiteTableArguments.class);
+      return UnitWarnings.of(table.request(), table.further(), unit);
+    } catch (UserException | UncheckedIOException e) {
+      LOG.debug("the budget's unit is checked only when a task comes", e);
+      return List.of();
+    }
   }
 
   /**

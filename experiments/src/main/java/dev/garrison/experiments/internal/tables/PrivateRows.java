@@ -51,7 +51,7 @@ final class PrivateRows {
     encoder = new RowEncoder(Set.of(), inputs);
     persons = new PersonKeys(file.names(), splitBy);
     SplitKeys keys = new SplitKeys(file, fields, splitBy);
-    Optional<UnitColumn> groups = unit.map(name -> new UnitColumn(file, name));
+    Optional<UnitColumn> groups = unit.map(name -> new UnitColumn(file, name, file.notes()));
     for (Row row = file.next(); row != null; row = file.next()) {
       try {
         file.checkWidth(row);

@@ -12,17 +12,16 @@ final class UnitColumn {
   private final Map<String, String> spellings = new HashMap<>();
   private boolean warned;
 
-  UnitColumn(TableFile file, String name) {
+  UnitColumn(TableFile file, String name, Notes notes) {
     this.name = name;
-    notes = file.notes();
+    this.notes = notes;
     position =
-        file.names()
-            .find(Words.tidy(name))
-            .orElseThrow(
-                () ->
-                    notes.refusal(
-                        "lacks the column %s, which is the privacy budget's unit (%s); add it, or rename one with mapping:FILE"
-                            .formatted(Notes.quoted(name), file.names().describe())));
+        file.names().find(Words.tidy(name)).orElseThrow(() -> notes.refusal(missing(file, name)));
+  }
+
+  static String missing(TableFile file, String name) {
+    return "lacks the column %s, which is the privacy budget's unit (%s); correct unit: in the budget, add the column, or rename one with mapping:FILE"
+        .formatted(Notes.quoted(name), file.names().describe());
   }
 
   /**
@@ -36,15 +35,24 @@ final class UnitColumn {
       throw new Mistake(
           row, () -> "column " + name + ": the privacy budget needs each row's key; fill it in");
     }
+    checkSpelling(row);
+    return SplitKeys.hash("", cell);
+  }
+
+  /** Warns of the first key that resembles an earlier one. */
+  void checkSpelling(Row row) {
+    String cell = Words.tidy(row.cell(position));
+    if (warned || MissingValues.amongNumbers(cell)) {
+      return;
+    }
     String first =
         spellings.computeIfAbsent(
             Words.alike(CharMatcher.whitespace().removeFrom(cell)), key -> cell);
-    if (!warned && !Words.same(first).equals(Words.same(cell))) {
+    if (!Words.same(first).equals(Words.same(cell))) {
       warned = true;
       notes.warn(
           "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike"
               .formatted(name, Notes.quoted(first), Notes.quoted(cell)));
     }
-    return SplitKeys.hash("", cell);
   }
 }
