@@ -26,6 +26,9 @@ public final class PrivacyClaim {
   /** The topic of a run's note on what its sites protect, like {@code each patient at zurich}. */
   @Internal public static final String UNITS = "privacy-unit";
 
+  /** The topic of a run's note that spent budgets have ended it early. */
+  @Internal public static final String SPENT = "privacy-budget";
+
   private final PrivacyRequest settings;
   private final int localSteps;
   private final boolean simulated;

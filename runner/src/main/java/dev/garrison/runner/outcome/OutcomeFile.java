@@ -70,7 +70,7 @@ final class OutcomeFile {
 
   private static JsonObject privacy(PrivacyClaim claim, RunOutcome outcome) {
     JsonObject json = new JsonObject();
-    json.add(PrivacyClaim.KEY, number(claim.epsilon(outcome.step())));
+    json.add(PrivacyClaim.KEY, number(outcome.epsilon().orElseThrow()));
     json.addProperty("delta", claim.delta());
     json.addProperty("simulated", claim.isSimulated());
     json.addProperty("statement", outcome.privacyStatement().orElseThrow());

@@ -182,12 +182,17 @@ public final class RunOutcome {
 
   /** The ε of a private run's steps, rounded up. */
   public OptionalDouble epsilon() {
-    return privacy.stream().mapToDouble(claim -> claim.epsilon(step)).findFirst();
+    return privacy.stream().mapToDouble(claim -> claim.epsilon(answeredSteps())).findFirst();
   }
 
   /** What that ε means: its δ, what it protects, and whether the protection is only simulated. */
   public Optional<String> privacyStatement() {
-    return privacy.map(claim -> claim.text(step, notes));
+    return privacy.map(claim -> claim.text(answeredSteps(), notes));
+  }
+
+  /** Sites with budget left may have answered the step at which the others ended the run. */
+  private long answeredSteps() {
+    return notes.containsKey(PrivacyClaim.SPENT) ? step + 1 : step;
   }
 
   /**

@@ -208,7 +208,7 @@ public final class SiteTransport implements Transport {
   public void deliver(long step, Parameters model) {
     if (isSpent()) {
       LOG.warn(pool.whySpent());
-      notes.put("privacy-budget", pool.whySpent());
+      notes.put(PrivacyClaim.SPENT, pool.whySpent());
     }
     pool.deliver(step, model);
   }

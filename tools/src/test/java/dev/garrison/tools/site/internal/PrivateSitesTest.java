@@ -1,5 +1,7 @@
 package dev.garrison.tools.site.internal;
 
+import dev.garrison.experiments.internal.privacy.PrivacyBounds;
+import dev.garrison.runner.outcome.RunOutcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -68,6 +70,15 @@ class PrivateSitesTest extends ThreePlaces {
         early, printed.out().contains("too few sites have privacy budget left"), printed::out);
     assertTrue(
         NAMES.stream().allMatch(name -> Files.isDirectory(dir.resolve(name + "-home/model"))));
+    RunOutcome outcome = RunOutcome.read(dir.resolve("real"));
+    double epsilon = outcome.epsilon().orElseThrow();
+    long gradients = early ? 2 * (answers + 1) : 10;
+    assertTrue(PrivacyLedger.read(dir.resolve("b-home")).gradients() <= gradients);
+    String statement = outcome.privacyStatement().orElseThrow();
+    assertTrue(statement.contains("from up to " + gradients + " gradients"), statement);
+    assertTrue(statement.startsWith("epsilon " + PrivacyBounds.text(epsilon)), statement);
+    assertTrue(outcome.toJson().contains("\"epsilon\": " + epsilon));
+    assertTrue(printed.out().contains(" epsilon=" + PrivacyBounds.text(epsilon)), printed::out);
   }
 
   @Test
