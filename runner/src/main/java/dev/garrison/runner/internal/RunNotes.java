@@ -22,6 +22,9 @@ public final class RunNotes {
   @GuardedBy("this")
   private final Map<String, String> notes = new LinkedHashMap<>();
 
+  @GuardedBy("this")
+  private final Set<String> temporary = new LinkedHashSet<>();
+
   /** Adds a warning once, and for all later resumes. The caller logs it. */
   public synchronized void warn(String text) {
     String line = Escape.oneLine(text);
@@ -29,6 +32,18 @@ public final class RunNotes {
         warnings.size() < MOST_WARNINGS || warnings.contains(line)
             ? line
             : "further warnings are only in the log");
+  }
+
+  /** Adds a warning that a resume drops, since it may no longer hold then. */
+  public synchronized void warnUntilResume(String text) {
+    warn(text);
+    temporary.add(Escape.oneLine(text));
+    temporary.retainAll(warnings);
+  }
+
+  /** Whether a resume keeps one of the warnings. */
+  public synchronized boolean isLasting(String warning) {
+    return !temporary.contains(warning);
   }
 
   /** Sets the line of a topic, for the closing summary and the report. */

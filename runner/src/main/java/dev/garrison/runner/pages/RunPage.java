@@ -1,5 +1,6 @@
 package dev.garrison.runner.pages;
 
+import dev.garrison.runner.internal.PrivacyClaim;
 import com.google.common.io.MoreFiles;
 import com.google.gson.JsonObject;
 import dev.garrison.cluster.internal.federation.Tenure;
@@ -151,7 +152,15 @@ public final class RunPage {
     if (!outcome.attackNotes().isEmpty()) {
       line.accept("attack", String.join("; ", outcome.attackNotes()));
     }
-    outcome.notes().forEach(line);
+    outcome
+        .notes()
+        .forEach(
+            (topic, text) -> {
+              // The privacy statement names the units
+              if (!topic.equals(PrivacyClaim.UNITS)) {
+                line.accept(topic.equals(PrivacyClaim.SPENT) ? "early end" : topic, text);
+              }
+            });
   }
 
   private String progress() throws IOException {

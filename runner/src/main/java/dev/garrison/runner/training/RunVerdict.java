@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.runner.options.internal.HostFlags;
 import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -35,7 +36,10 @@ final class RunVerdict {
 
   RunVerdict(TrainerParts parts, List<String> warnings) {
     this.warnings = List.copyOf(warnings);
-    ofMedians = parts.experiment().test() instanceof AbsentExamples;
+    ofMedians =
+        parts.experiment().test() instanceof AbsentExamples
+            && !(Flags.PRIVACY.isGiven(parts.config().options())
+                && HostFlags.SITES.isGiven(parts.config().options()));
     mayBalance =
         !Flags.PRIVACY.isGiven(parts.config().options())
             && parts.experiment().partition().order() != BatchOrder.BALANCED
@@ -85,11 +89,11 @@ final class RunVerdict {
 
   /** Has only the warnings until the run concludes. */
   Scorecard card() {
-    List<String> lasting = notes.warnings();
+    List<String> added = notes.warnings();
     return card.withWarnings(
-        Streams.concat(remedy(card).stream(), warnings.stream(), lasting.stream(), note.stream())
+        Streams.concat(remedy(card).stream(), warnings.stream(), added.stream(), note.stream())
             .toList(),
-        lasting);
+        added.stream().filter(notes::isLasting).toList());
   }
 
   /** Writes the card again if warnings have been added. */
@@ -102,9 +106,9 @@ final class RunVerdict {
   /** Writes the card, and the counts per class if it has them. */
   void write(Path dir) {
     try {
-      Scorecard all = card();
-      all.write(dir);
-      written = all.lasting();
+      List<String> added = notes.warnings();
+      card().write(dir);
+      written = added;
       List<ClassScores.Score> classes = card.test().map(Scores::classes).orElse(List.of());
       if (!classes.isEmpty()) {
         new ClassScores(card.step(), classes).write(dir);

@@ -166,7 +166,7 @@ public final class SiteTransport implements Transport {
                           some ->
                               new ArrivalWindow(
                                   some.buffer(), some.beforeTheRule(config)::weight))));
-      pool.remarksTo(notes::warn);
+      pool.remarksTo(this::noteRemark);
       if (!HostFlags.MIN_SITES.isGiven(config.options())) {
         pool.skipDeclinedSteps();
       }
@@ -253,6 +253,15 @@ public final class SiteTransport implements Transport {
   public void ended(Optional<String> failure) {
     enter(
         failure.isPresent() ? RunStatus.State.FAILED : RunStatus.State.STOPPED, failure.orElse(""));
+  }
+
+  /** A member can raise its limits before a resume. If it does not, its site says this again. */
+  private void noteRemark(String text) {
+    if (text.contains("the site's privacy budget") || text.contains("planned run does not fit")) {
+      notes.warnUntilResume(text);
+    } else {
+      notes.warn(text);
+    }
   }
 
   private void noteUnits() {

@@ -79,6 +79,18 @@ class PrivateSitesTest extends ThreePlaces {
     assertTrue(statement.startsWith("epsilon " + PrivacyBounds.text(epsilon)), statement);
     assertTrue(outcome.toJson().contains("\"epsilon\": " + epsilon));
     assertTrue(printed.out().contains(" epsilon=" + PrivacyBounds.text(epsilon)), printed::out);
+    assertFalse(printed.out().contains("medians of the scores"), printed::out);
+    assertEquals(early, Files.readString(dir.resolve("real/report.html")).contains("Early end: "));
+    assertTrue(outcome.warnings().toString().contains("will stop training early"));
+    if (early) {
+      String raised = SPLIT + " --privacy-budget delta:1e-5,epsilon:5";
+      sites = NAMES.stream().map(name -> join(name, raised)).toList();
+      train(RUN + " --model jvm-logistic --aggregator average --step-timeout none" + served());
+      assertComplete(sites);
+      RunOutcome resumed = RunOutcome.read(dir.resolve("real"));
+      assertEquals(5, resumed.step());
+      assertFalse(resumed.toJson().contains("budget"), resumed::toJson);
+    }
   }
 
   @Test
