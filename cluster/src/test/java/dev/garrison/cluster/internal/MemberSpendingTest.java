@@ -136,4 +136,17 @@ class MemberSpendingTest extends MemberFixture {
     assertTrue(site.get());
     assertTrue(System.nanoTime() - start >= 900e6);
   }
+
+  @Test
+  void aSiteWithoutUsableRowsCountsAndScoresNone() throws Exception {
+    Files.writeString(table, "a,b,ill\n3,4,maybe\n");
+    data = data.set("test-file", table.toString());
+    Future<Boolean> site = join(BUDGETED);
+    MockServer.Call call = offer(run(1)).joined();
+    assertTrue(call.deliver(9).hasFinalModelReceived());
+    call.end(Status.OK);
+    assertTrue(site.get());
+    assertShown("(0 training and 0 test examples)");
+    assertShown("final model: no scores");
+  }
 }

@@ -36,6 +36,7 @@ final class AcceptedTask implements AutoCloseable {
   private final Experiment experiment;
   private final Custody custody;
   private final List<String> farOff;
+  private final boolean hasTests;
   private Optional<Replica> replica = Optional.empty();
   private boolean kept;
 
@@ -45,7 +46,8 @@ final class AcceptedTask implements AutoCloseable {
       SiteData data,
       Experiment experiment,
       Custody custody,
-      List<String> farOff)
+      List<String> farOff,
+      boolean hasTests)
       throws IOException {
     this.data = StoredTask.absolute(data.spec(), member.policy().registry());
     models = new HomeModels(member.home().folder().path()).exportingFor(data);
@@ -53,6 +55,7 @@ final class AcceptedTask implements AutoCloseable {
     this.offer = offer;
     this.custody = custody;
     this.farOff = farOff;
+    this.hasTests = hasTests;
     this.experiment = experiment;
   }
 
@@ -86,6 +89,11 @@ final class AcceptedTask implements AutoCloseable {
       }
       Evaluation scores =
           replica.get().evaluate(tensors, experiment.test(), experiment.evalBatchSize());
+      // Only after the work, or its absence would tell the server that no row fits its schema
+      if (!hasTests) {
+        member.notices().accept(name + ": no scores, since no test example can be used\n");
+        return Optional.empty();
+      }
       member
           .notices()
           .accept(

@@ -165,7 +165,9 @@ final class Admission {
     if (covered.isEmpty()) {
       DataCheck.quick(experiment);
     }
-    Optional<String> change = DataVersion.of(experiment).replace(member.home().folder());
+    int train = covered.map(PrivateExamples::usableTrainingRows).orElse(data.train().size());
+    int test = covered.map(PrivateExamples::usableTestRows).orElse(data.test().size());
+    Optional<String> change = DataVersion.of(experiment, train, test).replace(member.home().folder());
     change.ifPresent(line -> member.tell(SiteLog.Event.DATA, line));
     member
         .consent()
@@ -181,8 +183,8 @@ final class Admission {
           "%s (%s%s test examples)"
               .formatted(
                   source,
-                  offer.onlyEvaluates() ? "" : data.train().size() + " training and ",
-                  data.test().size());
+                  offer.onlyEvaluates() ? "" : train + " training and ",
+                  test);
       member.log().event(SiteLog.Event.ACCEPTED, "task " + offer.id() + " on " + examples);
       member
           .notices()
@@ -199,7 +201,7 @@ final class Admission {
         budget
             .map(guard -> guard.custody(covered.orElseThrow().units()))
             .orElse(Custody.secret(used -> {}));
-    return new AcceptedTask(member, offer, source, experiment, custody, farOff);
+    return new AcceptedTask(member, offer, source, experiment, custody, farOff, test > 0);
   }
 
   /** The run is complete, so the same task would be a new one. */

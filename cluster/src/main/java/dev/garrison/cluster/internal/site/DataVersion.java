@@ -19,9 +19,14 @@ record DataVersion(int train, int test, String schema, String contents) {
   private static final String FILE = "data.json";
 
   static DataVersion of(Experiment experiment) {
+    return of(experiment, experiment.train().size(), experiment.test().size());
+  }
+
+  /** The same with the numbers of usable examples. */
+  static DataVersion of(Experiment experiment, int train, int test) {
     return new DataVersion(
-        experiment.train().size(),
-        experiment.test().size(),
+        train,
+        test,
         experiment.schema().digest(),
         SiteFiles.hash(experiment.fingerprint().toJson().toString()));
   }

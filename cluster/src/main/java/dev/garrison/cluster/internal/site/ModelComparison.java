@@ -79,8 +79,7 @@ public final class ModelComparison implements AutoCloseable {
       Path schema = saved.joint().resolve(Schema.FILE_NAME);
       examples =
           ForeignFiles.hasOwnLedger(home)
-              ? PrivateExamples.read(source, PrivacyLedger.read(home).budget().unit(), schema)
-                  .data()
+              ? readPrivately(source, schema, home)
               : read(source, schema, home);
     } catch (UserException e) {
       throw e.inOption("data");
@@ -100,6 +99,17 @@ public final class ModelComparison implements AutoCloseable {
     joint = models.values(stored);
     replica = policy.replica(task, experiment);
     training = new LocalTraining(replica, experiment, new Seed(task.getSeed()));
+  }
+
+  private static Split readPrivately(SiteData data, Path schema, Path home) {
+    PrivateExamples read =
+        PrivateExamples.read(data, PrivacyLedger.read(home).budget().unit(), schema);
+    if (read.usableTrainingRows() == 0 || !read.hasUsableTests()) {
+      throw new UserException(
+          "no %s example can be used; correct what the warnings name"
+              .formatted(read.hasUsableTests() ? "training" : "test"));
+    }
+    return read.data();
   }
 
   /** Reads with a copy of the home's memory of the split, which other data would change. */

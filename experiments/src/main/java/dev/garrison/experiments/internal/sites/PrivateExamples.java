@@ -32,6 +32,7 @@ import org.apache.logging.log4j.Logger;
  * @param units what a gradient samples among the training examples
  * @param trainingRows with the unreadable ones, so that no schema changes their number
  * @param testRows likewise
+ * @param hasUsableTests whether the test set has real examples, and not just a placeholder
  * @param repeatedKeys for each column that seems to name persons with several rows, the most rows
  *     of one
  */
@@ -41,6 +42,7 @@ public record PrivateExamples(
     SamplingUnits units,
     int trainingRows,
     int testRows,
+    boolean hasUsableTests,
     Map<String, Integer> repeatedKeys) {
   private static final Logger LOG = LogManager.getLogger();
 
@@ -90,6 +92,16 @@ public record PrivateExamples(
     };
   }
 
+  /** The number of training examples that can be used. */
+  public int usableTrainingRows() {
+    return units.count() == 0 ? 0 : data.train().size();
+  }
+
+  /** The same for the test examples. */
+  public int usableTestRows() {
+    return hasUsableTests ? data.test().size() : 0;
+  }
+
   private static PrivateExamples table(SiteData source, Optional<String> unit, Path schemaFile) {
     boolean ownSchema = source.spec().args().containsKey("schema");
     SiteTableArguments given =
@@ -110,6 +122,7 @@ public record PrivateExamples(
         rows.units(),
         rows.trainingRows(),
         rows.testRows(),
+        rows.hasUsableTests(),
         rows.repeatedKeys());
   }
 
@@ -148,6 +161,7 @@ public record PrivateExamples(
             IntStream.range(0, all.train().size() - train.cardinality()).toArray()),
         all.train().size(),
         all.test().size(),
+        test.cardinality() < all.test().size(),
         Map.of());
   }
 

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.core.UserException;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
@@ -71,7 +72,7 @@ final class PrivateRows {
                   .formatted(Notes.count(unusable, "row"), firstProblem));
     }
     if (entries.isEmpty()) {
-      throw RawRows.none(file.notes());
+      throw noneUsable();
     }
     new Fields(fields.inputs(), fields.ignored())
         .tell(file.notes(), inputs.missing() == TableInputs.Missing.MEAN);
@@ -96,6 +97,12 @@ final class PrivateRows {
     if (unusable++ == 0) {
       firstProblem = file.explain(row, mistake);
     }
+  }
+
+  UserException noneUsable() {
+    return unusable == 0
+        ? RawRows.none(file.notes())
+        : file.notes().refusal("has no row that can be used; the first problem is " + firstProblem);
   }
 
   int[] all() {

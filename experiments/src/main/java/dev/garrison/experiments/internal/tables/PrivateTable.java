@@ -63,8 +63,8 @@ public final class PrivateTable {
       train = division.kept();
       test = division.held();
     }
-    if (testRows.usable(test).size() == 0) {
-      notes.warn("no test row can be used, so this site's scores mean nothing");
+    if (!hasUsableTests()) {
+      notes.warn("no test row can be used, so this site has no scores");
     }
   }
 
@@ -115,7 +115,7 @@ public final class PrivateTable {
     } else if (problem.isPresent()) {
       throw new UserException(problem.get());
     } else if (units().count() == 0) {
-      throw RawRows.none(notes);
+      throw rows.noneUsable();
     }
   }
 
@@ -144,6 +144,11 @@ public final class PrivateTable {
   /** The same for the test rows. */
   public int testRows() {
     return test.length;
+  }
+
+  /** Whether any test row fits the schema. */
+  public boolean hasUsableTests() {
+    return testRows.usable(test).size() > 0;
   }
 
   /** For each column that seems to name persons with several rows, the most rows of one. */

@@ -308,6 +308,11 @@ final class TableFile implements AutoCloseable {
     return differsFromLiteral;
   }
 
+  /** Whether it is read under a privacy budget. */
+  boolean isPrivate() {
+    return rowsAlone;
+  }
+
   /** 0 without a header. */
   long headerLine() {
     return header.map(Row::line).orElse(0L);

@@ -86,8 +86,12 @@ final class ValueParser {
     checkYear(cell);
     if (ordered.isDecided()) {
       if (Double.isNaN(ordered.pick(readings))) {
-        throw mistake(
-            row, cell, "does not go with " + ordered.argument(date) + "; correct one of them");
+        String remedy =
+            file.isPrivate()
+                ? "a site with a privacy budget does not detect the notation, so give %s in --data, or correct the cell"
+                    .formatted(Convention.of(readings).argument(date))
+                : "correct one of them";
+        throw mistake(row, cell, "does not go with " + ordered.argument(date) + "; " + remedy);
       }
       return ordered.pick(readings);
     }

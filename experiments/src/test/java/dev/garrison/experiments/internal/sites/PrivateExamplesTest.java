@@ -237,4 +237,12 @@ class PrivateExamplesTest extends SiteTables {
     assertEquals(List.of(), PrivateExamples.unitWarnings(data(visits(0)), PATIENT));
     assertEquals(List.of(), PrivateExamples.unitWarnings(data(write("empty.csv", "")), PATIENT));
   }
+
+  @Test
+  void anotherNotationIsRefusedWithItsRemedy() throws IOException {
+    Path file = table("commas.csv", "age;sex;ill", 40, k -> 30 + k + ",3;0;no");
+    String own = "schema:" + schema();
+    assertRefused("give decimal:comma in --data", () -> read(file, Optional.empty(), own));
+    assertTrue(read(file, Optional.empty(), own, "decimal:comma").hasUsableTests());
+  }
 }
