@@ -76,10 +76,12 @@ def train(server, budget, keys):
     train_privately(site, model, torch.ones(200, 1), lambda m, x: x * m["w"], groups=keys)
 
 
-def test_a_site_sends_one_gradient_for_each_patient(server):
+def test_a_site_sends_one_gradient_for_each_patient(server, caplog):
+    caplog.set_level("INFO", "garrison")
     train(server, f"{BUDGET},unit:patient", torch.arange(200) // 5)
     # Four deviations of the noise
     assert updates(server)[0] == pytest.approx([40], abs=14)
+    assert "training groups by patient: 40" in caplog.text
 
 
 @pytest.mark.parametrize(

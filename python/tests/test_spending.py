@@ -54,7 +54,9 @@ def test_the_approval_names_the_price_and_outlasts_an_upgrade(server):
     train(server, [private(planned_steps=2), 0, OUTAGE], [run(planned_steps=2), 1], approve=True)
     (text,), account = shown, read(server.home)
     assert f"will spend {account.share_of(account.spent):.1%} of your privacy budget" in text
-    assert "protects each row" in text
+    assert "protects each row" in text and "does not fit" not in text
+    train(server, [run("b", planned_steps=40)])
+    assert "does not fit: the site can make 3 more steps, and the run has 40" in shown[-1]
 
 
 def test_the_cap_holds_against_a_false_plan_and_a_restart(server):

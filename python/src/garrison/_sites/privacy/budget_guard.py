@@ -77,12 +77,19 @@ class BudgetGuard:
         steps = min(bound for bound in bounds if bound is not None)
         share = steps * self._share(task, _each(task)) if steps else 0
         left = 1 - account.share_of(account.spent) - share
-        return [
+        lines = [
             f"privacy: this run will spend {_percent(share)} of your privacy budget in {steps}"
             f" steps, if the server keeps to its plan; {_percent(left)} will be left",
             f"budget: {account.budget()} protects each {account.unit or 'row'}, and is never"
             " refilled",
         ]
+        if (planned := task.steps_left()) != steps and not task.evaluate_only:
+            plan = "no stated end" if planned is None else f"{planned} to go"
+            lines.append(
+                f"warning: the planned run does not fit: the site can make {steps} more steps, and"
+                f" the run has {plan}"
+            )
+        return lines
 
     def remark(self, task: Task) -> str:
         if self.awaits_result(task):

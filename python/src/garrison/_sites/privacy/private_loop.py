@@ -68,6 +68,8 @@ class PrivateLoop(Loop):
                 if not home.limits.evaluate_only:
                     check_unit(ledger.account.unit, self._groups)
                     self.budget.warn_of_delta(self.units)
+                    if ledger.account.unit:
+                        LOG.info("training groups by %s: %d", ledger.account.unit, self.units)
             else:
                 LOG.warning("the server decides the privacy loss; give Site a privacy_budget")
             yield

@@ -111,6 +111,8 @@ class MemberSpendingTest extends MemberFixture {
     // One gradient and ten deviations of 3, over 20; a thousand rows would give 25
     assertTrue(server.updates.get(0).stream().allMatch(value -> Math.abs(value) < 31 / 20.0));
     assertShown("protects each patient");
+    assertShown("take one example of each patient with probability 0.5");
+    assertShown("(2000 training and 5 test examples; training groups by patient: 1)");
   }
 
   @Test
@@ -148,5 +150,12 @@ class MemberSpendingTest extends MemberFixture {
     assertTrue(site.get());
     assertShown("(0 training and 0 test examples)");
     assertShown("final model: no scores");
+  }
+
+  @Test
+  void theApprovalSaysThatARunDoesNotFit() throws Exception {
+    var unused = join(BUDGETED.withLimit(Limit.APPROVE, 1));
+    assertTrue(offer(run(1).setPlannedSteps(40)).next().hasPending());
+    assertShown("does not fit: the site's privacy budget allows 14 more steps, and the run has 40");
   }
 }

@@ -97,7 +97,7 @@ final class Admission {
     OfferedTask offer = new OfferedTask(task, files, member.policy().recipe(task, files), update);
     if (isNews(SiteLog.Event.TASK, offer)) {
       told.keySet().retainAll(Set.of(SiteLog.Event.TASK));
-      member.log().event(SiteLog.Event.TASK, TaskText.brief(offer));
+      member.log().event(SiteLog.Event.TASK, TaskText.brief(offer, member.consent().privacyUnit()));
     }
     return offer;
   }
@@ -124,8 +124,9 @@ final class Admission {
         approvals.submit(
             id,
             preface
-                + TaskText.of(offer, member.policy().data().toString())
-                + member.consent().price(offer),
+                + TaskText.of(offer, member.consent().privacyUnit(), member.policy().data().toString())
+                + member.consent().price(offer)
+                + member.consent().shortfall(offer).map(line -> "warning: " + line + "\n").orElse(""),
             offer.schemaText());
     if (isNews(SiteLog.Event.PENDING, offer)) {
       member.log().event(SiteLog.Event.PENDING, "task " + id);
@@ -179,17 +180,22 @@ final class Admission {
       if (!offer.onlyEvaluates()) {
         budget.ifPresent(guard -> guard.warnOf(offer, covered.orElseThrow()));
       }
+      Optional<String> unit = member.consent().privacyUnit();
+      String groups =
+          unit.isEmpty() || offer.onlyEvaluates()
+              ? ""
+              : "; training groups by %s: %s".formatted(unit.get(), covered.orElseThrow().units().count());
       String examples =
-          "%s (%s%s test examples)"
+          "%s (%s%s test examples%s)"
               .formatted(
                   source,
                   offer.onlyEvaluates() ? "" : train + " training and ",
-                  test);
+                  test, groups);
       member.log().event(SiteLog.Event.ACCEPTED, "task " + offer.id() + " on " + examples);
       member
           .notices()
           .accept(
-              TaskText.of(offer, examples)
+              TaskText.of(offer, unit, examples)
                   + member.consent().price(offer)
                   + member
                       .policy()

@@ -78,6 +78,10 @@ final class Consent {
     return budget;
   }
 
+  Optional<String> privacyUnit() {
+    return budget.flatMap(BudgetGuard::unit);
+  }
+
   boolean hasLimits() {
     return !limits.inForce().isEmpty();
   }

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.internal.site;
 
+import java.util.Optional;
 import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.experiments.schema.Schema;
@@ -11,16 +12,17 @@ final class TaskText {
   private TaskText() {}
 
   /** One line for the log. */
-  static String brief(OfferedTask offer) {
-    return "%s: %s; %s; %s".formatted(offer.id(), model(offer), length(offer), stages(offer));
+  static String brief(OfferedTask offer, Optional<String> unit) {
+    return "%s: %s; %s; %s".formatted(offer.id(), model(offer, unit), length(offer), stages(offer));
   }
 
   /**
    * What will be computed, and what will leave the machine.
    *
+   * @param unit that of the site's privacy budget
    * @param data names the site's examples
    */
-  static String of(OfferedTask offer, String data) {
+  static String of(OfferedTask offer, Optional<String> unit, String data) {
     String run = offer.task().getRun();
     return """
         run: %s, %s
@@ -32,13 +34,14 @@ final class TaskText {
             run.isEmpty() ? "unnamed" : run,
             length(offer),
             offer.onlyEvaluates() ? "evaluate" : "train",
-            model(offer),
+            model(offer, unit),
             data,
             columns(offer.recipe().schema()),
             sent(offer));
   }
 
-  private static String model(OfferedTask offer) {
+  private static String model(OfferedTask offer, Optional<String> unit) {
+    String sampled = unit.map(name -> "one example of each " + name).orElse("each example");
     Task task = offer.task();
     return "%s%s, %s parameters, in batches %s"
         .formatted(
@@ -50,7 +53,7 @@ final class TaskText {
             offer
                 .update()
                 .privacy()
-                .map(privacy -> "that take each example with probability " + privacy.rate())
+                .map(privacy -> "that take " + sampled + " with probability " + privacy.rate())
                 .orElse("of " + task.getBatchSize()));
   }
 
