@@ -122,3 +122,18 @@ def test_an_audit_finds_a_patient_of_ten_rows_only_if_rows_are_sampled():
     claimed = parse_budget(BUDGET).charged(rate, deviation, 1).epsilon_spent()
     # The margin is three standard deviations of the root of a count
     assert shown(grouped=True) < claimed < shown(grouped=False, margin=1.5)
+
+
+@pytest.mark.parametrize(
+    ("keys", "warning"),
+    [
+        (["p1", "P1"], "keys like 'p1' and 'P1'"),
+        (["007", "7.0"], "keys like"),
+        ([(1, b"p1"), (1, b"P 1")], "keys like"),
+        (["p1", "NA"], "'NA' looks like a missing key"),
+        (["10", "100"], ""),
+    ],
+)
+def test_doubtful_keys_get_a_warning(keys, warning, caplog):
+    assert len(Groups(keys, 2)) == 2
+    assert warning in caplog.text and len(caplog.records) == bool(warning)

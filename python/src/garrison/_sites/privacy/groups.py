@@ -1,5 +1,7 @@
 """Samples persons, or other groups of examples, so that each moves a sum as one example does."""
 
+import logging
+import re
 import secrets
 from collections.abc import Hashable, Iterable, Mapping, Set
 from datetime import date
@@ -9,6 +11,15 @@ from uuid import UUID
 
 from garrison._errors import GarrisonError
 from garrison._sites.privacy import noise
+
+LOG = logging.getLogger("garrison")
+# As in MissingValues.java
+_MARKERS = {
+    *("?", "na", "n/a", "n.a.", "n.a", "n/d", "n.d.", "k.a.", "#n/a", "#na", "#nv", "#n/d", "<na>"),
+    *("nan", "-nan", "nat", "null", "(null)", "<null>", "[null]", "\\n", "none", "nil", "missing"),
+    *("unknown", "undefined", "(blank)", "not available", "-", "--", "---", "\u2013", "\u2014"),
+    *(".", "..", "...", "#div/0!", "#value!", "#ref!", "#name?", "#num!", "#null!"),
+}
 
 
 class Groups:
@@ -34,6 +45,8 @@ class Groups:
                 'groups: the keys are of several types, so that 7 and "7" would be two persons;'
                 " convert them to one type"
             )
+        _warn_of_spellings(members)
+        _warn_of_markers(members)
         self._members = list(members.values())
 
     def __len__(self) -> int:
@@ -77,3 +90,41 @@ def _kind(key: Hashable) -> Hashable:
     if isinstance(key, tuple):
         return tuple(map(_kind, key))
     return Number if isinstance(key, Number) else type(key)
+
+
+def _warn_of_spellings(keys: Iterable[Hashable]) -> None:
+    seen: dict[Hashable, Hashable] = {}
+    for key in keys:
+        if (first := seen.setdefault(tuple(map(_normalized, _parts(key))), key)) != key:
+            LOG.warning(
+                "groups: keys like %r and %r are different units of the privacy budget; if they"
+                " mean the same, spell them alike",
+                first,
+                key,
+            )
+            return
+
+
+def _warn_of_markers(keys: Iterable[Hashable]) -> None:
+    for key in keys:
+        if any(isinstance(part, str) and part.lower() in _MARKERS for part in _parts(key)):
+            LOG.warning(
+                "groups: %r looks like a missing key, but counts as one unit, so its examples are"
+                " not protected together with their persons' others; give each its key, or leave"
+                " them out",
+                key,
+            )
+            return
+
+
+def _parts(key: Hashable) -> list[Hashable]:
+    if isinstance(key, tuple):
+        return [part for inner in key for part in _parts(inner)]
+    return [key.decode("latin-1") if isinstance(key, bytes) else key]
+
+
+def _normalized(part: Hashable) -> Hashable:
+    """A text without case and spaces, and a whole number's without spare zeros."""
+    if not isinstance(part, str):
+        return part
+    return re.sub(r"^0*(\d+)(\.0*)?$", r"\1", "".join(part.lower().split()))
