@@ -137,3 +137,9 @@ def test_an_audit_finds_a_patient_of_ten_rows_only_if_rows_are_sampled():
 def test_doubtful_keys_get_a_warning(keys, warning, caplog):
     assert len(Groups(keys, 2)) == 2
     assert warning in caplog.text and len(caplog.records) == bool(warning)
+
+
+def test_a_raise_that_forgets_the_unit_is_told_to_add_it():
+    account = parse_budget(f"{BUDGET},unit:patient").charged(0.1, 3, 1)
+    with pytest.raises(GarrisonError, match=r"spent part of .* with unit:patient"):
+        account.with_budget_of(parse_budget("epsilon:9,delta:1e-5"))

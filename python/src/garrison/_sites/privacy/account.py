@@ -73,10 +73,11 @@ class Account:
 
     def with_budget_of(self, other: "Account") -> "Account":
         if self.gradients and other.unit != self.unit:
+            remedy = f"with unit:{self.unit}" if self.unit else "without a unit"
             raise GarrisonError(
-                f"this home has spent its budget for each {self.unit or 'row'}, which does not give"
-                f" that guarantee for each {other.unit or 'row'}; leave the budget out to keep"
-                f" {self.budget()}"
+                f"this home has spent part of its budget for each {self.unit or 'row'}, which does"
+                f" not give that guarantee for each {other.unit or 'row'}; give the new budget"
+                f" {remedy}, or leave the budget out to keep {self.budget()}"
             )
         kept = "order", "spent", "gradients", "rate", "noise"
         changed = replace(other, **{name: getattr(self, name) for name in kept})

@@ -95,10 +95,11 @@ public final class PrivacyLedger implements AutoCloseable {
     }
     if (account.gradients() > 0 && !budget.unit().equals(account.budget().unit())) {
       throw new UserException(
-          "this home has spent its budget for each %s, which does not give that guarantee for each %s; leave the budget out to keep %s"
+          "this home has spent part of its budget for each %s, which does not give that guarantee for each %s; %s, or leave the budget out to keep %s"
               .formatted(
                   account.budget().unit().orElse("row"),
                   budget.unit().orElse("row"),
+                  account.budget().unit().map(unit -> "give the new budget with unit:" + unit).orElse("give the new budget without a unit"),
                   account.budget()));
     }
     if (next.epsilon() > budget.epsilon()) {

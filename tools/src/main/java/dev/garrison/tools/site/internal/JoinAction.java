@@ -1,5 +1,6 @@
 package dev.garrison.tools.site.internal;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
@@ -118,6 +119,14 @@ final class JoinAction {
 
   private int value(SiteLimits.Limit limit) {
     String option = limit.option();
+    if (limit == SiteLimits.Limit.BUDGET_PER_RUN) {
+      String text = given.text(option).orElseThrow();
+      Integer percent = Ints.tryParse(text);
+      if (percent == null || percent < 0 || percent > limit.most()) {
+        throw UserException.expected(option, "a whole percentage from 0 to 100, like 25", text);
+      }
+      return percent;
+    }
     boolean time = limit == SiteLimits.Limit.ANSWER_TIME;
     double value = time ? 1000 * given.real(option, 0) : given.integer(option, 0, 0);
     if (value == 0 || (value >= 1 && value <= limit.most())) {

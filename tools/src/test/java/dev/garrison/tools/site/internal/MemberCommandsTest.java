@@ -127,6 +127,7 @@ class MemberCommandsTest extends SiteCommands {
     for (String line :
         """
         JOIN --min-batch -1|--min-batch
+        JOIN --budget-per-run 25%|a whole percentage from 0 to 100
         JOIN --approve --no-approve|contradicts --no-approve
         JOIN --evaluate-only --local-attack blind|sends no update
         JOIN --privacy-budget epsilon:0,delta:1e-5|--privacy-budget
