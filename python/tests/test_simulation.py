@@ -329,6 +329,7 @@ def test_the_outcome_is_the_folders_unless_that_is_stale_or_damaged():
     run = simulate(net(), SETS, cross_entropy, test=TEST, byzantine_ids=[2], **options)
     outcome = run.outcome
     assert outcome == Outcome.read(run.folder)
+    assert f" notes={outcome.notes}" in repr(outcome)
     assert {"step": outcome.step} | outcome.scores == run.history[-1]
     assert (outcome.verdict, outcome.baselines["accuracy"]) == ("passed", 1 / 8)
     assert (outcome.suspects, outcome.workers[2]["finding"]) == (["2"], "defective")

@@ -36,7 +36,7 @@ class Outcome:
     """What may have harmed the training, and what the scores might hide."""
     attack_notes: list[str] = field(repr=False)
     """Remarks on a simulated attack."""
-    notes: dict[str, str] = field(repr=False)
+    notes: dict[str, str]
     """Further lines, by topic."""
     suspects: list[str] | None
     """The names of the workers with a finding. None without a folder, since nobody is examined."""
