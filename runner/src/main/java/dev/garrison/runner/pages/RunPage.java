@@ -1,6 +1,5 @@
 package dev.garrison.runner.pages;
 
-import dev.garrison.runner.internal.PrivacyClaim;
 import com.google.common.io.MoreFiles;
 import com.google.gson.JsonObject;
 import dev.garrison.cluster.internal.federation.Tenure;
@@ -10,6 +9,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
+import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.outcome.RunOutcome;

@@ -1,6 +1,5 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.runner.options.internal.HostFlags;
 import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -14,6 +13,7 @@ import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.internal.ExperimentObject;
 import java.io.IOException;

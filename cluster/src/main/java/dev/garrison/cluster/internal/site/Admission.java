@@ -124,9 +124,14 @@ final class Admission {
         approvals.submit(
             id,
             preface
-                + TaskText.of(offer, member.consent().privacyUnit(), member.policy().data().toString())
+                + TaskText.of(
+                    offer, member.consent().privacyUnit(), member.policy().data().toString())
                 + member.consent().price(offer)
-                + member.consent().shortfall(offer).map(line -> "warning: " + line + "\n").orElse(""),
+                + member
+                    .consent()
+                    .shortfall(offer)
+                    .map(line -> "warning: " + line + "\n")
+                    .orElse(""),
             offer.schemaText());
     if (isNews(SiteLog.Event.PENDING, offer)) {
       member.log().event(SiteLog.Event.PENDING, "task " + id);
@@ -168,7 +173,8 @@ final class Admission {
     }
     int train = covered.map(PrivateExamples::usableTrainingRows).orElse(data.train().size());
     int test = covered.map(PrivateExamples::usableTestRows).orElse(data.test().size());
-    Optional<String> change = DataVersion.of(experiment, train, test).replace(member.home().folder());
+    Optional<String> change =
+        DataVersion.of(experiment, train, test).replace(member.home().folder());
     change.ifPresent(line -> member.tell(SiteLog.Event.DATA, line));
     member
         .consent()
@@ -184,13 +190,12 @@ final class Admission {
       String groups =
           unit.isEmpty() || offer.onlyEvaluates()
               ? ""
-              : "; training groups by %s: %s".formatted(unit.get(), covered.orElseThrow().units().count());
+              : "; training groups by %s: %s"
+                  .formatted(unit.get(), covered.orElseThrow().units().count());
       String examples =
           "%s (%s%s test examples%s)"
               .formatted(
-                  source,
-                  offer.onlyEvaluates() ? "" : train + " training and ",
-                  test, groups);
+                  source, offer.onlyEvaluates() ? "" : train + " training and ", test, groups);
       member.log().event(SiteLog.Event.ACCEPTED, "task " + offer.id() + " on " + examples);
       member
           .notices()

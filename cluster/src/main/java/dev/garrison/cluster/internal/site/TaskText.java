@@ -1,10 +1,10 @@
 package dev.garrison.cluster.internal.site;
 
-import java.util.Optional;
 import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Describes a task to the member. Whatever the server wrote is made safe for a terminal. */

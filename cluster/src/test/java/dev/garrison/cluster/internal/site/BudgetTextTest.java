@@ -18,7 +18,12 @@ class BudgetTextTest {
             PrivacyBudget.parse("epsilon:3," + budget),
             new SampledGaussian(0.05, 1.7294),
             new PrivateExamples(
-                null, SamplingUnits.ofRows(new int[units]), units, 1, true, Map.of("patient", 10))));
+                null,
+                SamplingUnits.ofRows(new int[units]),
+                units,
+                1,
+                true,
+                Map.of("patient", 10))));
   }
 
   @Test

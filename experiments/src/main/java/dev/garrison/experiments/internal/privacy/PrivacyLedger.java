@@ -99,7 +99,11 @@ public final class PrivacyLedger implements AutoCloseable {
               .formatted(
                   account.budget().unit().orElse("row"),
                   budget.unit().orElse("row"),
-                  account.budget().unit().map(unit -> "give the new budget with unit:" + unit).orElse("give the new budget without a unit"),
+                  account
+                      .budget()
+                      .unit()
+                      .map(unit -> "give the new budget with unit:" + unit)
+                      .orElse("give the new budget without a unit"),
                   account.budget()));
     }
     if (next.epsilon() > budget.epsilon()) {

@@ -1,9 +1,5 @@
 package dev.garrison.experiments.internal.sites;
 
-import dev.garrison.experiments.internal.tables.UnitWarnings;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.util.List;
 import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
@@ -14,11 +10,15 @@ import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.internal.tables.PrivateTable;
 import dev.garrison.experiments.internal.tables.Table;
+import dev.garrison.experiments.internal.tables.UnitWarnings;
 import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.UserException;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import dev.garrison.experiments.internal.splits.HeldOut;

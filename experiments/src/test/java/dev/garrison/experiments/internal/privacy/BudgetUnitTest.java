@@ -25,8 +25,13 @@ class BudgetUnitTest {
     try (PrivacyLedger ledger = PrivacyLedger.create(home, PrivacyBudget.parse(ROWS + later))) {
       ledger.setBudget(PrivacyBudget.parse(ROWS + first));
       assertTrue(ledger.charge(USUAL, 1));
-      String refusal = assertThrows(UserException.class, () -> ledger.setBudget(PrivacyBudget.parse(ROWS + later))).getMessage();
-      assertTrue(refusal.contains(first.isEmpty() ? "without a unit" : "with " + first.substring(1)), refusal);
+      String refusal =
+          assertThrows(
+                  UserException.class, () -> ledger.setBudget(PrivacyBudget.parse(ROWS + later)))
+              .getMessage();
+      assertTrue(
+          refusal.contains(first.isEmpty() ? "without a unit" : "with " + first.substring(1)),
+          refusal);
     }
     assertEquals(ROWS + first, PrivacyLedger.read(home).budget().toString());
     assertTrue(

@@ -226,9 +226,12 @@ class PrivateExamplesTest extends SiteTables {
   void theUnitIsCheckedWithoutASchemaAndWithoutARefusal() throws IOException {
     SiteData keys = data(write("keys.csv", "patient,age\nNA,1\nna,1\np1,2\np1,3\nP1,4\np2,5\n6\n"));
     Map.of(
-            Optional.<String>empty(), "up to 2 rows share one patient",
-            PATIENT, "keys like \"p1\" and \"P1\"",
-            Optional.of("patinet"), "correct unit: in the budget")
+            Optional.<String>empty(),
+            "up to 2 rows share one patient",
+            PATIENT,
+            "keys like \"p1\" and \"P1\"",
+            Optional.of("patinet"),
+            "correct unit: in the budget")
         .forEach(
             (unit, part) -> {
               List<String> lines = PrivateExamples.unitWarnings(keys, unit);

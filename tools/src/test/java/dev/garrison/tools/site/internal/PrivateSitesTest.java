@@ -1,15 +1,15 @@
 package dev.garrison.tools.site.internal;
 
-import dev.garrison.experiments.internal.privacy.PrivacyBounds;
-import dev.garrison.runner.outcome.RunOutcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.outcome.RunOutcome;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Future;
