@@ -17,6 +17,7 @@ import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.transport.Evaluator;
+import dev.garrison.runner.transport.internal.SiteTransport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -157,6 +158,9 @@ final class RunSession {
     nodeLog.ifPresent(log -> attempts.go(log::draw));
     timeline.ifPresent(recorded -> attempts.go(() -> write(recorded)));
     attempts.go(this::judge);
+    if (run.parts.transport() instanceof SiteTransport sites) {
+      attempts.go(sites::noteEarlyEnd);
+    }
     if (isComplete() && degradation.isEmpty()) {
       end.ifPresent(left -> attempts.go(() -> deliver(left)));
     }

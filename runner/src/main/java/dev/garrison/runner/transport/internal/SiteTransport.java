@@ -206,11 +206,16 @@ public final class SiteTransport implements Transport {
 
   @Override
   public void deliver(long step, Parameters model) {
+    pool.deliver(step, model);
+  }
+
+  /** Says so if spent budgets have ended the run. Its stated ε depends on this note. */
+  @Internal
+  public void noteEarlyEnd() {
     if (isSpent()) {
       LOG.warn(pool.whySpent());
       notes.put(PrivacyClaim.SPENT, pool.whySpent());
     }
-    pool.deliver(step, model);
   }
 
   /** Whether the run is complete because too few sites have privacy budget left. */
