@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** What a member sees and decides of a run's price. At noise 3, the budget lasts for 14 steps. */
+/** What a member sees and decides of a run's price. At noise 3, the budget lasts for 13 steps. */
 class MemberSpendingTest extends MemberFixture {
   private static final MemberOptions BUDGETED = MemberOptions.DEFAULTS.withBudget(BUDGET);
 
@@ -156,6 +156,6 @@ class MemberSpendingTest extends MemberFixture {
   void theApprovalSaysThatARunDoesNotFit() throws Exception {
     var unused = join(BUDGETED.withLimit(Limit.APPROVE, 1));
     assertTrue(offer(run(1).setPlannedSteps(40)).next().hasPending());
-    assertShown("does not fit: the site's privacy budget allows 14 more steps, and the run has 40");
+    assertShown("does not fit: the site's privacy budget allows 13 more steps, and the run has 40");
   }
 }

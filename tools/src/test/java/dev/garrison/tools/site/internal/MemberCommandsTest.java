@@ -159,4 +159,12 @@ class MemberCommandsTest extends SiteCommands {
     assertEquals(2, old.status());
     assertHas("has format 2", old.err());
   }
+
+  @Test
+  void aMistypedUnitShowsWithoutAServer() throws Exception {
+    stop.ask();
+    assertEquals(
+        130, site(joining("a", TABLE + " --privacy-budget epsilon:3,delta:1e-5,unit:twon")));
+    assertHas("correct unit: in the budget", printed.err());
+  }
 }
