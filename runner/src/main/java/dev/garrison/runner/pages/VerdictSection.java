@@ -35,7 +35,8 @@ final class VerdictSection {
           "So far this model is useless: it does not beat a constant answer, or never predicts a class.");
     }
     headline().ifPresent(page::lead);
-    if (ofMedians && outcome.verdict() == RunOutcome.Verdict.UNKNOWN) {
+    boolean withheld = outcome.epsilon().isPresent() && outcome.scores().isEmpty();
+    if (ofMedians && !withheld && outcome.verdict() == RunOutcome.Verdict.UNKNOWN) {
       page.note(
           "Each site counts once in the median, whatever its size. It is no score on the pooled examples, and the server cannot compare it with a constant answer; --test-data gives it examples of its own.");
     }

@@ -80,7 +80,9 @@ class PrivateSitesTest extends ThreePlaces {
     assertTrue(outcome.toJson().contains("\"epsilon\": " + epsilon));
     assertTrue(printed.out().contains(" epsilon=" + PrivacyBounds.text(epsilon)), printed::out);
     assertFalse(printed.out().contains("medians of the scores"), printed::out);
-    assertEquals(early, Files.readString(dir.resolve("real/report.html")).contains("Early end: "));
+    String page = Files.readString(dir.resolve("real/report.html"));
+    assertEquals(early, page.contains("Early end: "));
+    assertFalse(page.contains("counts once in the median"));
     assertTrue(outcome.warnings().toString().contains("will stop training early"));
     if (early) {
       String raised = SPLIT + " --privacy-budget delta:1e-5,epsilon:5";
