@@ -119,7 +119,7 @@ class SensitivityTest {
   /** Cancelling weights sum to zero over equal inputs, so that rounding decides the class. */
   private static float[] weights(Weights kind, Model model, SplittableRandom random) {
     float[] values = new float[(int) model.weights(SHAPE).stream().mapToLong(Weight::size).sum()];
-    int first = (int) model.weights(SHAPE).get(0).size();
+    int first = model.weights(SHAPE).get(0).size();
     double scale = Math.pow(10, random.nextInt(6, 12));
     for (int k = 0; k < values.length; k++) {
       values[k] =
