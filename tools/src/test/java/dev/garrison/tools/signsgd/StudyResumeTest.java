@@ -114,6 +114,11 @@ class StudyResumeTest {
         assertEquals(columns(one, ",", untimed), columns(other, ",", untimed), name);
       } else if (name.equals("eval")) {
         assertEquals(columns(one, "\t", 1, 2, 3), columns(other, "\t", 1, 2, 3), name);
+      } else if (name.equals("outcome.json")) {
+        String ended = "\"ended\": .*";
+        assertEquals(
+            Files.readString(one).replaceFirst(ended, ""),
+            Files.readString(other).replaceFirst(ended, ""));
       } else if (!name.equals("run.json") && !name.equals("report.html")) {
         assertArrayEquals(Files.readAllBytes(one), Files.readAllBytes(other), name);
       }
