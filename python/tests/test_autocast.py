@@ -27,7 +27,7 @@ def test_a_private_gradient_follows_the_servers_weights():
             assert learner.clipped_sum([0, 1], 100) == [4 * value]
 
 
-def test_a_simulation_computes_with_the_current_weights():
+def test_a_simulation_computes_with_the_current_weights(simulations):
     outputs = set()
 
     def loss(output, target):
