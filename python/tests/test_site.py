@@ -104,3 +104,19 @@ def test_a_site_that_forks_as_data_loaders_do_prints_nothing(server, start, monk
     monkeypatch.delenv("GRPC_VERBOSITY", raising=False)
     server.calls, program = [[{}, 1, 2, 3, "final"]], [sys.executable, "-Wignore", "-c"]
     assert finish(start(*program, FORKING_SITE, server.invitation, server.home)) == ""
+
+
+def test_a_step_that_the_only_site_sits_out_is_skipped(federation, tmp_path):
+    save_file({"w": np.zeros(1, "f4")}, tmp_path / "initial.safetensors")
+    member = federation.invite("zurich")
+    server = federation.listen(
+        "--aggregator average --nb-workers 1 --max-step 5 --checkpoint-dir -"
+    )
+    offers = 0
+    for round in Site(*member, max_wait=0):
+        if round.step == 3:
+            offers += 1
+            assert offers <= 4
+        else:
+            round.send(round.tensors, 0.5)
+    assert result(finish(server))["skipped"] == "1"
