@@ -1,5 +1,6 @@
 package dev.garrison.cluster.internal.hub;
 
+import com.google.common.collect.Maps;
 import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.internal.federation.Member;
 import dev.garrison.cluster.wire.PeerText;
@@ -8,14 +9,20 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * Sends the result of a run to its sites, and waits until they confirm it. A site whose connection
  * breaks meanwhile gets it again. One thread.
  */
 final class FinalDelivery {
+  private static final Logger LOG = LogManager.getLogger();
+
   /** Sites dial again after at most 10 s. */
   private static final Duration RETURN_WITHIN = Duration.ofSeconds(15);
 
@@ -126,6 +133,22 @@ final class FinalDelivery {
 
     void abandon() {
       evaluation.ifPresent(site.call.scores()::abandon);
+    }
+  }
+
+  /** Says which sites are left without the model, given the result of {@link #run}. */
+  static void report(Map<Member, String> deliveries, Seats seats) {
+    Maps.filterValues(deliveries, problem -> !problem.isEmpty())
+        .forEach(
+            (member, problem) -> {
+              LOG.warn("site {}: {}", member.name(), problem);
+              seats.note(member, problem);
+            });
+    Set<String> absent = new TreeSet<>(seats.absent());
+    deliveries.keySet().forEach(member -> absent.remove(member.name()));
+    if (!absent.isEmpty()) {
+      LOG.info(
+          "absent sites do not get the final model: {}", PeerText.clean(String.join(", ", absent)));
     }
   }
 }

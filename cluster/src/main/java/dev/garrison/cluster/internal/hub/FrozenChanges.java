@@ -5,6 +5,8 @@ import com.google.common.primitives.Ints;
 import dev.garrison.cluster.internal.proto.HeldTensor;
 import dev.garrison.cluster.internal.proto.Task;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Reads which frozen tensors a site has changed, as docs/site-protocol.md defines it. */
 final class FrozenChanges {
@@ -30,5 +32,17 @@ final class FrozenChanges {
         .filter(tensor -> tensor.getRole() == HeldTensor.Role.FROZEN)
         .map(HeldTensor::getName)
         .toList();
+  }
+
+  /** The names by seat, for the connected sites that have changed any. */
+  static Map<Integer, List<String>> bySeat(SiteRegistry registry, Task task) {
+    Map<Integer, List<String>> changes = new TreeMap<>();
+    if (task.getHeldTensorsCount() > 0) {
+      for (SiteSession site : registry.joined()) {
+        site.seat.ifPresent(seat -> changes.put(seat, names(site.call.problem(), task)));
+      }
+    }
+    changes.values().removeIf(List::isEmpty);
+    return changes;
   }
 }

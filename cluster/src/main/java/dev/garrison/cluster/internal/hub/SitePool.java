@@ -2,16 +2,13 @@ package dev.garrison.cluster.internal.hub;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.ArrivalWindow;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.StepTimeout;
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.dial.Route;
@@ -22,10 +19,8 @@ import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.Member;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.federation.SiteScores;
-import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.remote.RemotePool;
-import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
@@ -37,30 +32,18 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /** Workers that are sites: a {@link RemotePool} whose connections come in through an open port. */
 public final class SitePool implements SeatedPool, TensorSites {
-  private static final Logger LOG = LogManager.getLogger();
-  private static final Duration GLANCE = Duration.ofMillis(50);
-  private static final Duration REJOIN_WITHIN = Duration.ofSeconds(30);
 
   /**
    * How a run waits for its sites; see {@link RemotePool} for the other components.
@@ -85,7 +68,9 @@ public final class SitePool implements SeatedPool, TensorSites {
   private final SiteLog log = new SiteLog();
   private final Handshake handshake;
   private final SiteRegistry registry;
-  private final Map<Long, ScoreCollector> requested = new ConcurrentHashMap<>();
+  private final SiteBudgets budgets;
+  private final SiteArrivals arrivals;
+  private final SiteEvaluations evaluations;
   private final RemotePool pool;
   private Optional<OpenPort> port = Optional.empty();
   private IntConsumer vacated = seat -> {};
@@ -94,7 +79,6 @@ public final class SitePool implements SeatedPool, TensorSites {
   private Map<Member, String> deliveries = Map.of();
   private volatile boolean begun;
   private volatile boolean spent;
-  private volatile int declared;
   private volatile Optional<StepRequest> current = Optional.empty();
 
   /** Prepares the seats. Sites can come after {@link #listen}. */
@@ -130,6 +114,9 @@ public final class SitePool implements SeatedPool, TensorSites {
             .toList();
     handshake = new Handshake(federation, offer, seats, routes, log);
     registry = new SiteRegistry(federation, seats, handshake, log);
+    budgets = new SiteBudgets(patience, seats, handshake.spent());
+    arrivals = new SiteArrivals(patience, count, seats, registry, budgets);
+    evaluations = new SiteEvaluations(patience, registry, log);
     pool =
         new RemotePool(
             ImmutableList.<Route>copyOf(routes),
@@ -140,8 +127,7 @@ public final class SitePool implements SeatedPool, TensorSites {
             0,
             Optional.empty(),
             () ->
-                patience.stopAsked().getAsBoolean()
-                    || current.filter(this::cannotBeMade).isPresent(),
+                patience.stopAsked().getAsBoolean() || current.filter(budgets::prevent).isPresent(),
             patience.longestWait(),
             patience.window(),
             oneDnn,
@@ -166,7 +152,7 @@ public final class SitePool implements SeatedPool, TensorSites {
   /** Sets the number f of sites that may lie, before {@link #listen}. */
   @Internal
   public void tolerate(int f) {
-    declared = f;
+    budgets.tolerate(f);
   }
 
   /**
@@ -200,28 +186,7 @@ public final class SitePool implements SeatedPool, TensorSites {
   /** Does not wait for seats to which nobody is invited. */
   @Override
   public void awaitReady(Duration forTheRest) {
-    Waiting waiting = new Waiting(patience.longestWait());
-    long tooFew = System.nanoTime();
-    registry.refresh();
-    LOG.info(awaited());
-    while (!patience.stopAsked().getAsBoolean()) {
-      List<String> done = seats.step() > 0 ? handshake.spent().names() : List.of();
-      if (seats.present() + done.size() < patience.atFirst()
-          && (done.isEmpty() || !haveTooFewBudget())) {
-        tooFew = System.nanoTime();
-        waiting.look(this::awaited);
-      } else if (done.containsAll(seats.absent())) {
-        break;
-      } else if (System.nanoTime() - tooFew > forTheRest.toNanos()) {
-        LOG.warn(
-            "beginning without {}; --min-sites waits for more",
-            PeerText.clean(String.join(", ", seats.absent())));
-        break;
-      }
-      Uninterruptibles.sleepUninterruptibly(GLANCE);
-    }
-    // The last site has its seat a moment before the pool has its call
-    registry.thread().await(() -> {});
+    arrivals.awaitFirst(forTheRest);
     begun = true;
   }
 
@@ -246,22 +211,6 @@ public final class SitePool implements SeatedPool, TensorSites {
     return seats.notes();
   }
 
-  private String awaited() {
-    Map<String, String> notes = seats.notes();
-    List<String> absent =
-        Lists.transform(
-            seats.absent(),
-            name -> notes.containsKey(name) ? name + " (" + notes.get(name) + ")" : name);
-    return "waiting for %s: %d of %d seats are taken, and the run needs %d"
-        .formatted(
-            absent.isEmpty()
-                ? "more sites to be invited"
-                : PeerText.clean(String.join(", ", absent)),
-            seats.present(),
-            count,
-            patience.atFirst());
-  }
-
   @Override
   public StepResults step(StepRequest request) {
     seats.at(request.step());
@@ -275,7 +224,7 @@ public final class SitePool implements SeatedPool, TensorSites {
     current = Optional.of(request);
     StepResults results = pool.step(request);
     current = Optional.empty();
-    spent = results.answers().isEmpty() && request.step() > 0 && haveTooFewBudget();
+    spent = results.answers().isEmpty() && request.step() > 0 && budgets.leaveTooFew();
     if (spent) {
       return results;
     }
@@ -284,24 +233,9 @@ public final class SitePool implements SeatedPool, TensorSites {
     seats.at(request.step() + 1);
     answered.accept(results.answers().stream().mapToInt(WorkerResult::worker).toArray());
     if (patience.window().isEmpty()) {
-      noteMissed(request, results);
+      missed.noteStep(request, results, seats, registry);
     }
     return results;
-  }
-
-  /** A run without a step has no model to complete, so it keeps waiting. */
-  private boolean cannotBeMade(StepRequest request) {
-    return haveTooFewBudget()
-        ? request.step() > 0
-        : handshake.spent().block(request::includes, needed());
-  }
-
-  private boolean haveTooFewBudget() {
-    return handshake.spent().leaveTooFew(needed(), declared);
-  }
-
-  private int needed() {
-    return patience.window().map(ArrivalWindow::buffer).orElse(patience.needed());
   }
 
   @Internal
@@ -313,38 +247,19 @@ public final class SitePool implements SeatedPool, TensorSites {
   /** Says why a run that {@linkplain #isSpent is spent} ends early. */
   @Internal
   public String whySpent() {
-    return "the run ends at step %d, since too few sites have privacy budget left: a step needs %d, and these say that theirs is spent: %s"
-        .formatted(
-            seats.step(), needed(), PeerText.clean(String.join(", ", handshake.spent().names())));
+    return budgets.whySpent();
   }
 
   /** What the sites say that their budgets protect; empty if that is a row at all of them. */
   @Internal
   public Optional<String> privacyUnits() {
-    Map<String, List<String>> sites = seats.byPrivacyUnit();
-    List<String> parts = new ArrayList<>();
-    sites.forEach(
-        (unit, names) ->
-            parts.add(
-                "each " + (unit.isEmpty() ? "row" : unit) + " at " + String.join(", ", names)));
-    return sites.keySet().stream().allMatch(String::isEmpty)
-        ? Optional.empty()
-        : Optional.of(String.join(" and ", parts));
+    return budgets.units();
   }
 
   @Internal
   @Override
   public Map<Integer, List<String>> changedFrozen() {
-    Task task = handshake.offer().task();
-    Map<Integer, List<String>> changes = new TreeMap<>();
-    if (task.getHeldTensorsCount() > 0) {
-      for (SiteSession site : registry.joined()) {
-        site.seat.ifPresent(
-            seat -> changes.put(seat, FrozenChanges.names(site.call.problem(), task)));
-      }
-    }
-    changes.values().removeIf(List::isEmpty);
-    return changes;
+    return FrozenChanges.bySeat(registry, handshake.offer().task());
   }
 
   @Internal
@@ -358,27 +273,7 @@ public final class SitePool implements SeatedPool, TensorSites {
     seats.at(step);
     modelBytes = Float.BYTES * (next.task().getDimension() + stateSize);
     registry.replaceTask(next, () -> pool.expectAverages(stateSize));
-    long end = System.nanoTime() + REJOIN_WITHIN.toNanos();
-    while (registry.joined().size() < connected
-        && end - System.nanoTime() > 0
-        && !patience.stopAsked().getAsBoolean()) {
-      Uninterruptibles.sleepUninterruptibly(GLANCE);
-    }
-  }
-
-  private void noteMissed(StepRequest request, StepResults results) {
-    BitSet counted = new BitSet(count);
-    results.answers().forEach(answer -> counted.set(answer.worker()));
-    for (int seat = 0; seat < count; seat++) {
-      if (request.includes(seat) && seats.isPresent(seat) && missed.note(seat, counted.get(seat))) {
-        String remark = missed.remark(seat).orElseThrow();
-        LOG.warn("{}: {}", PeerText.clean(seats.describe(seat)), remark);
-        OptionalInt late = OptionalInt.of(seat);
-        registry.joined().stream()
-            .filter(site -> site.seat.equals(late))
-            .forEach(site -> site.tell(remark));
-      }
-    }
+    arrivals.awaitReturn(connected);
   }
 
   /**
@@ -386,9 +281,7 @@ public final class SitePool implements SeatedPool, TensorSites {
    * training loop calls it, and {@link #namedScores} of the same model follows.
    */
   public void requestScores(long step, Parameters model) {
-    ScoreCollector collector = new ScoreCollector(step, model);
-    collector.ask(registry.joined());
-    Optional.ofNullable(requested.put(step, collector)).ifPresent(ScoreCollector::close);
+    evaluations.request(step, model);
   }
 
   /**
@@ -397,14 +290,9 @@ public final class SitePool implements SeatedPool, TensorSites {
    * time, beside the training loop.
    */
   public List<SiteScores> namedScores(long step, Parameters model) {
-    try (ScoreCollector collector =
-        Optional.ofNullable(requested.remove(step))
-            .orElseGet(() -> new ScoreCollector(step, model))) {
-      collector.ask(registry.joined());
-      List<SiteScores> scores = collector.await(new AnswerLimit(patience), modelBytes, log);
-      registry.thread().await(report);
-      return scores;
-    }
+    List<SiteScores> scores = evaluations.await(step, model, modelBytes);
+    registry.thread().await(report);
+    return scores;
   }
 
   /** The losses and accuracies of {@link #namedScores}. */
@@ -417,18 +305,7 @@ public final class SitePool implements SeatedPool, TensorSites {
     handshake.spent().awaitReturns(patience.stopAsked());
     deliveries =
         new FinalDelivery(step, model, modelBytes).run(registry, new AnswerLimit(patience));
-    Maps.filterValues(deliveries, problem -> !problem.isEmpty())
-        .forEach(
-            (member, problem) -> {
-              LOG.warn("site {}: {}", member.name(), problem);
-              seats.note(member, problem);
-            });
-    Set<String> absent = new TreeSet<>(seats.absent());
-    deliveries.keySet().forEach(member -> absent.remove(member.name()));
-    if (!absent.isEmpty()) {
-      LOG.info(
-          "absent sites do not get the final model: {}", PeerText.clean(String.join(", ", absent)));
-    }
+    FinalDelivery.report(deliveries, seats);
     registry.thread().await(report);
   }
 
@@ -519,8 +396,7 @@ public final class SitePool implements SeatedPool, TensorSites {
       registry.endAll(Status.UNAVAILABLE.withDescription("it stopped before the run was complete"));
       port.ifPresent(OpenPort::close);
     } finally {
-      requested.values().forEach(ScoreCollector::close);
-      requested.clear();
+      evaluations.close();
       registry.thread().close();
     }
   }

@@ -1,0 +1,44 @@
+package dev.garrison.cluster.internal.hub;
+
+import dev.garrison.cluster.internal.federation.SiteScores;
+import dev.garrison.experiments.Parameters;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The evaluations that the sites have been asked for. One thread requests, and one awaits. */
+final class SiteEvaluations {
+
+  private final SitePool.Patience patience;
+  private final SiteRegistry registry;
+  private final SiteLog log;
+  private final Map<Long, ScoreCollector> requested = new ConcurrentHashMap<>();
+
+  SiteEvaluations(SitePool.Patience patience, SiteRegistry registry, SiteLog log) {
+    this.patience = patience;
+    this.registry = registry;
+    this.log = log;
+  }
+
+  void request(long step, Parameters model) {
+    ScoreCollector collector = new ScoreCollector(step, model);
+    collector.ask(registry.joined());
+    Optional.ofNullable(requested.put(step, collector)).ifPresent(ScoreCollector::close);
+  }
+
+  List<SiteScores> await(long step, Parameters model, long modelBytes) {
+    try (ScoreCollector collector =
+        Optional.ofNullable(requested.remove(step))
+            .orElseGet(() -> new ScoreCollector(step, model))) {
+      collector.ask(registry.joined());
+      return collector.await(new AnswerLimit(patience), modelBytes, log);
+    }
+  }
+
+  /** Abandons those that nobody has awaited. */
+  void close() {
+    requested.values().forEach(ScoreCollector::close);
+    requested.clear();
+  }
+}
