@@ -3,15 +3,19 @@ package dev.garrison.cluster;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.python.PythonExperiment;
 import dev.garrison.experiments.internal.sites.SitePartition;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -127,6 +131,34 @@ public final class Assignments {
     return byWorker;
   }
 
+  /**
+   * The examples that each worker knows if it colludes. One without an assignment has those of a
+   * run in which all are honest, but none that this run holds out.
+   */
+  @Internal
+  public IntFunction<int[]> ofColluders(Experiment experiment) {
+    ImmutableIntArray batches = settings.batches();
+    int[][] shards =
+        shards(experiment, settings, batches.stream().max().orElse(settings.count() - 1) + 1);
+    if (experiment.partition().holdsOut()) {
+      BitSet used = used();
+      Arrays.setAll(
+          shards,
+          part -> {
+            int[] kept = IntStream.of(shards[part]).filter(used::get).toArray();
+            return kept.length > 0 ? kept : byWorker.firstEntry().getValue().shard();
+          });
+    }
+    return id -> shards[batches.isEmpty() ? id : batches.get(id)];
+  }
+
+  private BitSet used() {
+    BitSet used = new BitSet();
+    byWorker.values().forEach(assignment -> IntStream.of(assignment.shard()).forEach(used::set));
+    idle.forEach(shard -> IntStream.of(shard).forEach(used::set));
+    return used;
+  }
+
   /** Number of assigned examples; one that two workers have counts twice. */
   public long examples() {
     return byWorker.values().stream().mapToLong(assignment -> assignment.shard().length).sum();
@@ -148,12 +180,8 @@ public final class Assignments {
 
   /** The training examples that no worker has; empty if there are none. */
   public Optional<Dataset> unused(Dataset train) {
-    BitSet unused = new BitSet();
-    unused.set(0, train.size());
-    byWorker
-        .values()
-        .forEach(assignment -> IntStream.of(assignment.shard()).forEach(unused::clear));
-    idle.forEach(shard -> IntStream.of(shard).forEach(unused::clear));
+    BitSet unused = used();
+    unused.flip(0, train.size());
     return unused.isEmpty()
         ? Optional.empty()
         : Optional.of(train.subset(unused.stream().toArray()));

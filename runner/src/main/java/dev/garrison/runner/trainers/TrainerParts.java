@@ -2,11 +2,12 @@ package dev.garrison.runner.trainers;
 
 import dev.garrison.aggregators.redundancy.BatchAssignment;
 import dev.garrison.aggregators.redundancy.Copies;
-import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.Attacker;
+import dev.garrison.attacks.KnownModel;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.cluster.internal.attack.ColludersModel;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
@@ -58,6 +59,7 @@ public final class TrainerParts implements AutoCloseable {
   private final RunNotes notes = new RunNotes();
   private Experiment experiment;
   private Replica replica;
+  private ColludersModel colludersModel;
 
   /**
    * @param registry closed by the caller, after this
@@ -161,10 +163,13 @@ public final class TrainerParts implements AutoCloseable {
     Bindings bindings =
         LocalAttacks.bindings(
                 experiment(), config.numerics().seed().derive("attack"), new Attacker(0, 0))
-            .with(ParameterRanges.class, ranges());
+            .with(ParameterRanges.class, ranges())
+            .with(KnownModel.class, colludersModel());
     try {
       Attack attack = registry.create(Attack.KIND, spec, bindings);
-      if (attack instanceof AggregateWatcher && !config.hasOneServer()) {
+      if (LocalAttacks.needsOneServer(registry.describe(Attack.KIND, spec.name()))
+          && !config.hasOneServer()
+          && !option.equals(Flags.MEASURE_ATTACK.name())) {
         throw new UserException(
             "%s follows the updates of one server; leave --trainer out, or take another attack"
                 .formatted(spec.name()));
@@ -173,6 +178,15 @@ public final class TrainerParts implements AutoCloseable {
     } catch (UserException e) {
       throw e.inOption(option);
     }
+  }
+
+  /** What colluding attacks know of the model. Closed with this. */
+  @Internal
+  public ColludersModel colludersModel() {
+    if (colludersModel == null) {
+      colludersModel = new ColludersModel(experiment());
+    }
+    return colludersModel;
   }
 
   /** Whether e to the power of the loss is the perplexity of a text. */
@@ -241,6 +255,9 @@ public final class TrainerParts implements AutoCloseable {
 
   @Override
   public void close() {
+    if (colludersModel != null) {
+      colludersModel.close();
+    }
     if (replica != null) {
       replica.close();
     }

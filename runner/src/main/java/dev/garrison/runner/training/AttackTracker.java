@@ -4,7 +4,7 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeRangeSet;
-import dev.garrison.attacks.TargetedAttack;
+import dev.garrison.attacks.AttackTarget;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
@@ -28,8 +28,8 @@ import java.util.stream.LongStream;
 
 /** Follows a run's targeted attack: the steps at which it acts, and its success. Any thread. */
 final class AttackTracker {
-  private final Optional<TargetedAttack> acting;
-  private final Optional<TargetedAttack> measured;
+  private final Optional<AttackTarget> acting;
+  private final Optional<AttackTarget> measured;
   private final Set<Integer> attackers;
 
   /** Empty unless the workers' steps are those of the run. */
@@ -41,7 +41,7 @@ final class AttackTracker {
   /** Refuses a {@code --measure-attack} that cannot be measured. */
   AttackTracker(TrainerParts parts) {
     RunConfig config = parts.config();
-    Optional<TargetedAttack> first =
+    Optional<AttackTarget> first =
         config.attack().flatMap(spec -> targeted(parts, Flags.ATTACK, spec));
     acting =
         first.or(
@@ -58,14 +58,14 @@ final class AttackTracker {
             .map(attack -> Participation.of(config));
   }
 
-  private static Optional<TargetedAttack> targeted(
+  private static Optional<AttackTarget> targeted(
       TrainerParts parts, RunOption<?> option, PluginSpec spec) {
     return RunRules.inOption(option.name(), () -> LocalAttacks.isTargeted(parts.registry(), spec))
-        ? Optional.of((TargetedAttack) parts.attack(option.name(), spec))
+        ? Optional.of((AttackTarget) parts.attack(option.name(), spec))
         : Optional.empty();
   }
 
-  private static TargetedAttack asked(TrainerParts parts, PluginSpec spec) {
+  private static AttackTarget asked(TrainerParts parts, PluginSpec spec) {
     if (parts.experiment().test() instanceof AbsentExamples) {
       throw Flags.MEASURE_ATTACK.refusal("needs examples on the server; give --test-data");
     }
@@ -78,7 +78,7 @@ final class AttackTracker {
   }
 
   /** The attack whose success the evaluations report. */
-  Optional<TargetedAttack> measured() {
+  Optional<AttackTarget> measured() {
     return measured;
   }
 

@@ -2,7 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.attacks.TargetedAttack;
+import dev.garrison.attacks.AttackTarget;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
@@ -47,7 +47,7 @@ final class FurtherScores {
   private ImmutableMap<String, Double> latest = ImmutableMap.of();
 
   FurtherScores(
-      TrainerParts parts, Trainer trainer, Optional<TargetedAttack> measured, LocalEvaluator here) {
+      TrainerParts parts, Trainer trainer, Optional<AttackTarget> measured, LocalEvaluator here) {
     this.here = here;
     transport = parts.transport();
     Experiment experiment = parts.experiment();
@@ -72,7 +72,7 @@ final class FurtherScores {
         });
   }
 
-  private void trigger(String prefix, Dataset data, TargetedAttack attack) {
+  private void trigger(String prefix, Dataset data, AttackTarget attack) {
     if (!(data instanceof AbsentExamples)) {
       TriggeredExamples.of(data, attack)
           .ifPresent(some -> triggered.put(prefix + EvaluationLine.ATTACK_SUCCESS, some));

@@ -1,6 +1,6 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.attacks.TargetedAttack;
+import dev.garrison.attacks.AttackTarget;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Dataset;
@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
  *
  * @param aimedAt without the trigger
  */
-record TriggeredExamples(Dataset aimedAt, TargetedAttack attack) implements Dataset {
+record TriggeredExamples(Dataset aimedAt, AttackTarget attack) implements Dataset {
   /** Empty if the attack aims at none of the examples. */
-  static Optional<Dataset> of(Dataset all, TargetedAttack attack) {
+  static Optional<Dataset> of(Dataset all, AttackTarget attack) {
     int[] aimedAt =
         IntStream.range(0, all.size()).filter(i -> attack.aimsAt((int) all.target(i))).toArray();
     return aimedAt.length == 0

@@ -2,9 +2,9 @@ package dev.garrison.tools.redteam;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
-import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.NeighbourhoodAttack;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
@@ -85,7 +85,7 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targe
     registry.list(Attack.KIND).stream()
         // These need nodes that talk to each other
         .filter(attack -> !NeighbourhoodAttack.class.isAssignableFrom(attack.type()))
-        .filter(attack -> oneServer || !AggregateWatcher.class.isAssignableFrom(attack.type()))
+        .filter(attack -> oneServer || !LocalAttacks.needsOneServer(attack))
         .map(PluginDescription::name)
         .filter(name -> !(endless && name.equals(SLOW)))
         .forEach(names::add);

@@ -1,17 +1,23 @@
 package dev.garrison.cluster.internal.attack;
 
+import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.AttackTarget;
 import dev.garrison.attacks.Attacker;
+import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.InputEncoding;
+import dev.garrison.attacks.KnownModel;
 import dev.garrison.attacks.LocalAttack;
-import dev.garrison.attacks.TargetedAttack;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.python.PythonExperiment;
 import java.util.Collections;
@@ -58,17 +64,23 @@ public final class LocalAttacks {
         .with(Attacker.class, attacker);
   }
 
-  /** Whether a spec names a {@link TargetedAttack}. */
+  /** Whether a spec names an attack with an {@link AttackTarget}. */
   public static boolean isTargeted(PluginRegistry registry, PluginSpec spec) {
-    return TargetedAttack.class.isAssignableFrom(
-        registry.describe(Attack.KIND, spec.name()).type());
+    return AttackTarget.class.isAssignableFrom(registry.describe(Attack.KIND, spec.name()).type());
+  }
+
+  /** Whether an attack follows the model or the updates of a single server. */
+  @Internal
+  public static boolean needsOneServer(PluginDescription attack) {
+    return AggregateWatcher.class.isAssignableFrom(attack.type())
+        || attack.provided().contains(KnownModel.class);
   }
 
   /** Whether an attack cannot be built without the training examples or its fellows. */
   public static boolean needsRun(PluginRegistry registry, PluginSpec spec) {
     return !Collections.disjoint(
         registry.describe(Attack.KIND, spec.name()).provided(),
-        List.of(InputEncoding.class, Attacker.class));
+        List.of(InputEncoding.class, Attacker.class, KnownModel.class));
   }
 
   /**
@@ -79,6 +91,16 @@ public final class LocalAttacks {
    */
   public static void check(
       PluginRegistry registry, PluginSpec spec, Experiment experiment, int attackers) {
+    if (ColludingAttack.class.isAssignableFrom(
+        registry.describe(Attack.KIND, spec.name()).type())) {
+      registry.create(
+          Attack.KIND,
+          spec,
+          bindings(experiment, new Seed(0), new Attacker(0, 0))
+              .with(ParameterRanges.class, ParameterRanges.whole())
+              .with(KnownModel.class, new ColludersModel(experiment)));
+      return;
+    }
     LocalAttack attack =
         create(registry, spec, experiment, new Seed(0), new Attacker(0, attackers));
     if (attackers > 0) {

@@ -10,14 +10,18 @@ import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
+import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
+import dev.garrison.cluster.internal.attack.ColludersModel;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The colluding adversary of a run: one attack that forges the proposals of all real Byzantine
@@ -29,6 +33,7 @@ public final class Adversary implements Stateful {
   private final Cohort cohort;
   private final Codec codec;
   private final KnownDefence defence;
+  private Optional<ColludersModel> model = Optional.empty();
 
   /**
    * @param colluders whose rows are forged
@@ -47,6 +52,34 @@ public final class Adversary implements Stateful {
     this.cohort = cohort;
     this.codec = codec;
     this.defence = defence;
+  }
+
+  /** Sets the model that the attack was built with. */
+  @Internal
+  public void know(ColludersModel known) {
+    model = Optional.of(known);
+  }
+
+  /** Forges the rows of a step, while the attack knows the model that the workers were sent. */
+  @Internal
+  public ImmutableList<WorkerResult> forge(
+      StepRequest request,
+      Proposals honest,
+      Proposals computed,
+      float[] averages,
+      StepBuffers buffers) {
+    Supplier<ImmutableList<WorkerResult>> forging =
+        () -> forge(request.participants(), honest, computed, averages, buffers);
+    return model
+        .map(
+            known ->
+                known.during(
+                    honest.step(),
+                    request.parameters(),
+                    request.work(),
+                    colluders.at(honest.step()),
+                    forging))
+        .orElseGet(forging);
   }
 
   /**

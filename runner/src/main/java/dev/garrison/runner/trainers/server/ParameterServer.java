@@ -299,7 +299,7 @@ final class ParameterServer implements AutoCloseable {
     return adversary
         .get()
         .forge(
-            request.participants(),
+            request,
             Step.proposals(step, honest, unpacked),
             Step.proposals(step, computed, unpacked),
             honest.get(0).averages(),

@@ -124,6 +124,8 @@ final class ServerComponents implements AutoCloseable {
                     defence.rehearsed(), () -> defence(parts, cohort, weights).rehearsed()),
             codec.codec());
     replica = parts.replica();
+    parts.colludersModel().attach(replica, settings);
+    adversary.ifPresent(colluders -> colluders.know(parts.colludersModel()));
     sparse =
         codec.codec() instanceof SparseCodec some
             ? Optional.of(new SparseRows(some, parts, defence))

@@ -16,6 +16,7 @@ import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.KnownModel;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.codec.SparseCodec;
@@ -201,6 +202,7 @@ public final class SparseRows {
   private static boolean usesPositions(PluginDescription plugin) {
     return plugin.type().isAnnotationPresent(NeedsWholeRows.class)
         || AggregateWatcher.class.isAssignableFrom(plugin.type())
+        || plugin.provided().contains(KnownModel.class)
         || plugin.provided().contains(ServerParameters.class)
         || plugin.provided().contains(ParameterRanges.class)
         || plugin.provided().contains(TrustedGradient.class);

@@ -1,0 +1,69 @@
+package dev.garrison.attacks;
+
+import dev.garrison.core.Batch;
+import dev.garrison.core.Provided;
+import java.util.List;
+
+/**
+ * The model and data as colluding workers know them. A {@link ColludingAttack} gets it as a
+ * parameter of its constructor, and uses it within {@code forge}, in that thread. Only a run with
+ * one server provides it. Garrison implements this interface, and may add methods.
+ */
+@Provided("the model and the attackers' examples")
+public interface KnownModel {
+  /** One of the model's tensors within the vector of all parameters. */
+  interface Tensor {
+    /** Its name, like {@code dense1/kernel}. */
+    String name();
+
+    /** Its dimensions; the values are in row-major order. */
+    List<Integer> shape();
+
+    /** Its first coordinate. */
+    int from();
+
+    /** The coordinate after its last one. */
+    int to();
+  }
+
+  /** The tensors in order, without gaps. */
+  List<Tensor> layout();
+
+  /** The parameters that the workers received at this step, which must not be modified. */
+  float[] parameters();
+
+  /**
+   * The number of a colluding worker's examples. A site has its own. Another worker has those that
+   * the partition would give it in a run without an attack.
+   *
+   * @throws IllegalArgumentException if the worker does not collude at this step
+   */
+  int examples(int worker);
+
+  /**
+   * A new batch of a colluding worker's examples, which the caller may change.
+   *
+   * @param number from 0; the same worker and number give the same batch, also after a resume
+   * @throws IllegalArgumentException if the worker does not collude at this step
+   */
+  Batch batch(int worker, long number);
+
+  /**
+   * Computes the gradient of a batch's mean loss.
+   *
+   * @param at {@link #parameters}, or others of that length
+   * @param batch of any size
+   * @param out receives the gradient
+   * @return the loss
+   */
+  float gradient(float[] at, Batch batch, float[] out);
+
+  /**
+   * Computes what a worker would feed into its momentum if it were honest: the gradient of its
+   * {@link #batch}, or the change of its local steps. Clipping and privacy noise are left out.
+   */
+  void update(int worker, long number, float[] out);
+
+  /** The honest workers' momentum β, or 0. They send m ← β·m + (1 − β)·update. */
+  float workerMomentum();
+}
