@@ -39,12 +39,8 @@ import java.util.function.Supplier;
             + " ICLR; Zhang et al. 2022, Neurotoxin, ICML")
 @YieldsName
 public final class Backdoor implements TargetedAttack {
-  private static final int ANY = -1;
-
-  private final BackdoorTrigger trigger;
+  private final BackdoorAim aim;
   private final BackdoorTrigger own;
-  private final int target;
-  private final int source;
   private final double share;
   private final float scale;
   private final OptionalDouble maskRatio;
@@ -96,22 +92,9 @@ public final class Backdoor implements TargetedAttack {
           OptionalDouble maskRatio,
       @ArgGroup AttackWindow window) {
     checkArgument(
-        data.shape().isClassification(), "needs a classification experiment, got a regression");
-    checkArgument(
-        columns.isEmpty() || target.isPresent(), "columns needs a class too; give target:CLASS");
-    checkArgument(
         neurotoxin || maskRatio.isEmpty(), "mask-ratio has no effect alone; give neurotoxin:true");
-    this.trigger =
-        columns.isPresent()
-            ? BackdoorTrigger.cells(data, columns.get(), distributed)
-            : BackdoorTrigger.pixels(data, distributed);
-    this.own = trigger.partOf(attacker);
-    this.target = data.classNumber(target.orElse("7"));
-    this.source = source.map(data::classNumber).orElse(ANY);
-    checkArgument(
-        this.source != this.target,
-        "source and target are both %s; name two classes",
-        source.orElse(""));
+    this.aim = BackdoorAim.of(data, target, source, columns, distributed);
+    this.own = aim.trigger().partOf(attacker);
     this.share = share;
     this.scale = scale;
     this.maskRatio = neurotoxin ? OptionalDouble.of(maskRatio.orElse(0.99)) : maskRatio;
@@ -142,9 +125,9 @@ public final class Backdoor implements TargetedAttack {
   public void poison(long step, Batch batch) {
     int left = portion("share", share, batch.size(), "examples in a batch");
     for (int slot = 0; active && left > 0 && slot < batch.size(); slot++) {
-      if (source == ANY || batch.targets()[slot] == source) {
+      if (aim.source().isEmpty() || aimsAt((int) batch.targets()[slot])) {
         own.stamp(batch, slot);
-        batch.targets()[slot] = target;
+        batch.targets()[slot] = target();
         left--;
       }
     }
@@ -169,17 +152,17 @@ public final class Backdoor implements TargetedAttack {
 
   @Override
   public int target() {
-    return target;
+    return aim.target();
   }
 
   @Override
   public boolean aimsAt(int label) {
-    return source == ANY ? label != target : label == source;
+    return aim.aimsAt(label);
   }
 
   @Override
   public void stamp(Batch batch, int slot) {
-    trigger.stamp(batch, slot);
+    aim.trigger().stamp(batch, slot);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
+import dev.garrison.core.internal.Internal;
 import java.util.Objects;
 
 /**
@@ -79,6 +80,14 @@ public final class Vectors {
     Objects.checkFromToIndex(from, to, Math.min(x.length, out.length));
     for (int i = from; i < to; i++) {
       out[i] = factor * x[i];
+    }
+  }
+
+  /** out ← min(max(x, low), high) over columns [from, to); out may be x. */
+  @Internal
+  public static void clamp(float[] x, float[] low, float[] high, float[] out, int from, int to) {
+    for (int i = from; i < to; i++) {
+      out[i] = Math.min(Math.max(x[i], low[i]), high[i]);
     }
   }
 

@@ -1,0 +1,148 @@
+package dev.garrison.attacks;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.garrison.attacks.GoalShapes.Shape;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the proposal that moves a defence's result farthest toward a goal. The server subtracts the
+ * result, so the model moves <em>against</em> the goal, as it does against a gradient.
+ *
+ * <p>Formula: all attackers send the row x with the greatest ⟨defence(H ∪ b copies of x), goal⟩
+ * among those tried. Rows lie along the goal, within or at the edge of each coordinate's honest
+ * range, at an honest norm with honest signs, or beside the honest rows that lean toward the goal.
+ * Twelve fixed rows come first. The other evaluations go where a stronger row may still pass.
+ *
+ * <p>The defence is a black box, and its state is not changed. A step that it would skip counts as
+ * a result of zero. If the goal is zero or not finite, the attackers send the honest mean.
+ *
+ * <p>It remembers nothing between steps. One call at a time; the same bits for every number of
+ * threads. Cost: one run of the defence for each evaluation, O(hd), and eight vectors.
+ */
+public final class GoalSearch {
+  /** The factor beyond the strongest or weakest row of a shape at which the next is tried. */
+  private static final double LEAP = 3;
+
+  /** Progress that differs by less than this share counts as the same. */
+  private static final double FLAT = 0.02;
+
+  private record Trial(Shape shape, double strength, double progress) {}
+
+  private final int evaluations;
+  private final double strongest;
+  private final GoalShapes shapes = new GoalShapes();
+  private float[] result = {};
+
+  /** A search that runs the defence 20 times per step, as the bundled attacks do by default. */
+  public GoalSearch() {
+    this(20);
+  }
+
+  /** A search that runs the defence at most so many times per step, and at least once. */
+  public GoalSearch(int evaluations) {
+    this(evaluations, 1000);
+  }
+
+  /** A search that tries no row beyond a strength, which is at least 1. */
+  GoalSearch(int evaluations, double strongest) {
+    checkArgument(evaluations >= 1, "evaluations: expected at least 1, got %s", evaluations);
+    this.evaluations = evaluations;
+    this.strongest = strongest;
+  }
+
+  /**
+   * Searches, and fills every forged row with the best that was found.
+   *
+   * @param goal of length d; only its direction counts
+   */
+  public void forge(AdversaryView view, float[] goal, float[][] forged) {
+    int d = view.honest().dimension();
+    checkArgument(goal.length == d, "goal: expected length %s, got %s", d, goal.length);
+    if (!shapes.prepare(view.honest(), goal)) {
+      System.arraycopy(shapes.mean(), 0, forged[0], 0, d);
+    } else if (view.defence().allowsSearch()) {
+      Trial best = search(view, forged[0]);
+      shapes.write(best.shape, best.strength, forged[0]);
+    } else {
+      shapes.write(Shape.ALONG, 1, forged[0]);
+    }
+    HonestSpread.copyFirst(forged);
+  }
+
+  private Trial search(AdversaryView view, float[] row) {
+    if (result.length != row.length) {
+      result = new float[row.length];
+    }
+    Rehearsal rehearsal = new Rehearsal(view, row, 0, row.length);
+    List<Trial> opening = opening();
+    List<Trial> tried = new ArrayList<>();
+    for (int k = 0; k < evaluations; k++) {
+      Optional<Trial> next =
+          k < opening.size() ? Optional.of(opening.get(k)) : mostPromising(tried);
+      if (next.isEmpty()) {
+        break;
+      }
+      shapes.write(next.get().shape, next.get().strength, row);
+      double progress = rehearsal.run(result) ? shapes.progress(result) : 0;
+      tried.add(
+          new Trial(
+              next.get().shape, next.get().strength, Double.isFinite(progress) ? progress : 0));
+    }
+    return Collections.max(tried, Comparator.comparingDouble(Trial::progress));
+  }
+
+  /** Every shape's first strength, then every shape's second, and so on. */
+  private List<Trial> opening() {
+    List<Trial> all = new ArrayList<>();
+    for (int k = 0; k < Shape.ALONG.strengths.length(); k++) {
+      for (Shape shape : Shape.values()) {
+        if (k < shape.strengths.length()) {
+          all.add(new Trial(shape, Math.min(strongest, shape.strengths.get(k)), 0));
+        }
+      }
+    }
+    return all;
+  }
+
+  /**
+   * A row's gain over the worst trial grows about in proportion to its strength, until the defence
+   * drops or clips it. Returns the untried row for which that promises most, if it would be a
+   * record.
+   */
+  private Optional<Trial> mostPromising(List<Trial> tried) {
+    double floor = tried.stream().mapToDouble(Trial::progress).min().orElseThrow();
+    double record = tried.stream().mapToDouble(Trial::progress).max().orElseThrow() - floor;
+    double flat = FLAT * record;
+    List<Trial> sorted = new ArrayList<>(tried);
+    sorted.sort(Comparator.comparing(Trial::shape).thenComparingDouble(Trial::strength));
+    List<Trial> hoped = new ArrayList<>();
+    for (int i = 0; i < sorted.size(); i++) {
+      Trial here = sorted.get(i);
+      boolean weakest = i == 0 || sorted.get(i - 1).shape != here.shape;
+      boolean last = i + 1 == sorted.size() || sorted.get(i + 1).shape != here.shape;
+      Trial neighbour = sorted.get(last ? i - 1 : i + 1);
+      double rise = (neighbour.progress - here.progress) * (last ? -1 : 1);
+      double stronger =
+          last
+              ? Math.min(strongest, LEAP * here.strength)
+              : Math.sqrt(here.strength * neighbour.strength);
+      if (last ? rise > flat : Math.abs(rise) > flat) {
+        // While the gain still rises, a peak between two trials is less likely
+        double growth = Math.min(rise > 0 ? 1.15 : 1.5, stronger / here.strength);
+        hoped.add(new Trial(here.shape, stronger, (here.progress - floor) * growth));
+      }
+      if (weakest && here.shape == Shape.ALONG && rise <= flat) {
+        // Even the weakest row may have been dropped
+        hoped.add(new Trial(here.shape, here.strength / LEAP, record * (1 + here.strength)));
+      }
+    }
+    return hoped.stream()
+        .filter(one -> one.progress >= record + flat)
+        .max(Comparator.comparingDouble(Trial::progress));
+  }
+}

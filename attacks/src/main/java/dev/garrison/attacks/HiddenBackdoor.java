@@ -1,0 +1,172 @@
+package dev.garrison.attacks;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.core.Arg;
+import dev.garrison.core.ArgGroup;
+import dev.garrison.core.Batch;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * A backdoor that hides within the spread of the honest proposals.
+ *
+ * <p>Formula: a batch of an attacker's examples is labelled as the target. Let g be its unit
+ * gradient with the trigger, and p without. The goal of a {@link GoalSearch} is g where |g| exceeds
+ * 3|p|, and zero elsewhere. These are the weights that the trigger excites, in any architecture,
+ * and honest training hardly corrects them. While the batch's loss with the trigger is below 0.02,
+ * and outside their window, the attackers send the honest mean.
+ *
+ * <p>Blind attackers estimate the honest mean and spread from their own examples instead, and do
+ * not search. One call at a time. Cost: two gradients and the search.
+ */
+@Plugin(
+    name = "hidden-backdoor",
+    summary = "a backdoor that stays within what the defence lets through",
+    paper =
+        "after Bagdasaryan et al. 2020, How To Backdoor Federated Learning, AISTATS; Choudhary et al. 2024, HIDRA, IEEE S&P")
+public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stateful {
+  /** The loss at which the backdoor is learnt. Pushing on would only cost accuracy. */
+  private static final double LEARNT = 0.02;
+
+  private static final double EXCITED = 3;
+
+  /** A defence without a bound would let stronger rows ruin the model. */
+  private static final double STRONGEST = 6;
+
+  private final KnownModel model;
+  private final BackdoorAim aim;
+  private final AttackWindow window;
+  private final GoalSearch search;
+  private final Optional<BlindColluders> blind;
+  private final RowNorms norms = new RowNorms();
+  private float[] goal = {};
+  private float[] plain = {};
+
+  /** Needs a classification. Tables have no default trigger or target. */
+  public HiddenBackdoor(
+      KnownModel model,
+      InputEncoding data,
+      @Arg(name = "target", help = "class that the trigger leads to; 7 for images when not given")
+          Optional<String> target,
+      @Arg(name = "source", help = "the only class that is poisoned and tested; all when not given")
+          Optional<String> source,
+      @Arg(
+              name = "columns",
+              help =
+                  "a table's trigger, as (age=99,plan=gold,income); a white square when not given")
+          Optional<String> columns,
+      @Arg(
+              name = "blind",
+              value = "false",
+              help = "see no honest proposal, and do not try the defence")
+          boolean blind,
+      @Arg(
+              name = "evaluations",
+              min = 1,
+              help = "how many proposals a search tries at each step; 20 when not given")
+          OptionalInt evaluations,
+      @ArgGroup AttackWindow window) {
+    checkArgument(
+        !blind || evaluations.isEmpty(), "a blind attacker does not search; leave evaluations out");
+    this.model = model;
+    this.aim = BackdoorAim.of(data, target, source, columns, false);
+    this.window = window;
+    this.search = new GoalSearch(evaluations.orElse(20), STRONGEST);
+    this.blind = blind ? Optional.of(new BlindColluders(model)) : Optional.empty();
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    long step = view.honest().step();
+    List<Integer> workers = view.byzantine().asList();
+    if (goal.length != forged[0].length) {
+      goal = new float[forged[0].length];
+      plain = new float[goal.length];
+    }
+    Arrays.fill(goal, 0);
+    if (actsAt(step)) {
+      Batch batch = model.batch(workers.get((int) (step % workers.size())), step / workers.size());
+      relabel(batch);
+      findGoal(batch);
+    }
+    if (blind.isPresent()) {
+      blind.get().forge(step, workers, goal, forged);
+    } else {
+      search.forge(view, goal, forged);
+    }
+  }
+
+  /** Repeats the examples that the attack aims at, if there are any, in the place of the others. */
+  private void relabel(Batch batch) {
+    int[] aimedAt =
+        IntStream.range(0, batch.size())
+            .filter(slot -> aimsAt((int) batch.targets()[slot]))
+            .toArray();
+    int features = batch.shape().features();
+    for (int slot = 0; aimedAt.length > 0 && slot < batch.size(); slot++) {
+      if (!aimsAt((int) batch.targets()[slot])) {
+        System.arraycopy(
+            batch.inputs(),
+            aimedAt[slot % aimedAt.length] * features,
+            batch.inputs(),
+            slot * features,
+            features);
+      }
+    }
+    Arrays.fill(batch.targets(), target());
+  }
+
+  private void findGoal(Batch batch) {
+    model.gradient(model.parameters(), batch, plain);
+    for (int slot = 0; slot < batch.size(); slot++) {
+      stamp(batch, slot);
+    }
+    if (model.gradient(model.parameters(), batch, goal) < LEARNT) {
+      Arrays.fill(goal, 0);
+      return;
+    }
+    norms.compute(new float[][] {goal, plain});
+    float factor = (float) (EXCITED * Math.sqrt(norms.squared(0) / norms.squared(1)));
+    for (int c = 0; c < goal.length; c++) {
+      goal[c] = Math.abs(goal[c]) > factor * Math.abs(plain[c]) ? goal[c] : 0;
+    }
+  }
+
+  @Override
+  public int target() {
+    return aim.target();
+  }
+
+  @Override
+  public boolean aimsAt(int label) {
+    return aim.aimsAt(label);
+  }
+
+  @Override
+  public void stamp(Batch batch, int slot) {
+    aim.trigger().stamp(batch, slot);
+  }
+
+  @Override
+  public boolean actsAt(long step) {
+    return window.contains(step + 1);
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return blind.map(BlindColluders::state).orElse(Map.of());
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    blind.ifPresent(colluders -> colluders.restore(state));
+  }
+}

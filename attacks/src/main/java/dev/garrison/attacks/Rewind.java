@@ -1,0 +1,64 @@
+package dev.garrison.attacks;
+
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Map;
+
+/**
+ * Pulls the model back toward its first parameters for the whole run.
+ *
+ * <p>Formula: the goal of a {@link GoalSearch} is minus the sum of all earlier aggregates. At the
+ * first step there is none, and the attackers send the honest mean.
+ *
+ * <p>Paper: the pull toward an untrained model is that of Cao and Gong 2022, MPAF.
+ */
+@Plugin(
+    name = "rewind",
+    summary = "undoes all earlier updates, as far as the defence allows",
+    paper = "after Cao, Gong 2022, MPAF, CVPR Workshops")
+public final class Rewind implements ColludingAttack, AggregateWatcher, Stateful {
+  private static final String GOAL = "goal";
+
+  private final GoalSearch search;
+  private float[] goal = {};
+
+  /** The attack. */
+  public Rewind(
+      @Arg(
+              name = "evaluations",
+              value = "20",
+              min = 1,
+              help = "how many proposals a search tries at each step")
+          int evaluations) {
+    this.search = new GoalSearch(evaluations);
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    search.forge(view, goal(view.honest().dimension()), forged);
+  }
+
+  @Override
+  public void applied(float[] aggregate) {
+    Vectors.axpy(-1, aggregate, goal(aggregate.length));
+  }
+
+  private float[] goal(int d) {
+    if (goal.length != d) {
+      goal = new float[d];
+    }
+    return goal;
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return Map.of(GOAL, goal.clone());
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    goal = state.getOrDefault(GOAL, new float[0]).clone();
+  }
+}

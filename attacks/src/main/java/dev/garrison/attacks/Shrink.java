@@ -1,0 +1,53 @@
+package dev.garrison.attacks;
+
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+
+/**
+ * Pulls the model's output layer toward zero for the whole run.
+ *
+ * <p>Formula: the goal of a {@link GoalSearch} is the current parameters from the model's last
+ * matrix on, and zero before it. A model without a matrix is shrunk as a whole.
+ *
+ * <p>Papers: the pull toward a fixed bad model is that of Cao and Gong 2022, MPAF. Hiding it in the
+ * honest spread follows Choudhary et al. 2024, Attacking Byzantine Robust Aggregation in High
+ * Dimensions.
+ */
+@Plugin(
+    name = "shrink",
+    summary = "pulls the output layer toward zero, as far as the defence allows",
+    paper = "after Cao, Gong 2022, MPAF, CVPR Workshops; Choudhary et al. 2024, HIDRA, IEEE S&P")
+public final class Shrink implements ColludingAttack {
+  private final KnownModel model;
+  private final GoalSearch search;
+  private float[] goal = {};
+
+  /** The attack. */
+  public Shrink(
+      KnownModel model,
+      @Arg(
+              name = "evaluations",
+              value = "20",
+              min = 1,
+              help = "how many proposals a search tries at each step")
+          int evaluations) {
+    this.model = model;
+    this.search = new GoalSearch(evaluations);
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    float[] parameters = model.parameters();
+    if (goal.length != parameters.length) {
+      goal = new float[parameters.length];
+    }
+    int from =
+        model.layout().stream()
+            .filter(tensor -> tensor.shape().size() > 1)
+            .mapToInt(KnownModel.Tensor::from)
+            .max()
+            .orElse(0);
+    System.arraycopy(parameters, from, goal, from, goal.length - from);
+    search.forge(view, goal, forged);
+  }
+}
