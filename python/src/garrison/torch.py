@@ -22,10 +22,20 @@ with extra("torch"):
     import torch
     from safetensors.numpy import save_file
 
+    from garrison._sites.classes import balanced_sampler, logit_offset, refusing_offsets
+
 if TYPE_CHECKING:
     from garrison._sites.site import Site
 
-__all__ = ["freeze_lora_a", "get_tensors", "save", "set_tensors", "train_privately"]
+__all__ = [
+    "balanced_sampler",
+    "freeze_lora_a",
+    "get_tensors",
+    "logit_offset",
+    "save",
+    "set_tensors",
+    "train_privately",
+]
 
 
 def get_tensors(model: torch.nn.Module) -> dict[str, NDArray[Any]]:
@@ -204,6 +214,7 @@ def train_privately(
     given = site._offer.tensors
     if given is None or given.module is not model:
         raise GarrisonError("the site lacks this model; create it as Site(invitation, home, model)")
-    learner = TorchLearner(model, dataset, loss, collate, batched)
-    site._results.around_evaluate = learner.undoing_changes
-    PrivateLoop(learner, groups).train(site)
+    with refusing_offsets():
+        learner = TorchLearner(model, dataset, loss, collate, batched)
+        site._results.around_evaluate = learner.undoing_changes
+        PrivateLoop(learner, groups).train(site)

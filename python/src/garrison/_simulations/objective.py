@@ -61,6 +61,14 @@ class Objective:
             raise GarrisonError("loss: expected a tensor of one number; return the batch's mean")
         return loss
 
+    def shifted(self, outputs: Any, offsets: NDArray[np.float32]) -> Any:
+        """The outputs with a value added to each class's logit."""
+        if not self._is_binary:
+            # Cross-entropy is the same for log-probabilities, and NLLLoss needs them
+            return (outputs + torch.from_numpy(offsets).to(outputs)).log_softmax(1)
+        shift = float(offsets[1] - offsets[0])
+        return (outputs.logit(1e-7) + shift).sigmoid() if self._is_probability else outputs + shift
+
     def scores(self, outputs: Any, targets: Any) -> tuple[Any, int]:
         """A logit for each class or the one value, and the number of right answers."""
         if not self.classes:

@@ -58,6 +58,8 @@ class SimulatedWorkers:
         match request:
             case "gradient":
                 self._gradient(jvm)
+            case "offset-gradient":
+                self._gradient(jvm, self._objective.classes)
             case "evaluate":
                 self._evaluate(jvm)
             case "rule":
@@ -130,9 +132,12 @@ class SimulatedWorkers:
         """Looked up each time, since a layer may replace its buffer."""
         return [getattr(module, name) for module, name in self._state_places]
 
-    def _gradient(self, jvm: Connection) -> None:
-        inputs, targets = self._prepare(jvm, training=True)
-        loss = self._objective.loss(forward(self._model, inputs), targets)
+    def _gradient(self, jvm: Connection, offsets: int = 0) -> None:
+        inputs, targets = self._prepare(jvm, training=True, offsets=offsets)
+        outputs = forward(self._model, inputs)
+        if offsets:
+            outputs = self._objective.shifted(outputs, self._offsets)
+        loss = self._objective.loss(outputs, targets)
         for weight in self._weights:
             weight.grad = None
         loss.backward()
@@ -152,12 +157,14 @@ class SimulatedWorkers:
             )
         jvm.write(rows=[_array(scores), np.array([loss.item(), correct], np.float32)])
 
-    def _prepare(self, jvm: Connection, training: bool) -> Any:
+    def _prepare(self, jvm: Connection, training: bool, offsets: int = 0) -> Any:
         """Loads a request's model, and returns its batch as the attacks want it."""
         seed, loads, poison = jvm.read_ints()
         indices, triggered = np.array(jvm.read_ints()), jvm.read_ints()
         self._count = len(indices)
-        values = jvm.read_array(loads * self._dimension + self._state_size + self._count + 1)
+        size = loads * self._dimension + self._state_size
+        values = jvm.read_array(size + offsets + self._count + 1)
+        self._offsets = values[size : size + offsets].copy()
         asked, factor = values[-1 - self._count : -1], float(values[-1])
         _load(loads * self._weights + self._state(), values)
         if training != self._is_training:

@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import com.google.common.base.Preconditions;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Timeline;
@@ -23,6 +24,7 @@ public final class GradientComputer extends Lane implements AutoCloseable {
   private final int dimension;
   private final int stateSize;
   private final Gradients gradients;
+  private final Supplier<OffsetGradients> offsetting;
   private final Supplier<ClippedSum> clippingAlone;
   private final Supplier<ClippedSum> clipping;
   private boolean alone;
@@ -31,21 +33,31 @@ public final class GradientComputer extends Lane implements AutoCloseable {
   private ClippedSum clipped;
 
   private float[] weights;
+  private OffsetGradients shifted;
 
   GradientComputer(
-      ModelGraph graph, Gradients gradients, GradientSessions sessions, int batchSize) {
+      ModelGraph graph,
+      Gradients gradients,
+      Supplier<OffsetGradients> offsetting,
+      GradientSessions sessions,
+      int batchSize) {
     this(
         graph,
         graph.dimension(),
         graph.stateSize(),
         gradients,
+        offsetting,
         () -> sessions.clipping(batchSize),
         () -> sessions.perExampleClipping());
   }
 
   GradientComputer(
-      int dimension, int stateSize, Gradients gradients, Supplier<ClippedSum> clippingAlone) {
-    this(null, dimension, stateSize, gradients, clippingAlone, clippingAlone);
+      int dimension,
+      int stateSize,
+      Gradients gradients,
+      Supplier<OffsetGradients> offsetting,
+      Supplier<ClippedSum> clippingAlone) {
+    this(null, dimension, stateSize, gradients, offsetting, clippingAlone, clippingAlone);
   }
 
   private GradientComputer(
@@ -53,6 +65,7 @@ public final class GradientComputer extends Lane implements AutoCloseable {
       int dimension,
       int stateSize,
       Gradients gradients,
+      Supplier<OffsetGradients> offsetting,
       Supplier<ClippedSum> clipping,
       Supplier<ClippedSum> clippingAlone) {
     this.clippingAlone = clippingAlone;
@@ -61,6 +74,7 @@ public final class GradientComputer extends Lane implements AutoCloseable {
     this.clipping = clipping;
     this.graph = graph;
     this.gradients = gradients;
+    this.offsetting = offsetting;
   }
 
   /**
@@ -87,6 +101,40 @@ public final class GradientComputer extends Lane implements AutoCloseable {
    */
   public float gradient(
       Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
+    return compute(gradients, parameters, batch, seed, out, statistics);
+  }
+
+  /**
+   * The same with a value added to each class's logit. Not for a {@link ModelWithGradient}.
+   *
+   * @param offsets one for each class; not changed
+   */
+  @Internal
+  public synchronized float offsetGradient(
+      Parameters parameters,
+      Batch batch,
+      float[] offsets,
+      Seed seed,
+      float[] out,
+      float[] statistics) {
+    Preconditions.checkArgument(
+        offsets.length == batch.shape().classes(),
+        "offsets: expected one for each class, got %s",
+        offsets.length);
+    if (shifted == null) {
+      shifted = offsetting.get();
+    }
+    shifted.setOffsets(offsets);
+    return compute(shifted, parameters, batch, seed, out, statistics);
+  }
+
+  private float compute(
+      Gradients source,
+      Parameters parameters,
+      Batch batch,
+      Seed seed,
+      float[] out,
+      float[] statistics) {
     if (out.length > 0) {
       checkLength("out", out.length);
     }
@@ -97,7 +145,7 @@ public final class GradientComputer extends Lane implements AutoCloseable {
     checkLength("parameters", parameters.dimension());
     long start = System.nanoTime();
     try {
-      return gradients.gradient(parameters, batch, seed, out, statistics);
+      return source.gradient(parameters, batch, seed, out, statistics);
     } finally {
       Timeline.note("gradient", start);
     }
@@ -204,6 +252,9 @@ public final class GradientComputer extends Lane implements AutoCloseable {
   @Override
   public synchronized void close() {
     gradients.close();
+    if (shifted != null) {
+      shifted.close();
+    }
     if (clipped != null) {
       clipped.close();
     }

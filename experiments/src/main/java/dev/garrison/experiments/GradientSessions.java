@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import com.google.common.base.Preconditions;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.internal.tuning.GraphSession;
@@ -39,6 +40,9 @@ final class GradientSessions implements AutoCloseable {
   /** Those of the model without its regularization; null until they are needed. */
   private GradientSessions unregularized;
 
+  /** Those of the model with offsets on its logits; null until they are needed. */
+  private GradientSessions shifted;
+
   /**
    * @param tuned whether to compute a {@link TunedGraph}, and not the model's own
    * @param checks empty if the model needs none
@@ -60,13 +64,35 @@ final class GradientSessions implements AutoCloseable {
   }
 
   /** For one thread at a time; closed before this. */
-  synchronized Gradients gradients(int batchSize) {
+  synchronized OffsetGradients gradients(int batchSize) {
     return gradients(sessions.computeIfAbsent(batchSize, this::choose), batchSize);
   }
 
-  private Gradients gradients(GraphSession in, int batchSize) {
-    return new GraphGradients(
-        model, in.graph(), in.session(), use.readLock(), new BatchTensors(data, batchSize));
+  private OffsetGradients gradients(GraphSession in, int batchSize) {
+    OffsetGradients gradients =
+        new GraphGradients(
+            model, in.graph(), in.session(), use.readLock(), new BatchTensors(data, batchSize));
+    if (model.hasOffsets()) {
+      gradients.setOffsets(new float[data.classes()]);
+    }
+    return gradients;
+  }
+
+  /** Like {@link #gradients(int)}, from a second graph, so that other runs pay nothing for it. */
+  synchronized OffsetGradients offsetGradients(int batchSize) {
+    Preconditions.checkState(
+        !(model.model() instanceof ModelWithGradient), "the model computes its own loss");
+    if (shifted == null) {
+      shifted =
+          new GradientSessions(
+              new ModelGraph(model.model(), data, model.l1(), model.l2(), true),
+              data,
+              tuned,
+              checks,
+              server,
+              open);
+    }
+    return shifted.gradients(batchSize);
   }
 
   /** For one thread at a time; closed before this. */
@@ -190,6 +216,10 @@ final class GradientSessions implements AutoCloseable {
       sessions.values().forEach(GraphSession::close);
       clippingSessions.values().forEach(GraphSession::close);
       clippingGraphs.values().forEach(graph -> graph.ifPresent(ClippingGraph::close));
+      if (shifted != null) {
+        shifted.close();
+        shifted.model.close();
+      }
       if (unregularized != null) {
         unregularized.close();
         unregularized.model.close();

@@ -9,10 +9,11 @@ import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import org.tensorflow.Graph;
 import org.tensorflow.Session;
+import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt64;
 
 /** Gradients by a TensorFlow session. */
-final class GraphGradients implements Gradients {
+final class GraphGradients implements OffsetGradients {
   private final ModelGraph model;
   private final Graph graph;
   private final Session session;
@@ -23,6 +24,9 @@ final class GraphGradients implements Gradients {
 
   /** With and without the gradient and the statistics; each is made when it is first needed. */
   private final SessionCall[] calls = new SessionCall[4];
+
+  /** Null unless the graph takes offsets. */
+  private TFloat32 offsets;
 
   /**
    * @param graph the session's; its nodes have the names of the model's
@@ -37,6 +41,15 @@ final class GraphGradients implements Gradients {
   }
 
   @Override
+  public synchronized void setOffsets(float[] values) {
+    if (offsets == null) {
+      offsets = TFloat32.vectorOf(values);
+    } else {
+      offsets.asRawTensor().data().asFloats().write(values);
+    }
+  }
+
+  @Override
   public synchronized float gradient(
       Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
     tensors.set(batch);
@@ -44,7 +57,11 @@ final class GraphGradients implements Gradients {
     SessionCall call = call(out.length > 0, statistics.length > 0);
     inUse.lock();
     try {
-      call.run(parameters.tensor(), tensors.inputs(), tensors.targets(), seedTensor);
+      if (offsets == null) {
+        call.run(parameters.tensor(), tensors.inputs(), tensors.targets(), seedTensor);
+      } else {
+        call.run(parameters.tensor(), tensors.inputs(), tensors.targets(), offsets, seedTensor);
+      }
       call.read(0, loss, 0);
       int parts = out.length > 0 ? model.gradient().size() : 0;
       int at = 0;
@@ -76,5 +93,8 @@ final class GraphGradients implements Gradients {
     Arrays.stream(calls).filter(Objects::nonNull).forEach(SessionCall::close);
     tensors.close();
     seedTensor.close();
+    if (offsets != null) {
+      offsets.close();
+    }
   }
 }

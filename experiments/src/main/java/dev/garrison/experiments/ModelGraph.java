@@ -6,7 +6,9 @@ import dev.garrison.core.DataShape;
 import dev.garrison.experiments.objectives.Objective;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tensorflow.Graph;
 import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
@@ -34,6 +36,9 @@ final class ModelGraph implements AutoCloseable {
   private final Placeholder<TFloat32> inputs;
   private final Placeholder<TFloat32> targets;
 
+  /** Added to the logits in training, shape [classes]; null if the graph has no such input. */
+  private final Placeholder<TFloat32> offsets;
+
   /** Scalar that decides what is drawn for {@link #gradient}; null if nothing is. */
   private final Placeholder<TInt64> seed;
 
@@ -55,6 +60,10 @@ final class ModelGraph implements AutoCloseable {
   private final long values;
 
   ModelGraph(Model model, DataShape data, double l1, double l2) {
+    this(model, data, l1, l2, false);
+  }
+
+  ModelGraph(Model model, DataShape data, double l1, double l2, boolean withOffsets) {
     this.model = model;
     this.l1 = l1;
     this.l2 = l2;
@@ -68,6 +77,7 @@ final class ModelGraph implements AutoCloseable {
     inputs = placeholder(tf, "inputs", inputShape(data));
     targets = placeholder(tf, "targets", Shape.of(Shape.UNKNOWN_SIZE));
 
+    offsets = withOffsets ? placeholder(tf, "logit_offsets", Shape.of(data.classes())) : null;
     ImmutableList<Weight> averages = model.state(data);
     stateSize = averages.stream().mapToInt(Weight::size).reduce(0, Math::addExact);
     state = stateSize == 0 ? null : placeholder(tf, "state", Shape.of(stateSize));
@@ -125,7 +135,7 @@ final class ModelGraph implements AutoCloseable {
       } else {
         seed = null;
         mean =
-            objective == evaluated
+            objective == evaluated && !withOffsets
                 ? tf.math.mean(losses, tf.constant(0))
                 : mean(tf, data, answers, targets, objective);
         statistics = null;
@@ -142,14 +152,15 @@ final class ModelGraph implements AutoCloseable {
     return tf.withName("seed").placeholder(TInt64.class, Placeholder.shape(Shape.of()));
   }
 
-  private static Operand<TFloat32> mean(
+  private Operand<TFloat32> mean(
       Ops tf,
       DataShape data,
       Operand<TFloat32> outputs,
       Operand<TFloat32> targets,
       Objective objective) {
+    Operand<TFloat32> shifted = offsets == null ? outputs : tf.math.add(outputs, offsets);
     return tf.math.mean(
-        perExample(tf, data, targetLosses(tf, data, outputs, targets, objective)), tf.constant(0));
+        perExample(tf, data, targetLosses(tf, data, shifted, targets, objective)), tf.constant(0));
   }
 
   /** What the running averages are averages of, as one vector; null if there are none. */
@@ -200,13 +211,11 @@ final class ModelGraph implements AutoCloseable {
     return Shape.of(sizes);
   }
 
-  /**
-   * What a gradient is computed from: parameters, inputs, targets, and the seed if there is one.
-   */
+  /** What a gradient is computed from: parameters, inputs, targets, any offsets, and any seed. */
   List<Operand<?>> feeds() {
-    return seed == null
-        ? List.of(parameters, inputs, targets)
-        : List.of(parameters, inputs, targets, seed);
+    return Stream.<Operand<?>>of(parameters, inputs, targets, offsets, seed)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /**
@@ -233,6 +242,10 @@ final class ModelGraph implements AutoCloseable {
 
   double l2() {
     return l2;
+  }
+
+  boolean hasOffsets() {
+    return offsets != null;
   }
 
   boolean isRegularized() {

@@ -33,18 +33,36 @@ final class PythonReplica {
    * As at a site, a worker starts from the server's running statistics. The parameters of its later
    * local steps have none, so it goes on with its own.
    */
-  Gradients gradients() {
+  OffsetGradients gradients() {
     float[] state = initialState.clone();
-    return (parameters, batch, seed, out, statistics) -> {
-      parameters.state().ifPresent(server -> server.copyTo(state));
-      float[] loss = new float[1];
-      return caller.call(
-          python -> {
-            ask(python, "gradient", parameters, state, batch, seed);
-            python.readRows(out.length > 0 ? out : weights, state, loss);
-            System.arraycopy(state, 0, statistics, 0, statistics.length);
-            return loss[0];
-          });
+    return new OffsetGradients() {
+      private float[] offsets = NONE;
+
+      @Override
+      public void setOffsets(float[] values) {
+        offsets = values;
+      }
+
+      @Override
+      public float gradient(
+          Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
+        parameters.state().ifPresent(server -> server.copyTo(state));
+        float[] loss = new float[1];
+        return caller.call(
+            python -> {
+              ask(
+                  python,
+                  offsets.length == 0 ? "gradient" : "offset-gradient",
+                  parameters,
+                  state,
+                  offsets,
+                  batch,
+                  seed);
+              python.readRows(out.length > 0 ? out : weights, state, loss);
+              System.arraycopy(state, 0, statistics, 0, statistics.length);
+              return loss[0];
+            });
+      }
     };
   }
 
@@ -67,7 +85,7 @@ final class PythonReplica {
             }
             float[] outputs = new float[batch.size() * width];
             float[] scores = new float[2];
-            ask(python, "evaluate", parameters, state, batch, new Seed(from));
+            ask(python, "evaluate", parameters, state, NONE, batch, new Seed(from));
             python.readRows(outputs, scores);
             losses += (double) scores[0] * batch.size();
             correct += scores[1];
@@ -87,6 +105,7 @@ final class PythonReplica {
       String request,
       Parameters parameters,
       float[] state,
+      float[] offsets,
       Batch batch,
       Seed seed)
       throws IOException {
@@ -109,6 +128,6 @@ final class PythonReplica {
     python.writeList((int) seed.value(), loads ? 1 : 0, poison);
     python.writeList(indices);
     python.writeList(triggered);
-    python.writeRows(loads ? weights : NONE, state, batch.targets(), factor);
+    python.writeRows(loads ? weights : NONE, state, offsets, batch.targets(), factor);
   }
 }

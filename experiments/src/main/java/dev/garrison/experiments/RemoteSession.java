@@ -72,7 +72,12 @@ public final class RemoteSession implements AutoCloseable {
 
   /** As {@link Replica#lane}. It and its gradients throw if the server fails. */
   public GradientComputer lane(int batchSize) {
-    return new GradientComputer(graph, sessions.gradients(batchSize), sessions, batchSize);
+    return new GradientComputer(
+        graph,
+        sessions.gradients(batchSize),
+        () -> sessions.offsetGradients(batchSize),
+        sessions,
+        batchSize);
   }
 
   @Override

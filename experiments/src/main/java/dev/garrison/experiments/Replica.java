@@ -213,6 +213,7 @@ public final class Replica implements AutoCloseable, LaneSource {
           dimension,
           stateSize,
           python.gradients(),
+          python::gradients,
           () -> new PerExampleClipping(python.gradients(), true, data, dimension));
     }
     return new GradientComputer(
@@ -220,6 +221,10 @@ public final class Replica implements AutoCloseable, LaneSource {
         model instanceof JvmModel
             ? new SoftmaxGradients(data, batchSize, options)
             : sessions.gradients(batchSize),
+        () ->
+            model instanceof JvmModel
+                ? new SoftmaxGradients(data, batchSize, options)
+                : sessions.offsetGradients(batchSize),
         sessions,
         batchSize);
   }

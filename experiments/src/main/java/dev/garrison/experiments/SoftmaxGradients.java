@@ -9,7 +9,7 @@ import dev.garrison.core.Seed;
 import java.util.Arrays;
 
 /** Gradients of a {@link JvmModel}. They have the same bits on every machine. */
-final class SoftmaxGradients implements Gradients {
+final class SoftmaxGradients implements OffsetGradients {
   /** A logit this far below the largest has probability 0; subnormal numbers would be slow. */
   private static final double NEGLIGIBLE = -60;
 
@@ -26,6 +26,8 @@ final class SoftmaxGradients implements Gradients {
 
   /** Of the mean loss by the logits. */
   private final float[] slopes;
+
+  private float[] offsets = {};
 
   SoftmaxGradients(DataShape data, int examples, ReplicaOptions options) {
     this.data = data;
@@ -44,6 +46,11 @@ final class SoftmaxGradients implements Gradients {
   }
 
   @Override
+  public void setOffsets(float[] offsets) {
+    this.offsets = offsets;
+  }
+
+  @Override
   public float gradient(
       Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
     BatchTensors.check(batch, data, examples);
@@ -53,6 +60,9 @@ final class SoftmaxGradients implements Gradients {
     double loss = 0;
     for (int example = 0; example < examples; example++) {
       Vectors.add(values, bias, logits, example * classes, classes);
+      for (int k = 0; k < offsets.length; k++) {
+        logits[example * classes + k] += offsets[k];
+      }
       loss += crossEntropy(example * classes, (int) batch.targets()[example]) / examples;
     }
     if (out.length > 0) {

@@ -97,6 +97,7 @@ class PrivateRunsTest {
       --aggregator median --assignment groups,size:5    | --assignment
       --aggregator average --weights examples           | --weights
       --aggregator median --class-weights balanced      | --class-weights
+      --aggregator median --logit-offset                | --logit-offset
       --aggregator median --partition consecutive       | --partition
       --aggregator median --partition all-examples               | several times
       --aggregator fltrust                              | fltrust

@@ -29,7 +29,13 @@ final class PartitionOptions {
               Flags.VALIDATION_SHARE,
               PluginSpec.of("validation-split").set("share", share.get().toString()));
     }
-    return Flags.CLASS_WEIGHTS.unusual(options).isPresent()
+    boolean balanced = Flags.CLASS_WEIGHTS.unusual(options).isPresent();
+    if (balanced && spec.name().equals(Tensors.NAME)) {
+      throw Flags.CLASS_WEIGHTS.refusal(
+          "each site draws its own batches; leave it out, and use garrison.torch.balanced_sampler there");
+    }
+    // Sites have no partition, and get a stage instead
+    return balanced && !spec.name().equals("sites")
         ? wrap(spec, Flags.CLASS_WEIGHTS, PluginSpec.of("class-balanced"))
         : spec;
   }

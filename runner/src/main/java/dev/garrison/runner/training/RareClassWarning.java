@@ -4,11 +4,9 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
-import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.OutlierRules;
 import dev.garrison.runner.internal.scores.RareClass;
@@ -16,6 +14,7 @@ import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.ClassBalance;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,14 +59,14 @@ final class RareClassWarning {
 
   private static Optional<String> ofBatches(RareClass rare, String defence, TrainerParts parts) {
     Experiment experiment = parts.experiment();
-    return experiment.partition().order() == BatchOrder.BALANCED
+    return ClassBalance.inBatches(parts)
         ? Optional.empty()
         : rare.warning(
             defence,
             experiment.batchSize(),
             parts.config().rounds().localSteps(),
             momentum(parts),
-            !(experiment instanceof Federated) && !Flags.PRIVACY.isGiven(parts.config().options()));
+            ClassBalance.isAvailable(parts));
   }
 
   private static float momentum(TrainerParts parts) {

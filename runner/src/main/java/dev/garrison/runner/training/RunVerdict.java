@@ -3,9 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
-import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.internal.scores.LossTrend;
@@ -15,6 +13,7 @@ import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.ClassBalance;
 import dev.garrison.runner.training.internal.ExperimentObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,10 +40,9 @@ final class RunVerdict {
             && !(Flags.PRIVACY.isGiven(parts.config().options())
                 && HostFlags.SITES.isGiven(parts.config().options()));
     mayBalance =
-        !Flags.PRIVACY.isGiven(parts.config().options())
-            && parts.experiment().partition().order() != BatchOrder.BALANCED
+        ClassBalance.isAvailable(parts)
+            && !ClassBalance.inBatches(parts)
             && parts.experiment().train().shape().targets() == 1
-            && !(parts.experiment() instanceof Federated)
             && !parts.config().experiment().name().equals(ExperimentObject.class.getName());
     notes = parts.notes();
   }

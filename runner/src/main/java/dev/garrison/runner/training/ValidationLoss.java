@@ -2,7 +2,6 @@ package dev.garrison.runner.training;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
@@ -10,6 +9,7 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.ClassBalance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,10 +36,7 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
     this.examples = examples;
     replica = parts.replica();
     batchSize = parts.experiment().evalBatchSize();
-    groups =
-        parts.experiment().partition().order() == BatchOrder.BALANCED
-            ? byClass(examples)
-            : List.of(examples);
+    groups = ClassBalance.inModel(parts) ? byClass(examples) : List.of(examples);
   }
 
   /** That of a run; empty if it holds no examples out. */

@@ -68,6 +68,7 @@ class RunnerOptionsTest {
             --batch-size 5
             --partition sorted
             --class-weights balanced
+            --logit-offset
             --validation-share 0.2
             --early-stopping 100
             --keep-best

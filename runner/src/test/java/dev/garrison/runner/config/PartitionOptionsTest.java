@@ -37,8 +37,8 @@ class PartitionOptionsTest {
 
   @ParameterizedTest
   @CsvSource({"validation-share, 0.1", "class-weights, balanced"})
-  void sitesRefuseThemByName(String option, String value) {
-    OptionValues options = options("--schema s.json --sites fed").with(option, value);
+  void sitesWithTheirOwnCodeRefuseThemByName(String option, String value) {
+    OptionValues options = options("--experiment tensors --sites fed").with(option, value);
     assertEquals(
         Optional.of(option),
         assertThrows(UserException.class, () -> RunConfig.experiment(options)).option());

@@ -55,6 +55,7 @@ final class Admission {
       offer = receive(call, task);
       member.consent().check(offer);
       model = member.policy().model(task, offer.recipe());
+      offer.update().checkClasses(offer.recipe().schema().shape(), model);
     } catch (UserException e) {
       throw Departure.unusableTask(e);
     }
@@ -182,6 +183,7 @@ final class Admission {
             offer,
             covered.map(PrivateExamples::trainingRows).orElse(data.train().size()),
             covered.map(PrivateExamples::testRows).orElse(data.test().size()));
+    member.consent().checkBalancing(offer, data.train());
     if (isNews(SiteLog.Event.ACCEPTED, offer) || change.isPresent()) {
       if (!offer.onlyEvaluates()) {
         budget.ifPresent(guard -> guard.warnOf(offer, covered.orElseThrow()));

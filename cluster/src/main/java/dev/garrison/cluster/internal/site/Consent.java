@@ -6,7 +6,9 @@ import dev.garrison.cluster.internal.site.SiteLimits.Limit;
 import dev.garrison.cluster.internal.update.Privacy;
 import dev.garrison.cluster.wire.proto.Work;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
+import dev.garrison.experiments.internal.sites.ClassCounts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -166,6 +168,22 @@ final class Consent {
       throw new UserException(
           "a share of %s of its %s training examples is less than --min-batch %s; ask for a higher rate, or lower the limit"
               .formatted(rate, rows, limits.get(Limit.MIN_BATCH)));
+    }
+  }
+
+  /**
+   * Judges balanced batches, which repeat the examples of a small class. No private task has them.
+   *
+   * @throws UserException if they have too few different examples
+   */
+  void checkBalancing(OfferedTask offer, Dataset train) {
+    if (offer.update().balancesClasses() && !onlyEvaluates()) {
+      int distinct = ClassCounts.of(train).distinctInBalancedBatch(offer.task().getBatchSize());
+      if (distinct < limits.get(Limit.MIN_BATCH)) {
+        throw new UserException(
+            "a batch with balanced classes has only %s different examples, and this site demands --min-batch %s; ask for a larger --batch-size or for --logit-offset instead, or lower the limit"
+                .formatted(distinct, limits.get(Limit.MIN_BATCH)));
+      }
     }
   }
 

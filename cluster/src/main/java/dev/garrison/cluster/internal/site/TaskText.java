@@ -54,7 +54,12 @@ final class TaskText {
                 .update()
                 .privacy()
                 .map(privacy -> "that take " + sampled + " with probability " + privacy.rate())
-                .orElse("of " + task.getBatchSize()));
+                .orElse(
+                    "of "
+                        + task.getBatchSize()
+                        + (offer.update().balancesClasses()
+                            ? " that repeat the examples of rare classes"
+                            : "")));
   }
 
   private static String length(OfferedTask offer) {

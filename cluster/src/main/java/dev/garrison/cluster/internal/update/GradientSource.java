@@ -1,13 +1,17 @@
 package dev.garrison.cluster.internal.update;
 
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.ClassCounts;
+import java.util.stream.IntStream;
 
 /** The sampling and gradient stages at work on one share of the examples. One thread at a time. */
 public final class GradientSource implements AutoCloseable {
   private final UpdateSpec spec;
   private final Custody custody;
   private final Samples samples;
+  private final GradientStage.Computation gradient;
   private final RandomSource random;
 
   /**
@@ -26,6 +30,15 @@ public final class GradientSource implements AutoCloseable {
     this.spec = spec;
     this.custody = custody;
     random = custody.randomFor(spec.gradient(), draws);
+    spec.checkClasses(experiment.train().shape(), experiment.model());
+    gradient =
+        spec.gradient()
+            .open(
+                () ->
+                    new ClassCounts(experiment.train(), IntStream.of(shard))
+                        .logShares(
+                            spec.balancesClasses()
+                                || experiment.partition().order() == BatchOrder.BALANCED));
     samples = custody.samples(spec, experiment, shard, order);
   }
 
@@ -36,7 +49,7 @@ public final class GradientSource implements AutoCloseable {
       request.lane().isolateExamples();
     }
     long start = System.nanoTime();
-    float loss = spec.gradient().compute(request, samples, random);
+    float loss = gradient.compute(request, samples, random);
     custody.answerTime().await(start);
     return custody.withholds(spec) ? Float.NaN : loss;
   }

@@ -2,6 +2,8 @@ package dev.garrison.cluster.internal.update;
 
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
+import java.util.function.Supplier;
 
 /** Computes the gradient of a batch's mean loss. */
 @Plugin(name = "gradient", summary = "the gradient of a batch's mean loss")
@@ -17,6 +19,12 @@ public record MeanGradient() implements GradientStage {
   }
 
   @Override
+  @Internal
+  public GradientStage.Computation open(Supplier<float[]> logShares) {
+    return this::compute;
+  }
+
+  /** Writes the gradient to the request's row, and returns the loss. */
   public float compute(GradientRequest request, Samples samples, RandomSource random) {
     Seed dropout = random.seed().derive("step", request.number());
     float[] loss = new float[1];

@@ -3,7 +3,9 @@ package dev.garrison.cluster.internal.update;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -45,6 +47,12 @@ public record PrivateGradient(
 
   /** Returns the sample's mean loss, which is not private; 0 for an empty sample. */
   @Override
+  @Internal
+  public GradientStage.Computation open(Supplier<float[]> logShares) {
+    return this::compute;
+  }
+
+  /** Writes the gradient to the request's row, and returns the loss. */
   public float compute(GradientRequest request, Samples samples, RandomSource source) {
     RandomGenerator random = source.generator(request.number());
     double[] sum = request.zeros().get();

@@ -10,9 +10,13 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.garrison.core.Bindings;
+import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.ModelWithGradient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -143,6 +147,30 @@ public final class UpdateSpec {
         ? Optional.of(
             new Privacy(sample.rate(), gradient.noise(), gradient.clip(), gradient.divisor()))
         : Optional.empty();
+  }
+
+  /** Whether the sampling stage draws a worker's classes equally often. */
+  @Internal
+  public boolean balancesClasses() {
+    return sample() instanceof BalancedSample;
+  }
+
+  /**
+   * Refuses stages that use classes, with a {@link UserException}, if the data or the model cannot
+   * serve them.
+   */
+  @Internal
+  public void checkClasses(DataShape shape, Model model) {
+    boolean offsets = gradient() instanceof OffsetGradient;
+    if ((offsets || balancesClasses()) && !(shape.isClassification() && shape.targets() == 1)) {
+      throw UserException.option(
+          offsets ? "logit-offset" : "class-weights",
+          "needs one class per example, which these data lack; leave it out");
+    } else if (offsets && model instanceof ModelWithGradient) {
+      throw UserException.option(
+          "logit-offset",
+          "this model computes its own loss, so its logits cannot be shifted; use --class-weights balanced");
+    }
   }
 
   /** The codec, with its arguments. */

@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.Feature;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,7 +73,27 @@ public final class Flags {
               "balanced: all classes count the same, since each worker draws them equally often")
           .orElse("none")
           .in(Scope.RESOLVED)
+          // Other experiments have it in their partition
+          .recorded(
+              (option, run) ->
+                  Flags.SCHEMA.isGiven(run.given)
+                          || EXPERIMENT.get(run.given).name().equals("sites")
+                      ? option.unusual(run.given)
+                      : Optional.empty())
           .refusedWith(Circumstance.PRIVACY, "draws rare examples more often");
+
+  @Internal
+  public static final RunOption<Boolean> LOGIT_OFFSET =
+      METHOD
+          .flag(
+              "logit-offset",
+              "in training, each worker adds the log of its own class shares to its logits; for workers that lack classes")
+          .adds((given, batchSize) -> List.of(PluginSpec.of("offset-gradient")))
+          .refusedWith(Circumstance.PRIVACY, "counts each worker's classes without noise")
+          .refusedWith(
+              Circumstance.TENSORS,
+              "each site computes its own loss; leave it out, and use garrison.torch.logit_offset there");
+
   public static final RunOption<String> SCHEMA =
       METHOD
           .text(

@@ -88,9 +88,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
               numerics.trustedExamples(),
               numerics.workerClip(),
               numerics.seed().derive("trusted-examples"),
-              parts.experiment().partition().order() == BatchOrder.BALANCED
-                  ? BatchOrder.BALANCED
-                  : BatchOrder.SHUFFLED));
+              ClassBalance.inModel(parts) ? BatchOrder.BALANCED : BatchOrder.SHUFFLED));
     }
     if (Flags.TRUSTED_EXAMPLES.isGiven(config.options())) {
       LogManager.getLogger()

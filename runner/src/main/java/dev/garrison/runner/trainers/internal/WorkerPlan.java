@@ -123,6 +123,7 @@ public final class WorkerPlan implements StepsPerEpoch {
             ImmutableDoubleArray.copyOf(parts.copies().code()),
             config.numerics().workerClip());
     update = updateOfOptions();
+    update.checkClasses(parts.experiment().train().shape(), parts.experiment().model());
     if (update.privacy().isPresent()) {
       PrivacyConditions.check(parts, this::assignments);
     }
@@ -133,6 +134,7 @@ public final class WorkerPlan implements StepsPerEpoch {
 
   private UpdateSpec updateOfOptions() {
     return UpdateSpec.of(settings.clip(), settings.momentum(), config.codec())
+        .with(ClassBalance.stages(parts))
         .with(
             Flags.all()
                 .flatMap(option -> option.stages(config.options(), this::batchSize).stream())

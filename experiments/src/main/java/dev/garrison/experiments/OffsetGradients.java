@@ -1,0 +1,7 @@
+package dev.garrison.experiments;
+
+/** Gradients of a loss whose logits are shifted. One thread at a time. */
+interface OffsetGradients extends Gradients {
+  /** Sets what is added to each class's logit from now on. */
+  void setOffsets(float[] offsets);
+}
