@@ -13,7 +13,14 @@ from garrison._errors import GarrisonError
 
 PER_WORKER = "per-worker"
 _WITH_COMMAS = "attacks", "byzantine_ids", "local_attack_ids", "trusted_workers"
-_FLAGS = "evaluation_wait", "keep_best", "no_progress", "overwrite", "resume_with_changes"
+_FLAGS = (
+    "evaluation_wait",
+    "keep_best",
+    "logit_offset",
+    "no_progress",
+    "overwrite",
+    "resume_with_changes",
+)
 _REASONS = {
     "the model and the data sets stand for it; leave it out": (
         "experiment experiment_args dataset label schema site_data test_data check_data"
