@@ -159,7 +159,9 @@ final class ExportVariables {
       }
       runner.fetch(saver.getSaveTensorName()).run().close();
     } catch (TensorFlowException | TFInvalidArgumentException e) {
-      throw new IOException(Reason.of(e).lines().findFirst().orElse(""), e);
+      // The system's reason follows a temporary file's name, and further lines are about the graph
+      String line = Reason.of(e).lines().findFirst().orElse("");
+      throw new IOException(line.substring(line.lastIndexOf("; ") + 1).strip(), e);
     } finally {
       tensors.forEach(TFloat32::close);
     }
