@@ -70,7 +70,7 @@ def check_task(loop: Loop, home: Home, task: Task) -> None:
         least = home.limits.min_batch
         if task.pipeline[Poisson].rate * loop.units < least:
             raise GarrisonError(f"its batches are below this site's min-batch of {least}")
-    if home.updates_left() == 0:
+    if home.updates_left() == 0 and task.steps_left() != 0:
         raise Exhausted(
             f"this site has sent the {home.limits.max_steps} updates that its member allows;"
             " raise max_steps to go on"

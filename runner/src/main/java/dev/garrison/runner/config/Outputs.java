@@ -46,9 +46,9 @@ public record Outputs(
         .filter(file -> !file.endsWith(EVALUATIONS))
         .ifPresent(file -> RunFileNames.refuse(HostFlags.EVALUATION_FILE.name(), file));
     Optional<Path> exportDir = HostFlags.EXPORT_DIR.get(options);
-    // A command with --until-step may be repeated after the run has exported its model.
+    // With these options, a command may be repeated after the run has exported its model.
     exportDir.ifPresent(
-        Flags.UNTIL_STEP.isGiven(options)
+        Flags.UNTIL_STEP.isGiven(options) || HostFlags.DELIVER_TO.isGiven(options)
             ? dir -> OutputPlace.checkFolder(HostFlags.EXPORT_DIR.name(), dir)
             : dir -> OutputPlace.checkNewFolder(HostFlags.EXPORT_DIR.name(), dir));
     Optional<Path> predictions = RunFileNames.output(options, HostFlags.PREDICTIONS.name());

@@ -4,12 +4,16 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.records.internal.RunStatus;
 import dev.garrison.runner.transport.Evaluator;
+import dev.garrison.runner.transport.internal.SiteTransport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Answers a command whose run already has all its steps. */
@@ -19,7 +23,8 @@ record CompletedRun(PreparedRun run) {
    * cluster is not woken for that.
    */
   boolean wasKilledAtItsEnd() {
-    return run.config.cluster().isEmpty()
+    return !run.onlyDelivers()
+        && run.config.cluster().isEmpty()
         && run.config.peers().isEmpty()
         && run.config.outputs().exportDir().isEmpty()
         && run.config
@@ -32,6 +37,9 @@ record CompletedRun(PreparedRun run) {
 
   /** Scores the model again, and writes only missing outputs. */
   RunResult result(ResultModel chosen, Conclusion conclusion) {
+    if (run.onlyDelivers()) {
+      deliver(chosen);
+    }
     Evaluation evaluation =
         recorded().filter(line -> !run.selection.keepsBest()).orElseGet(() -> evaluateHere(chosen));
     if (run.selection.keepsBest()) {
@@ -58,13 +66,43 @@ record CompletedRun(PreparedRun run) {
             .runDir()
             .flatMap(dir -> Degradations.stored(run.identity, dir, run.firstStep)));
     return conclusion.result(
-        evaluation,
-        evaluation.accuracy(),
-        run.selection.stopsAt(run.firstStep)
-            ? "the run has already " + run.selection.note(run.firstStep)
-            : "--until-step %d: the run is at step %d already\n"
-                .formatted(run.config.resuming().untilStep(), run.firstStep),
-        ImmutableList.of());
+        evaluation, evaluation.accuracy(), summary(chosen), ImmutableList.of());
+  }
+
+  private String summary(ResultModel chosen) {
+    if (run.onlyDelivers()) {
+      return "delivered the model of step " + chosen.step() + "\n";
+    }
+    return run.selection.stopsAt(run.firstStep)
+        ? "the run has already " + run.selection.note(run.firstStep)
+        : "--until-step %d: the run is at step %d already\n"
+            .formatted(run.config.resuming().untilStep(), run.firstStep);
+  }
+
+  /** Sites take what they get for a final model, so an unfinished or failed run sends none. */
+  private void deliver(ResultModel chosen) {
+    Path dir = run.config.outputs().runDir().orElseThrow();
+    if (Degradations.stored(run.identity, dir, run.firstStep).isPresent()) {
+      throw HostFlags.DELIVER_TO.refusal(
+          "the run failed, so it has no final model; see its report");
+    } else if (!run.hasReachedItsEnd() && !wasCompletedAtItsCheckpoint(dir)) {
+      throw HostFlags.DELIVER_TO.refusal(
+          "the run is not complete at step %d; resume it without this option"
+              .formatted(run.firstStep));
+    }
+    ((SiteTransport) run.parts.transport())
+        .deliverLate(run.firstStep, chosen.step(), chosen.model());
+  }
+
+  private boolean wasCompletedAtItsCheckpoint(Path dir) {
+    try {
+      return RunStatus.read(dir)
+          .filter(status -> status.state() == RunStatus.State.COMPLETE)
+          .filter(status -> status.sites().step() == run.firstStep)
+          .isPresent();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Optional<Evaluation> recorded() {

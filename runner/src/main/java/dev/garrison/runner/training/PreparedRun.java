@@ -74,6 +74,10 @@ final class PreparedRun implements AutoCloseable {
     latest.ifPresent(selection::restore);
     this.restored = latest.isPresent();
     this.firstStep = latest.map(Checkpoint::step).orElse(0L);
+    if (onlyDelivers() && !restored) {
+      throw HostFlags.DELIVER_TO.refusal(
+          "needs a complete run's checkpoint; repeat that run's command with its --checkpoint-dir, and without --overwrite");
+    }
     if (!isDone()) {
       config
           .outputs()
@@ -125,6 +129,14 @@ final class PreparedRun implements AutoCloseable {
 
   /** Whether the run had all its steps before this command. */
   boolean isDone() {
+    return onlyDelivers() || hasReachedItsEnd();
+  }
+
+  boolean onlyDelivers() {
+    return HostFlags.DELIVER_TO.isGiven(config.options());
+  }
+
+  boolean hasReachedItsEnd() {
     long total = config.resuming().untilStep();
     return (total > 0 && firstStep >= total) || endsEarlyAt(firstStep);
   }

@@ -41,6 +41,7 @@ class RunnerOptionsTest {
             --sites fed | --schema s.json
             --listen a:1 | --schema s.json --sites fed
             --min-sites 2 | --schema s.json --sites fed
+            --deliver-to a | --schema s.json --sites fed
             --client a:1
             --attach 3 | only --client a:1
             --stop-run 3 | only --client a:1
@@ -181,6 +182,7 @@ class RunnerOptionsTest {
             + OneDnnSetting.of(run.config().options())
             + Flags.MEASURE_ATTACK.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
+            + HostFlags.DELIVER_TO.find(run.config().options())
             + HostFlags.MIN_SITES.find(run.config().options())
         : request.toString();
   }

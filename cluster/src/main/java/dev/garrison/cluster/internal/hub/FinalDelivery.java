@@ -148,7 +148,8 @@ final class FinalDelivery {
     deliveries.keySet().forEach(member -> absent.remove(member.name()));
     if (!absent.isEmpty()) {
       LOG.info(
-          "absent sites do not get the final model: {}", PeerText.clean(String.join(", ", absent)));
+          "absent sites do not get the final model: {}; --deliver-to sends it later",
+          PeerText.clean(String.join(", ", absent)));
     }
   }
 }

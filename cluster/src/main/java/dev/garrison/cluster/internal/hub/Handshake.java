@@ -29,6 +29,10 @@ final class Handshake {
 
   private final Federation federation;
   private volatile TaskOffer offer;
+
+  /** Present if the run is complete: the sites that are still to get its model. */
+  private volatile Optional<Set<String>> recipients = Optional.empty();
+
   private final Seats seats;
   private final SpentSites spent;
   private final List<SeatRoute> routes;
@@ -50,6 +54,11 @@ final class Handshake {
     Task.Builder task = offer.task().toBuilder().clearPlannedSteps().setLocalSteps(localSteps);
     steps.ifPresent(task::setPlannedSteps);
     offer = new TaskOffer(task.build(), offer.files(), offer.frozen());
+  }
+
+  /** From now on only these sites can join, and they take no seat. Any thread. */
+  void deliverOnlyTo(Set<String> names) {
+    recipients = Optional.of(Set.copyOf(names));
   }
 
   TaskOffer offer() {
@@ -115,11 +124,18 @@ final class Handshake {
             hello,
             offer.task().toBuilder().setRun(seats.run()).setCurrentStep(seats.step()).build());
     session.negotiation = negotiation;
+    if (recipients.filter(names -> !names.contains(session.member.name())).isPresent()) {
+      return Optional.of(
+          Status.UNAVAILABLE.withDescription(
+              "the server only delivers a complete run's model to other sites"));
+    } else if (recipients.isPresent() && !negotiation.isVersion2()) {
+      return refuse(session, "fetching a complete run's model needs protocol 2; upgrade the site");
+    }
     Optional<String> refusal = negotiation.refusal();
     if (refusal.isPresent()) {
       return refuse(session, refusal.get());
     }
-    if (!negotiation.evaluatesOnly()) {
+    if (!negotiation.evaluatesOnly() && recipients.isEmpty()) {
       session.seat = seats.offer(session.member);
       if (session.seat.isEmpty()) {
         return Optional.of(
@@ -169,7 +185,11 @@ final class Handshake {
       log.info(member, "joined in seat " + session.seat.getAsInt());
     } else {
       session.call.request(1);
-      log.info(member, isSpent ? "joined only for the final model" : "joined only to evaluate");
+      log.info(
+          member,
+          isSpent || recipients.isPresent()
+              ? "joined only for the final model"
+              : "joined only to evaluate");
     }
     String remark = PeerText.clean(joined.getRemark());
     if (seats.note(member, remark) && !remark.isEmpty()) {

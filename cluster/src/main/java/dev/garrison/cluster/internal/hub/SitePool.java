@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -307,6 +308,20 @@ public final class SitePool implements SeatedPool, TensorSites {
         new FinalDelivery(step, model, modelBytes).run(registry, new AnswerLimit(patience));
     FinalDelivery.report(deliveries, seats);
     registry.thread().await(report);
+  }
+
+  /**
+   * Sends a complete run's result to the named sites, in place of any training.
+   *
+   * @param listen calls {@link #listen}
+   * @throws IOException unless all of them confirm it
+   */
+  @Internal
+  public void deliverLate(Set<String> names, Runnable listen, long step, Parameters model)
+      throws IOException {
+    handshake.deliverOnlyTo(names);
+    listen.run();
+    new LateDelivery(registry, handshake, patience, names).run(step, model);
   }
 
   /** Tells the sites that the run is complete. After {@link #close} alone, they keep dialling. */

@@ -17,7 +17,7 @@ final class SiteSession {
   /** Null before the site's Hello. */
   Negotiation negotiation;
 
-  /** The seat that it was offered; empty if it only evaluates, or has joined as spent. */
+  /** The seat that it was offered; empty if it only evaluates, or only awaits the final model. */
   OptionalInt seat = OptionalInt.empty();
 
   int pendingMessages;

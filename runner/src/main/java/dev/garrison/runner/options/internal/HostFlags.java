@@ -2,8 +2,10 @@ package dev.garrison.runner.options.internal;
 
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.Feature;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The rest of {@link Flags}: where a run is made, and what the program reads, writes and shows. */
@@ -161,6 +163,17 @@ public final class HostFlags {
               1,
               "with --sites: wait for so many, at the start and in a synchronous step; default: what the rule needs")
           .goesWith(SITES);
+
+  @Internal
+  public static final RunOption<List<String>> DELIVER_TO =
+      CLUSTER
+          .many(
+              "deliver-to",
+              "SITE",
+              "with --sites: do not train, but send a complete run's model to these sites")
+          .in(Scope.LAUNCH)
+          .goesWith(SITES);
+
   public static final RunOption<String> CLIENT =
       CLUSTER
           .text("client", "HOST:PORT", "submit the run to a deployed cluster's parameter server")

@@ -51,6 +51,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -209,6 +211,31 @@ public final class SiteTransport implements Transport {
     pool.deliver(step, model);
   }
 
+  /**
+   * Sends a complete run's result to the sites of {@code --deliver-to}, in place of {@link #begin}.
+   *
+   * @param made the run's steps, of which the model may be of an earlier one
+   */
+  @Internal
+  public void deliverLate(long made, long step, Parameters model) {
+    Set<String> names = new TreeSet<>(HostFlags.DELIVER_TO.get(config.options()));
+    try {
+      Set<String> unknown = new TreeSet<>(names);
+      federation.members().stream()
+          .filter(member -> member.isActive(federation.now()))
+          .forEach(member -> unknown.remove(member.name()));
+      if (!unknown.isEmpty()) {
+        throw HostFlags.DELIVER_TO.refusal(
+            "the federation has no active site named %s; see garrison site list"
+                .formatted(String.join(" or ", unknown)));
+      }
+      pool.plan(OptionalLong.of(made), config.rounds().localSteps());
+      pool.deliverLate(names, () -> listen(made), step, model);
+    } catch (IOException e) {
+      throw new UncheckedIOException(Reason.withFile(e), e);
+    }
+  }
+
   /** Says so if spent budgets have ended the run. Its stated ε depends on this note. */
   @Internal
   public void noteEarlyEnd() {
@@ -238,6 +265,10 @@ public final class SiteTransport implements Transport {
             ? OptionalLong.of(step + Math.max(0, left))
             : OptionalLong.empty(),
         config.rounds().localSteps());
+    listen(step);
+  }
+
+  private void listen(long step) {
     try {
       LOG.info(
           "listening for sites at {}",
