@@ -4,6 +4,7 @@
 """
 
 import argparse
+import logging
 import os
 import re
 from collections import Counter, defaultdict
@@ -14,8 +15,9 @@ from garrison._errors import GarrisonError
 from garrison._sites.storage.approvals import Approvals
 from garrison._sites.storage.limits import Limits
 from garrison._sites.storage.log import Log
+from garrison._sites.storage.origin import origin_of_model
 
-__all__ = ["approve", "pending", "summary"]
+__all__ = ["approve", "model_origin", "pending", "summary"]
 
 
 def summary(home: str | os.PathLike[str]) -> str:
@@ -42,6 +44,21 @@ def summary(home: str | os.PathLike[str]) -> str:
     if damaged:
         lines.append(f"damaged lines, which were skipped: {damaged}")
     return "\n".join("".join(c if c.isprintable() else " " for c in line) for line in lines)
+
+
+def model_origin(home: str | os.PathLike[str]) -> str:
+    """Names the run of a home's model, and logs a warning if the home joined a later one.
+
+    Args:
+        home: The site's home folder.
+
+    Returns:
+        The run and the time at which the model was saved; empty if the log mentions no model.
+    """
+    origin, warning = origin_of_model(Log(_folder(home)))
+    if warning:
+        logging.getLogger("garrison").warning("%s", warning)
+    return origin
 
 
 def pending(home: str | os.PathLike[str]) -> dict[str, str]:

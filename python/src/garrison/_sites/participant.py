@@ -22,6 +22,7 @@ from garrison._sites.results import Results
 from garrison._sites.round import Round
 from garrison._sites.storage.home import Home
 from garrison._sites.storage.limits import Exhausted
+from garrison._sites.storage.origin import REMEDY
 from garrison._sites.task import Task, hello
 
 LOG = logging.getLogger("garrison")
@@ -101,22 +102,26 @@ class Participant:
     def has_final_model(self) -> bool:
         return bool(self.session and self.session.has_final_model)
 
-    def finish(self) -> None:
+    def finish(self, needs_model: bool = False) -> None:
         """After the server has said that the run is complete."""
         if self.session:
             outcome = "with" if self.has_final_model() else "without"
+            if self.has_final_model() and not self.session.has_saved_it:
+                outcome = "without saving"
             self._home.log.add(self.session.task.run, "complete", text=f"{outcome} the final model")
             self._home.approvals.forget(self._accepted)
         if self.has_final_model():
             self._score_final_model()
             if self._offer.tensors and self._offer.tensors.module is not None:
                 load_into(self._offer.tensors.module, self._results.copy())
-        else:
-            LOG.warning(
-                "%s: the run ended before its model arrived, so Site.tensors may not be the final"
-                " model; ask for the server's export",
-                self._identity.address,
-            )
+            return
+        problem = (
+            f"{self._identity.address}: NO FINAL MODEL: the run ended before its model arrived, so"
+            f" what the site and its home hold may not be the final model; {REMEDY}"
+        )
+        if needs_model:
+            raise GarrisonError(problem)
+        LOG.error("%s", problem)
 
     def _score_final_model(self) -> None:
         start = time.monotonic()

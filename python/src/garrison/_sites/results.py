@@ -15,6 +15,7 @@ from garrison._sites.round import Trained
 from garrison._sites.scores import Evaluate, Scores, read_scores
 from garrison._sites.storage.files import write_private
 from garrison._sites.storage.home import Home
+from garrison._sites.storage.origin import REMEDY
 from garrison._sites.task import Task
 
 LOG = logging.getLogger("garrison")
@@ -36,6 +37,9 @@ class Results:
     def receive(self, task: Task, step: int, model: Model) -> None:
         self._is_scored &= (task.run, step) == (self._run, self._step)
         self._latest, self._run, self._step, self._tensors = (task, model), task.run, step, None
+
+    def has_any_model(self) -> bool:
+        return self._latest is not None
 
     def tensors(self) -> Tensors:
         """The same arrays until the next model arrives."""
@@ -68,8 +72,11 @@ class Results:
         try:
             write_private(file := self._home.model_file(), _safetensors(self.copy(), metadata))
         except OSError as error:
-            LOG.warning(
-                "%s: %s; the model is only in Site.tensors", self._home.path, error.strerror
+            LOG.error(
+                "%s: %s; the model is only in Site.tensors, and any in the home is older; %s",
+                self._home.path,
+                error.strerror,
+                REMEDY,
             )
             return False
         self._home.log.add(self._run, "model", step=self._step, text=file.name)

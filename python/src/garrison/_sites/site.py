@@ -61,6 +61,8 @@ class Site:
         budget_per_run: The most that one run may spend of the privacy budget, in percent.
         answer_time: Under a privacy budget, the seconds that each gradient takes, so that the
             server cannot time it.
+        require_final_model: Whether a run that ends without its final model raises an error, or
+            only logs one. None raises if the site does not stay, and its module got no weights.
 
     Raises:
         GarrisonError: If an argument, the invitation or the home cannot be used. Iterating raises
@@ -86,6 +88,7 @@ class Site:
         privacy_budget: str | None = None,
         budget_per_run: int | None = None,
         answer_time: float | None = None,
+        require_final_model: bool | None = None,
     ) -> None:
         if dtype not in ("float32", "float64", np.float32, np.float64, float):
             raise GarrisonError(f'dtype: expected "float32" or "float64", got {dtype!r}')
@@ -115,6 +118,12 @@ class Site:
         self._identity = Identity(invited, self._home)
         self._results = Results(self._home, evaluate, np.dtype(dtype))
         self._stay = stay
+        self._require_final_model, self._has_final_model = require_final_model, False
+
+    @property
+    def has_final_model(self) -> bool:
+        """Whether the loop has ended with the run's final model."""
+        return self._has_final_model
 
     @property
     def tensors(self) -> Tensors:
@@ -129,16 +138,25 @@ class Site:
     def __iter__(self) -> Iterator[Round]:
         return self._rounds(Loop())
 
+    def _needs_model(self) -> bool:
+        if self._require_final_model is not None:
+            return self._require_final_model
+        # The code after the loop would take an untrained module for the result
+        has_module = self._offer.tensors is not None and self._offer.tensors.module is not None
+        return has_module and not (self._stay or self._results.has_any_model())
+
     def _rounds(self, loop: Loop) -> Generator[Round, None, None]:
         dialler = Dialler(self._identity, self._offer.max_wait, self._stay)
         with self._home.in_use(), loop.using(self._home):
             check_home(loop, self._home)
             while True:
                 site = Participant(self._identity, self._home, self._offer, loop, self._results)
+                self._has_final_model = False
                 yield from dialler.rounds(site)
+                self._has_final_model = site.has_final_model()
                 # A server that has just completed a run may still answer
                 if site.session or not self._stay:
-                    site.finish()
+                    site.finish(self._needs_model())
                 if not self._stay:
                     return
                 if loop.budget and site.session and site.awaits_result:

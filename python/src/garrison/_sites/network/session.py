@@ -22,7 +22,7 @@ class Session:
         self._downloads = Downloads(self.task.message, self.task.pipeline.codec)
         self._last_step = -1
         self._may_be_final = False
-        self.has_final_model = False
+        self.has_final_model = self.has_saved_it = False
 
     def rounds(self, frames: Iterator[bytes], before_round: Callable[[], None]) -> Iterator[Round]:
         for kind, message in map(wire.read_control, frames):
@@ -60,7 +60,8 @@ class Session:
 
     def _keep(self) -> bool:
         self.has_final_model = True
-        return self._results.save()
+        self.has_saved_it = self._results.save()
+        return self.has_saved_it
 
     def _step(
         self, asked: Any, model: Model | None, before_round: Callable[[], None]

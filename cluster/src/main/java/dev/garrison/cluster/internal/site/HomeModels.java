@@ -1,6 +1,5 @@
 package dev.garrison.cluster.internal.site;
 
-import com.google.common.base.Throwables;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
@@ -62,6 +61,11 @@ public final class HomeModels {
     }
     Path fineTuned = dir.resolve(FINE_TUNED);
     return Optional.of(Files.isDirectory(fineTuned) ? fineTuned : new HomeModels(dir).joint());
+  }
+
+  /** Whether a folder has the name of a model of a home's latest result. */
+  static boolean isCurrent(Path export) {
+    return export.endsWith(JOINT) || export.endsWith(FINE_TUNED);
   }
 
   Path joint() {
@@ -129,7 +133,12 @@ public final class HomeModels {
         throw e;
       }
       throw new IOException(
-          home + ": the model cannot be saved: " + Reason.of(Throwables.getRootCause(e)), e);
+          home
+              + ": the model cannot be saved: "
+              + Reason.of(e.getCause())
+              + "; correct that, "
+              + ModelOrigin.REMEDY,
+          e);
     }
     if (mapping.isPresent()) {
       Files.write(dir.resolve(SiteData.MAPPING), mapping.get().toByteArray());

@@ -208,11 +208,15 @@ public final class SiteClient {
       LOG.warn("{}: {}", server(), PeerText.clean(status.getDescription()));
     }
     if (!hasResult) {
-      LOG.warn("this site has no final model of the run; ask the operator for its export");
+      LOG.error(
+          "this site has no final model of the run, so any model in its home is older; {}",
+          ModelOrigin.REMEDY);
     }
-    hasResult = false;
     said = "the run is complete";
-    member.log().event(SiteLog.Event.COMPLETE, said);
+    member
+        .log()
+        .event(SiteLog.Event.COMPLETE, hasResult ? said : said + ", without its final model");
+    hasResult = false;
     member.consent().budget().map(BudgetGuard::describe).ifPresent(notices);
     if (stay) {
       notices.accept("the run is complete; staying for the next one\n");

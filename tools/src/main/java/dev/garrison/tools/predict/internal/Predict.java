@@ -3,6 +3,7 @@ package dev.garrison.tools.predict.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.cluster.internal.site.HomeModels;
+import dev.garrison.cluster.internal.site.ModelOrigin;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -87,6 +88,7 @@ public final class Predict {
     Optional<Path> inHome = HomeModels.current(named);
     inHome.ifPresent(export -> LOG.info("using {}", export));
     Path dir = inHome.orElse(named);
+    ModelOrigin.tellIfInHome(dir);
     arguments.required("input", "name a table, an .npz file or a folder of images");
     Path input = arguments.path("input").orElse(Path.of("/dev/stdin"));
     Optional<Path> output = arguments.path(OUTPUT);

@@ -4,6 +4,7 @@ import dev.garrison.cluster.internal.site.Estimate;
 import dev.garrison.cluster.internal.site.HomeModels;
 import dev.garrison.cluster.internal.site.ModelComparison;
 import dev.garrison.cluster.internal.site.ModelComparison.Outcome;
+import dev.garrison.cluster.internal.site.ModelOrigin;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -53,6 +54,7 @@ final class ReportAction {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(given));
         ModelComparison models =
             new ModelComparison(home, registry, data, given.has("trusted"), given.has("use-gpu"))) {
+      ModelOrigin.tell(home);
       if (models.canTrain()) {
         compareAll(models);
       } else {

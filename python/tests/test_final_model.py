@@ -1,0 +1,74 @@
+"""No missing or outdated model passes for a run's result."""
+
+import pytest
+import torch
+from conftest import finish
+from grpc import StatusCode
+
+from garrison import GarrisonError, Site, home
+from garrison.torch import save
+
+
+def module():
+    return torch.nn.ParameterDict({"w": torch.zeros(())})
+
+
+def train(site):
+    for round in site:
+        round.send({"w": round.tensors["w"] + 1})
+    return site
+
+
+def test_a_module_that_never_got_a_seat_does_not_pass_for_trained(server):
+    server.calls = [[StatusCode.UNAVAILABLE], [], []]
+    with pytest.raises(GarrisonError, match="NO FINAL MODEL.*--deliver-to"):
+        train(server.site(module()))
+    assert not train(server.site(module(), require_final_model=False)).has_final_model
+
+
+def test_any_loop_can_require_the_final_model_and_otherwise_logs_an_error(server, caplog):
+    server.calls = [[{}, 1, "final"], [{}, 1], [{}, 1]]
+    assert (site := train(server.site())).has_final_model
+    assert not train(site).has_final_model and caplog.records[-1].levelname == "ERROR"
+    with pytest.raises(GarrisonError, match="NO FINAL MODEL"):
+        train(server.site(require_final_model=True))
+
+
+def test_a_model_that_was_not_saved_is_not_logged_as_held(server):
+    server.calls, site = [[{}, "final"]], server.site()
+    (server.home / "model.safetensors").mkdir()
+    train(site)
+    assert "complete: without saving the final model" in home.summary(server.home)
+    assert home.model_origin(server.home) == ""
+
+
+def test_a_home_names_its_models_run_and_any_later_one(server, caplog):
+    for run, end, held, outdated in [
+        ("a", "final", "a", False),
+        ("a", 10, "a", True),
+        ("b", 1, "a", True),
+        ("b", "final", "b", False),
+        ("a", "final", "a", True),
+    ]:
+        server.calls = [[{"run": run * 32}, end]]
+        train(server.site())
+        caplog.clear()
+        assert home.model_origin(server.home).startswith(f"run {held * 32}, saved at 2")
+        assert ("may be outdated" in caplog.text) == outdated
+
+
+@pytest.mark.long
+def test_a_complete_run_delivers_to_the_named_site_though_it_has_no_steps_left(
+    federation, tmp_path
+):
+    save(module(), tmp_path / "initial.safetensors")
+    zurich, bern = federation.invite("zurich"), federation.invite("bern")
+    run = "--aggregator average --nb-workers 1 --max-step 2 --checkpoint-dir run --export-dir out"
+    server = federation.listen(run)
+    train(Site(*zurich, max_steps=2))
+    finish(server)
+    server = federation.listen(f"{run} --deliver-to zurich")
+    with pytest.raises(GarrisonError, match="only delivers"):
+        list(Site(*bern, max_wait=0))
+    assert not list(Site(*zurich, model := module(), max_wait=0))
+    assert model["w"] == 2 and "delivered the model of step 2" in finish(server)
