@@ -1,6 +1,7 @@
 package dev.garrison.deploy;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
@@ -9,7 +10,6 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandWords;
-import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.launchers.LocalLauncher;
 import dev.garrison.deploy.launchers.Programs;
 import dev.garrison.deploy.remote.Bootstrap;
@@ -31,11 +31,18 @@ import java.util.regex.Pattern;
  * status 1 if there is a problem.
  *
  * @param nodes empty to look at this machine alone
- * @param launcher opens shells on their hosts
+ * @param hosts as a deployment would reach them and set them up
+ * @param peers whether the nodes must reach each other
  */
-record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Launcher launcher)
+record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Hosts hosts, boolean peers)
     implements Command {
   private static final int AT_A_TIME = 32;
+  private static final Hosts HERE = new Hosts(new LocalLauncher(), "", "", ImmutableMap.of());
+
+  /** A deployment's other options are accepted, so that its command can be checked as it is. */
+  private static final ImmutableSet<String> USED =
+      ImmutableSet.of(
+          "doctor", "cluster", "launcher", "ssh", "plugins", "java", "install-dir", "env", "graph");
 
   /** The commands that tell the engines' versions, and what brings each. */
   private static final ImmutableMap<String, String> ENGINES =
@@ -53,9 +60,9 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Launcher launcher)
 
   static DoctorCommand read(
       Arguments arguments, Map<String, String> environment, Closer resources) {
-    Command.refuseOthers(arguments, "doctor", "cluster", "launcher", "ssh", "plugins");
+
     if (arguments.given().size() == 1) {
-      return new DoctorCommand(ImmutableMap.of(), new LocalLauncher());
+      return new DoctorCommand(ImmutableMap.of(), HERE, false);
     }
     String cluster = arguments.required("cluster", "name the hosts that the launcher is to reach");
     ImmutableMap<TaskId, HostAndPort> nodes;
@@ -64,7 +71,17 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Launcher launcher)
     } catch (UserException e) {
       throw e.inOption("cluster");
     }
-    return new DoctorCommand(nodes, LauncherChoice.read(arguments, nodes, resources).launcher());
+    Hosts hosts =
+        Hosts.read(arguments, LauncherChoice.read(arguments, nodes, resources).launcher());
+    List<String> ignored =
+        arguments.given().stream().filter(option -> !USED.contains(option)).toList();
+    if (!ignored.isEmpty()) {
+      System.err.println(
+          "warn: --"
+              + String.join(", --", ignored)
+              + ": ignored: --doctor checks all hosts, and starts nothing");
+    }
+    return new DoctorCommand(nodes, hosts, arguments.has("graph"));
   }
 
   @Override
@@ -76,9 +93,7 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Launcher launcher)
       places.put(
           "this machine",
           CompletableFuture.supplyAsync(
-              () ->
-                  HostCheck.of(
-                      new LocalLauncher(), TaskId.CLIENT, "localhost", platform, Optional.empty()),
+              () -> HostCheck.of(HERE, TaskId.CLIENT, "localhost", platform, Optional.empty()),
               threads));
       for (TaskId slot : nodes.keySet()) {
         places.put(
@@ -110,11 +125,11 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Launcher launcher)
     List<Finding> all =
         new ArrayList<>(
             HostCheck.of(
-                launcher,
+                hosts,
                 slot,
                 node.getHost(),
                 platform,
-                Optional.of(next).filter(other -> other.getPort() != 0)));
+                Optional.of(next).filter(other -> peers && other.getPort() != 0)));
     if (node.getPort() != 0) {
       all.add(HostCheck.port(node));
     }

@@ -5,7 +5,7 @@ package dev.garrison.deploy;
  *
  * @param fine whether nothing has to be done
  * @param fact what was found
- * @param remedy what to do otherwise
+ * @param remedy what to do otherwise; empty if the fact says it
  */
 record Finding(boolean fine, String fact, String remedy) {
   static Finding fine(String fact) {
@@ -14,6 +14,8 @@ record Finding(boolean fine, String fact, String remedy) {
 
   @Override
   public String toString() {
-    return fine ? "  ok       " + fact : "  PROBLEM  " + fact + "; " + remedy;
+    return fine
+        ? "  ok       " + fact
+        : "  PROBLEM  " + fact + (remedy.isEmpty() ? "" : "; " + remedy);
   }
 }

@@ -12,6 +12,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.launchers.Programs;
+import dev.garrison.deploy.remote.Bootstrap;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -32,20 +33,27 @@ final class HostCheck {
   private static final int LEAST_MIB = 1024;
   private static final int MOST_SKEW_SECONDS = 60;
   private static final int CONNECT_MILLIS = 3000;
+  private static final int JARS_MB = 250;
 
   private HostCheck() {}
 
   /**
+   * @param slot {@link TaskId#CLIENT} if nothing is installed there
    * @param platform of this machine
    * @param other a node that the host is to reach; empty for none
    */
   static List<Finding> of(
-      Launcher launcher, TaskId slot, String host, String platform, Optional<HostAndPort> other) {
+      Hosts hosts, TaskId slot, String host, String platform, Optional<HostAndPort> other) {
+    Launcher launcher = hosts.launcher();
     Map<String, String> facts = new HashMap<>();
+    List<Finding> verdicts = new ArrayList<>();
     long before = Instant.now().getEpochSecond();
     try {
       String script =
-          Resources.toString(Resources.getResource(HostCheck.class, "doctor.sh"), UTF_8)
+          new Bootstrap(platform, "", hosts.installDir(), hosts.java(), hosts.environment())
+                  .functions(host)
+              + Resources.toString(Resources.getResource(HostCheck.class, "doctor.sh"), UTF_8)
+              + "space %d\n".formatted(slot.equals(TaskId.CLIENT) ? 0 : JARS_MB)
               + other
                   .map(
                       node ->
@@ -57,13 +65,22 @@ final class HostCheck {
           .lines()
           .filter(line -> line.startsWith("@"))
           .map(line -> (PeerText.clean(line) + " ").split(" ", 2))
-          .forEach(fact -> facts.put(fact[0].substring(1), fact[1].strip()));
+          .forEach(
+              fact -> {
+                String value = fact[1].strip();
+                switch (fact[0]) {
+                  case "@fine" -> verdicts.add(Finding.fine(value));
+                  case "@problem" -> verdicts.add(new Finding(false, value, ""));
+                  default -> facts.put(fact[0].substring(1), value);
+                }
+              });
     } catch (IOException e) {
       return List.of(
           new Finding(
               false, "no shell: " + Reason.of(e), "try by hand: " + launcher.byHand(slot, host)));
     }
     List<Finding> all = judge(facts, platform, before, Instant.now().getEpochSecond());
+    all.addAll(verdicts);
     boolean reaches = "yes".equals(facts.get("reach"));
     other.ifPresent(
         node ->
@@ -71,7 +88,7 @@ final class HostCheck {
                 new Finding(
                     reaches,
                     (reaches ? "reaches " : "does not reach ") + node,
-                    "open that port if you train with --graph")));
+                    "open that port, since --graph connects the nodes")));
     return all;
   }
 
@@ -102,12 +119,7 @@ final class HostCheck {
               libc,
               "TensorFlow needs glibc 2.34 or newer: use a container"));
     }
-    long java = number.apply("java").orElse(0L);
-    all.add(
-        new Finding(
-            java >= 17,
-            java == 0 ? "no Java found" : "the newest Java is " + java,
-            "install a JDK, 17 or newer, or deploy with --java"));
+
     String missing = facts.getOrDefault("missing", "");
     all.add(
         new Finding(

@@ -37,7 +37,7 @@ class DeployOptionsTest {
             --graph ring | only --deploy --ssh=local --runner=--seed=3 --cluster={"p":["127.0.0.1:1","127.0.0.1:2"]}
             --MPI | --deploy --omit --launcher=mpirun,command:true RUNNER
             --transport tensorflow | --deploy --omit --insecure
-            --doctor | only --ssh=local --cluster={"p":["127.0.0.1:1"]}
+            --doctor
             --export archive | only --to=new
             --to new | only --export=archive
             --image mine | only --export=kubernetes --to=new --cluster={"ps":["a:0"],"workers":["a:0"]} RUNNER\t--max-step=1

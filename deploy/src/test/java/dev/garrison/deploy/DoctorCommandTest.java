@@ -4,19 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ObjectArrays;
+import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandLauncher;
+import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.launchers.LocalLauncher;
 import dev.garrison.testing.Outcome;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,8 +33,6 @@ class DoctorCommandTest {
         Map.of(
             "platform",
             "Linux aarch64",
-            "java",
-            "11",
             "missing",
             "tar",
             "memory",
@@ -40,7 +44,6 @@ class DoctorCommandTest {
     assertEquals(
         List.of(
             "Linux aarch64",
-            "the newest Java is 11",
             "no tar",
             "200 MiB of memory available",
             "up to 256 open files",
@@ -59,7 +62,9 @@ class DoctorCommandTest {
           Outcome.of(
               () ->
                   new DoctorCommand(
-                          ImmutableMap.of(new TaskId("workers", 0), node), new LocalLauncher())
+                          ImmutableMap.of(new TaskId("workers", 0), node),
+                          hosts(new LocalLauncher()),
+                          false)
                       .run(new Signals(), Path.of("")));
       assertEquals(1, outcome.status());
       assertTrue(outcome.out().contains("ok       bash, tar, gzip"), outcome.out());
@@ -73,7 +78,7 @@ class DoctorCommandTest {
     assertEquals(
         "no shell: denied",
         HostCheck.of(
-                new CommandLauncher("sh -c 'echo denied >&2; exit 1'"),
+                hosts(new CommandLauncher("sh -c 'echo denied >&2; exit 1'")),
                 TaskId.CLIENT,
                 "a",
                 "",
@@ -93,10 +98,64 @@ class DoctorCommandTest {
   void aSystemWithoutTensorFlowIsAProblem(String system, String libc, String problem) {
     assertEquals(
         problem,
-        HostCheck.judge(Map.of("platform", system, "libc", libc, "java", "17"), system, 0, 0)
-            .stream()
+        HostCheck.judge(Map.of("platform", system, "libc", libc), system, 0, 0).stream()
             .filter(finding -> !finding.fine())
             .map(Finding::fact)
             .collect(Collectors.joining()));
+  }
+
+  private static Hosts hosts(Launcher launcher) {
+    return new Hosts(launcher, "", "", ImmutableMap.of());
+  }
+
+  /** Checks a host whose login script leaves its line open. */
+  private static String findings(String... options) throws Exception {
+    String[] words =
+        ObjectArrays.concat(
+            new String[] {
+              "--doctor",
+              "--cluster={\"p\":[\"127.0.0.1:0\"]}",
+              "--launcher=command,words:sh -c 'printf Loading...; exec sh -s'"
+            },
+            options,
+            String.class);
+    try (Closer resources = Closer.create()) {
+      DoctorCommand doctor =
+          DoctorCommand.read(Arguments.parse(DeployOptions.all(), words), Map.of(), resources);
+      return HostCheck.of(doctor.hosts(), new TaskId("p", 0), "127.0.0.1", "", Optional.empty())
+          .toString();
+    }
+  }
+
+  @Test
+  void javaIsChosenAsByADeployment() throws Exception {
+    String home = System.getProperty("java.home");
+    String found = findings("--java", home);
+    assertTrue(
+        found.contains("ok       Java " + Runtime.version().feature() + " at " + home), found);
+    assertTrue(found.contains("ok       clock"), found);
+    String lacking = findings("--java", "/nowhere");
+    assertTrue(lacking.contains("PROBLEM  --java /nowhere: no program bin/java there"), lacking);
+  }
+
+  @Test
+  void bothFoldersNeedSpaceAndNeitherIsMade(@TempDir Path folder) throws Exception {
+    Path df =
+        Files.writeString(folder.resolve("df"), "#!/bin/sh\necho; echo disk 500000 0 97657 1% /\n");
+    assertTrue(df.toFile().setExecutable(true));
+    String found =
+        findings(
+            "--install-dir",
+            folder + "/jars",
+            "--env",
+            "PATH=" + folder + ":" + System.getenv("PATH"),
+            "GARRISON_JAVA_OPTS=-Dorg.bytedeco.javacpp.cachedir=" + folder + "/native -Xmx1g");
+    assertTrue(
+        found.contains("PROBLEM  " + folder + "/jars needs 250 MB and has 100 MB free"), found);
+    assertTrue(
+        found.contains(
+            folder + "/native needs 950 MB for TensorFlow and Garrison and has 100 MB free"),
+        found);
+    assertEquals(List.of("df"), List.of(folder.toFile().list()));
   }
 }

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Resources;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.deploy.launchers.CommandWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,24 +55,30 @@ public record Bootstrap(
    * Builds the script that starts one node. {@code %h} in the base folder is replaced by the host.
    */
   String script(Node node, List<String> jarSums) {
-    StringBuilder script = new StringBuilder();
-    // First: the shell needs it to find programs, and it cannot override the script's own variables
-    environment.forEach((name, value) -> assign(script, "export " + name, value));
-    assign(script, OWN + "platform", platform);
-    assign(script, OWN + "id", distribution);
+    StringBuilder script = new StringBuilder(functions(node.address().getHost()));
     assign(script, OWN + "jars", String.join("\n", jarSums));
-    // A colon, as in IPv6 addresses, would split a class path
-    assign(script, OWN + "base", base.replace("%h", node.address().getHost().replace(':', '-')));
-    assign(script, OWN + "java", java);
     assign(script, OWN + "nice", node.lowestPriority() ? LOWEST_PRIORITY : "");
     assign(script, OWN + "main", node.mainClass());
-    script.append(SCRIPT);
     ImmutableList<String> arguments = node.arguments();
     script
         .append("garrison ")
         .append(arguments.stream().map(CommandWords::quote).collect(Collectors.joining(" ")))
         .append('\n');
     return script.toString();
+  }
+
+  /** The script's settings and functions for a host, which start nothing. */
+  @Internal
+  public String functions(String host) {
+    StringBuilder script = new StringBuilder();
+    // First: the shell needs it to find programs, and it cannot override the script's own variables
+    environment.forEach((name, value) -> assign(script, "export " + name, value));
+    assign(script, OWN + "platform", platform);
+    assign(script, OWN + "id", distribution);
+    // A colon, as in IPv6 addresses, would split a class path
+    assign(script, OWN + "base", base.replace("%h", host.replace(':', '-')));
+    assign(script, OWN + "java", java);
+    return script.append(SCRIPT).toString();
   }
 
   /**

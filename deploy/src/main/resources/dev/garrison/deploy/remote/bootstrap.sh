@@ -1,9 +1,11 @@
 # Read by a host's POSIX shell from its standard input, with the variables garrison_platform, _id,
-# _jars, _base, _java, _nice and _main set before it; a node's environment has no names that begin like
+# _jars, _base, _java, _nice and _main set by Bootstrap; a node's environment has no names that begin like
 # these. What the deployer is to hear begins with @garrison; it sends nothing that it was not asked
 # for, so no program here can read too much of the standard input.
+
+# A login script may have left its line open.
 say() {
-  printf '@garrison %s\n' "$*"
+  printf '\n@garrison %s\n' "$*"
 }
 
 fail() {
@@ -176,12 +178,56 @@ install() {
   trap - EXIT HUP INT TERM PIPE
 }
 
+# Prints the free megabytes and the mount point of a folder, which need not exist yet
+disk_of() {
+  garrison_place=$1
+  until [ -e "$garrison_place" ]; do garrison_place=$(dirname -- "$garrison_place"); done
+  df -Pk -- "$garrison_place" 2>/dev/null | awk 'NR == 2 && $2 > 0 && $4 ~ /^[0-9]+$/ { print int($4 * 1024 / 1e6), $6 }'
+}
+
+# lack_of_space MB: prints what is wrong if so much does not fit into the install folder, or TensorFlow
+# cannot be unpacked then
+lack_of_space() {
+  garrison_cache=$(printf '%s\n' "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${GARRISON_JAVA_OPTS:-}" |
+    sed -n 's/.*-Dorg\.bytedeco\.javacpp\.cachedir=\([^ ]*\).*/\1/p')
+  if [ -z "$garrison_cache" ]; then
+    garrison_cache=$HOME/.javacpp/cache
+    [ -w "$HOME" ] || [ -w "$garrison_cache" ] || garrison_cache=/tmp/.javacpp-$(id -un 2>/dev/null)/cache
+  fi
+  garrison_need=700
+  [ -z "$(find "$garrison_cache/." -name 'libtensorflow_cc*' -type f 2>/dev/null)" ] || garrison_need=0
+  garrison_disk=$(disk_of "$garrison_base")
+  if [ -n "$garrison_disk" ] && [ "${garrison_disk%% *}" -lt "$1" ]; then
+    printf '%s\n' "$garrison_base needs $1 MB and has ${garrison_disk%% *} MB free; free space, or choose another --install-dir"
+  fi
+  garrison_other=$(disk_of "$garrison_cache")
+  [ -n "$garrison_other" ] && [ "$garrison_need" -gt 0 ] || return 0
+  garrison_use=TensorFlow
+  if [ "$1" -gt 0 ] && [ "${garrison_disk#* }" = "${garrison_other#* }" ]; then
+    garrison_need=$((garrison_need + $1))
+    garrison_use="TensorFlow and Garrison"
+  fi
+  [ "${garrison_other%% *}" -ge "$garrison_need" ] ||
+    printf '%s\n' "the disk of $garrison_cache needs $garrison_need MB for $garrison_use and has ${garrison_other%% *} MB free; free space, or give --env GARRISON_JAVA_OPTS=-Dorg.bytedeco.javacpp.cachedir=FOLDER"
+}
+
+libc() {
+  getconf GNU_LIBC_VERSION 2>/dev/null || ldd --version 2>&1 | grep -o '^musl'
+}
+
+can_sum() {
+  command -v sha256sum >/dev/null 2>&1 || command -v shasum >/dev/null 2>&1
+}
+
+garrison_java=$(at_home "$garrison_java")
+garrison_base=$(at_home "${garrison_base:-$HOME/.cache/garrison}")
+
 garrison() {
   umask 077
   garrison_host=$(uname -sm)
   [ "$garrison_host" = "$garrison_platform" ] ||
     fail "this host is $garrison_host, the distribution for $garrison_platform; deploy from such a machine"
-  garrison_libc=$(getconf GNU_LIBC_VERSION 2>/dev/null || ldd --version 2>&1 | grep -o '^musl')
+  garrison_libc=$(libc)
   case $garrison_libc in
     'glibc 2.'[12][0-9] | 'glibc 2.3'[0-3] | musl)
       [ -n "${GARRISON_ANY_SYSTEM:-}" ] ||
@@ -189,10 +235,8 @@ garrison() {
       ;;
   esac
   command -v bash >/dev/null 2>&1 || fail "bash is not installed"
-  command -v sha256sum >/dev/null 2>&1 || command -v shasum >/dev/null 2>&1 || fail "neither sha256sum nor shasum is installed"
-  garrison_java=$(at_home "$garrison_java")
+  can_sum || fail "neither sha256sum nor shasum is installed"
   choose_java
-  garrison_base=$(at_home "${garrison_base:-$HOME/.cache/garrison}")
   settle_base
   garrison_dir=$garrison_base/$garrison_id
   [ ! -e "$garrison_dir" ] || refuse_unless_own "$garrison_dir"
@@ -201,5 +245,6 @@ garrison() {
   say run
   # The same for the reader of standard error, which cannot tell the order of the two streams
   echo 'garrison: the node starts' >&2
+  lack_of_space 0 </dev/null | sed 's/^/warn: /' >&2
   exec $garrison_nice bash -p "$garrison_dir/bin/launch" deploy "$garrison_main" "$@"
 }
