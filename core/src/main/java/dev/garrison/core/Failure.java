@@ -49,7 +49,9 @@ public final class Failure {
       return USER_ERROR;
     }
     boolean machine =
-        failure instanceof UncheckedIOException || ExhaustedMemory.behind(failure).isPresent();
+        failure instanceof UncheckedIOException
+            || ExhaustedMemory.behind(failure).isPresent()
+            || NativeLibrary.behind(failure).isPresent();
     if (!machine) {
       // Whoever wrote the code wants to see where
       failure.printStackTrace(err);

@@ -22,7 +22,9 @@ public final class Reason {
 
   /** The reason alone, for messages that name the file. */
   public static String of(Throwable failure) {
-    return ExhaustedMemory.behind(failure).orElseGet(() -> words(failure));
+    return ExhaustedMemory.behind(failure)
+        .or(() -> NativeLibrary.behind(failure))
+        .orElseGet(() -> words(failure));
   }
 
   private static String words(Throwable failure) {

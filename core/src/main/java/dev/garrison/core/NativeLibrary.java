@@ -1,0 +1,56 @@
+package dev.garrison.core;
+
+import com.google.common.base.Throwables;
+import java.io.File;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Explains why TensorFlow's library did not load, since its loader hides a failure to unpack it.
+ */
+final class NativeLibrary {
+  private static final long NEEDED_MB = 700;
+  private static final String PROPERTY = "org.bytedeco.javacpp.cachedir";
+
+  private NativeLibrary() {}
+
+  /** The cause and the remedy, if a failure comes from too little space for that library. */
+  static Optional<String> behind(Throwable failure) {
+    return behind(failure, File::getUsableSpace);
+  }
+
+  static Optional<String> behind(Throwable failure, ToLongFunction<File> freeBytes) {
+    // After the first attempt, only the text of its error is left
+    if (Throwables.getCausalChain(failure).stream()
+        .noneMatch(
+            cause ->
+                cause instanceof LinkageError
+                    && String.valueOf(cause.getMessage()).contains("no jnitensorflow"))) {
+      return Optional.empty();
+    }
+    return folder()
+        .filter(folder -> freeBytes.applyAsLong(folder) < NEEDED_MB * 1_000_000)
+        .map(
+            folder ->
+                "TensorFlow cannot be unpacked to %s, which needs %d MB and has %d MB free; free space, or set GARRISON_JAVA_OPTS=-D%s=FOLDER, and start this process again"
+                    .formatted(
+                        folder, NEEDED_MB, freeBytes.applyAsLong(folder) / 1_000_000, PROPERTY));
+  }
+
+  /** The loader takes the first of these that it can make and write to. */
+  private static Optional<File> folder() {
+    return Stream.of(
+            System.getProperty(PROPERTY),
+            System.getProperty("user.home") + "/.javacpp/cache",
+            System.getProperty("java.io.tmpdir")
+                + "/.javacpp-"
+                + System.getProperty("user.name")
+                + "/cache")
+        .filter(Objects::nonNull)
+        .map(File::new)
+        .filter(File::canWrite)
+        .findFirst();
+  }
+}

@@ -1,0 +1,28 @@
+package dev.garrison.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NativeLibraryTest {
+  private static final String PROPERTY = "org.bytedeco.javacpp.cachedir";
+
+  @Test
+  void aFullDiskIsNamedInPlaceOfTheMissingLibrary(@TempDir Path folder) {
+    Error failure = new UnsatisfiedLinkError("no jnitensorflow in java.library.path: /usr/lib");
+    String before = System.setProperty(PROPERTY, folder.toString());
+    try {
+      String said = NativeLibrary.behind(failure, any -> 260_000_000).orElseThrow();
+      assertTrue(said.contains(folder + ", which needs 700 MB and has 260 MB free"), said);
+      assertEquals(Optional.empty(), NativeLibrary.behind(failure, any -> 700_000_000));
+      assertEquals(
+          Optional.empty(), NativeLibrary.behind(new UnsatisfiedLinkError("no mpi"), any -> 0));
+    } finally {
+      System.getProperties().compute(PROPERTY, (name, value) -> before);
+    }
+  }
+}
