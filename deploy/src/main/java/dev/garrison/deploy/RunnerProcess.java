@@ -1,6 +1,7 @@
 package dev.garrison.deploy;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.deploy.launchers.ShieldedProcess;
 import dev.garrison.runner.internal.ChildJvm;
@@ -16,12 +17,30 @@ import java.util.concurrent.TimeUnit;
  * that happens whenever this process ends, for whatever reason. One thread.
  */
 public final class RunnerProcess implements AutoCloseable {
+  private static final int SIGNALLED = 128;
+  private static final int LAST_SIGNAL = 64;
+  private static final int SIGKILL = 9;
+
+  /** SIGHUP, SIGINT and SIGTERM, which ask a run to end. */
+  private static final ImmutableSet<Integer> REQUESTS = ImmutableSet.of(1, 2, 15);
+
   private final Process process;
   private final CompletableFuture<Integer> ended;
 
   private RunnerProcess(Process process) {
     this.process = process;
-    this.ended = process.onExit().thenApply(Process::exitValue);
+    this.ended = process.onExit().thenApply(RunnerProcess::status);
+  }
+
+  /** Speaks for a run that was killed, and so could not say why its log stops. */
+  private static int status(Process ended) {
+    int signal = ended.exitValue() - SIGNALLED;
+    if (signal > 0 && signal <= LAST_SIGNAL && !REQUESTS.contains(signal)) {
+      System.err.printf(
+          "error: the run was killed by signal %d%s; to resume from its last checkpoint, start it again with its folder as --checkpoint-dir%n",
+          signal, signal == SIGKILL ? " (SIGKILL), perhaps for lack of memory" : "");
+    }
+    return ended.exitValue();
   }
 
   /**
@@ -72,7 +91,8 @@ public final class RunnerProcess implements AutoCloseable {
   /** Asks the runner to finish its step and end, and waits for that. */
   int stop() throws InterruptedException {
     process.destroy();
-    return process.waitFor();
+    process.waitFor();
+    return ended.join();
   }
 
   /** Waits for the end, at most for some time; returns whether it has come. */
