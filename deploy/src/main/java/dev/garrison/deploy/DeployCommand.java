@@ -213,7 +213,10 @@ final class DeployCommand {
         (request.tensorFlow() ? TensorFlowMain.class : NodeMain.class).getName(),
         request.tensorFlow()
             ? ImmutableList.of(
-                slot.toString(), roster.addresses().get(slot).toString(), workerThreads())
+                slot.toString(),
+                roster.addresses().get(slot).toString(),
+                workerThreads(),
+                Boolean.toString(request.mayUseGpu()))
             : NodeSettings.words(
                 slot,
                 roster.server(),
@@ -251,7 +254,7 @@ final class DeployCommand {
         request.serves(roster.server())
             ? "--client " + roster.addresses().get(roster.server())
             : "--server " + CommandWords.quote(roster.spec().canonical());
-    return "train on it with bin/runner "
+    return "train on it with garrison train "
         + runner
         + book.map(folder -> " --address-book " + folder).orElse("")
         + (request.tensorFlow() ? " --transport tensorflow" : "")

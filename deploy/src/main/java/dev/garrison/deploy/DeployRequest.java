@@ -14,6 +14,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.config.ConfigFile;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -136,6 +137,13 @@ record DeployRequest(
   /** The value of one of the runner's options; empty without it, or without a runner. */
   Optional<String> runnerOption(String name) {
     return runnerOptions().flatMap(run -> run.text(name));
+  }
+
+  /** Whether a run may ask for GPUs; without a runner, that is not known yet. */
+  boolean mayUseGpu() {
+    return runnerOptions()
+        .map(run -> HostFlags.USE_GPU.isGiven(run) || HostFlags.REUSE_GPU.isGiven(run))
+        .orElse(true);
   }
 
   private Optional<OptionValues> runnerOptions() {

@@ -176,4 +176,11 @@ class LaunchEnvironmentTest {
     assertEquals("java false", called(Map.of()));
     assertEquals("java true", called(Map.of(name, "true")));
   }
+
+  @Test
+  void gpusComputeInFullFloat32UnlessTheUserDecides() throws Exception {
+    tree.script("tools/bin/java", "echo \"java $NVIDIA_TF32_OVERRIDE\"; cat");
+    assertEquals("java 0", called(Map.of()));
+    assertEquals("java 1", called(Map.of("NVIDIA_TF32_OVERRIDE", "1")));
+  }
 }

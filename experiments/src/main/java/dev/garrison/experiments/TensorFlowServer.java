@@ -2,10 +2,13 @@ package dev.garrison.experiments;
 
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import java.util.Map;
 import org.tensorflow.Server;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.proto.ClusterDef;
 import org.tensorflow.proto.ConfigProto;
+import org.tensorflow.proto.GPUOptions;
 import org.tensorflow.proto.JobDef;
 import org.tensorflow.proto.ServerDef;
 
@@ -23,6 +26,12 @@ public final class TensorFlowServer {
    * @throws UserException if it cannot listen
    */
   public static void start(String job, int index, HostAndPort address, int threads) {
+    start(job, index, address, threads, true);
+  }
+
+  /** The same; without {@code gpu}, it leaves the GPUs alone. */
+  @Internal
+  public static void start(String job, int index, HostAndPort address, int threads, boolean gpu) {
     ServerDef definition =
         ServerDef.newBuilder()
             .setProtocol("grpc")
@@ -31,7 +40,7 @@ public final class TensorFlowServer {
             .setCluster(
                 ClusterDef.newBuilder()
                     .addJob(JobDef.newBuilder().setName(job).putTasks(index, address.toString())))
-            .setDefaultSessionConfig(ConfigProto.newBuilder().setIntraOpParallelismThreads(threads))
+            .setDefaultSessionConfig(config(threads, gpu))
             .build();
     try {
       new Server(definition).start();
@@ -41,5 +50,14 @@ public final class TensorFlowServer {
               .formatted(address.getPort(), e.getMessage()),
           e);
     }
+  }
+
+  /** A server makes its devices from this, and by default takes all memory of every GPU. */
+  static ConfigProto config(int threads, boolean gpu) {
+    return ConfigProto.newBuilder()
+        .setIntraOpParallelismThreads(threads)
+        .putAllDeviceCount(gpu ? Map.of() : Map.of("GPU", 0))
+        .setGpuOptions(GPUOptions.newBuilder().setAllowGrowth(true))
+        .build();
   }
 }

@@ -17,7 +17,7 @@ public final class TensorFlowMain {
   /**
    * Runs the program and ends the process.
    *
-   * @param words the slot, its address, and the threads of one operation
+   * @param words the slot, its address, the threads of one operation, and whether GPUs may be used
    */
   public static void main(String[] words) throws InterruptedException {
     EndSignals.ignoreWarnings();
@@ -26,7 +26,12 @@ public final class TensorFlowMain {
             () -> {
               TaskId slot = TaskId.parse(words[0]);
               HostAndPort address = NodeAddresses.parse(words[1]);
-              TensorFlowServer.start(slot.job(), slot.index(), address, Integer.parseInt(words[2]));
+              TensorFlowServer.start(
+                  slot.job(),
+                  slot.index(),
+                  address,
+                  Integer.parseInt(words[2]),
+                  words.length < 4 || Boolean.parseBoolean(words[3]));
               System.out.println("@garrison up " + address.getPort());
               new Lifeline(System.in, PATIENCE).await();
               return 0;
