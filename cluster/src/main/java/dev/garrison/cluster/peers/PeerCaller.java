@@ -86,7 +86,9 @@ final class PeerCaller implements AutoCloseable {
       }
       backoff.lasted(lasted);
       String reason = answered ? Reasons.of(status) : Reasons.ofUnanswered(status);
-      boolean refused = status.getCode() == Status.Code.INVALID_ARGUMENT;
+      boolean refused =
+          status.getCode() == Status.Code.INVALID_ARGUMENT
+              || reason.startsWith("wrong certificate");
       if (refused && !reason.equals(told)) {
         LOG.warn("{} does not take part with this node: {}", address, reason);
         told = reason;

@@ -468,7 +468,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private synchronized void refused(Connection from, String reason) {
     reports.refused(reason);
     refusal = Optional.of(reason);
-    from.cut("refused");
+    from.cut(NodeReports.REFUSED);
   }
 
   /** Handles what the node reports on one connection. */

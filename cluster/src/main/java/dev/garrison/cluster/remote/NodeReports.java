@@ -15,10 +15,16 @@ final class NodeReports {
   /** Refusals that are logged: a node could fill the log with ever new reasons. */
   private static final int MOST_REFUSALS = 5;
 
+  /** The same for the reasons of one outage. */
+  private static final int MOST_REASONS = 10;
+
+  /** Why the server ends the connection to a node that has refused. */
+  static final String REFUSED = "refused";
+
   private final Route node;
   private final ImmutableSortedSet<Integer> workers;
   private final Set<Integer> failed = new HashSet<>();
-  private boolean down;
+  private final Set<String> outage = new HashSet<>();
   private boolean everReady;
   private boolean malformed;
   private boolean drifted;
@@ -42,7 +48,7 @@ final class NodeReports {
       LOG.info("{}: back", node);
     }
     everReady = true;
-    down = false;
+    outage.clear();
     malformed = false;
     drifted = false;
     refusal = "";
@@ -62,16 +68,18 @@ final class NodeReports {
     return fellBack;
   }
 
-  /** The node cannot be reached, or was lost. */
+  /** The node cannot be reached, or was lost. Each new reason is logged. */
   synchronized void down(String reason) {
-    if (!down && refusal.isEmpty()) {
-      if (everReady) {
-        LOG.warn("{}: lost{}: {}; dialling it again", node, without(), reason);
-      } else {
-        LOG.warn("{}: not reached: {}; dialling it again", node, reason);
-      }
+    if (reason.equals(REFUSED) || outage.size() >= MOST_REASONS || !outage.add(reason)) {
+      return;
     }
-    down = true;
+    if (outage.size() > 1 || !refusal.isEmpty()) {
+      LOG.warn("{}: still away: {}", node, reason);
+    } else if (everReady) {
+      LOG.warn("{}: lost{}: {}; dialling it again", node, without(), reason);
+    } else {
+      LOG.warn("{}: not reached: {}; dialling it again", node, reason);
+    }
   }
 
   /** The node does not take part. */

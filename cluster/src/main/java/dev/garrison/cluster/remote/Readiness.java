@@ -7,6 +7,7 @@ import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.UserException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -51,6 +52,7 @@ final class Readiness {
   void await(Duration patience, Optional<Duration> longest, BooleanSupplier stopAsked) {
     Waiting waiting = Waiting.forCluster(longest);
     long enoughSince = 0;
+    boolean warned = false;
     while (!links.isEmpty() && !stopAsked.getAsBoolean()) {
       if (links.stream().allMatch(link -> link.refusal().isPresent())) {
         NodeLink first = links.get(0);
@@ -61,6 +63,11 @@ final class Readiness {
       boolean enough = workersThere() >= needed;
       if (missing.isEmpty() && enough) {
         return;
+      }
+      if (missing.isEmpty() && !warned) {
+        warned = true;
+        LOG.warn(
+            "too few nodes accept the run; it begins once you have removed the cause of their refusals, and Ctrl-C or --max-wait ends the wait");
       }
       enoughSince = !enough ? 0 : enoughSince == 0 ? System.nanoTime() : enoughSince;
       if (enoughSince != 0 && System.nanoTime() - enoughSince > patience.toNanos()) {
@@ -112,16 +119,29 @@ final class Readiness {
   }
 
   private String nodes() {
-    List<String> missing =
-        links.stream().filter(link -> !link.isReady()).map(link -> link.node().toString()).toList();
-    int most = Math.min(MOST_NAMED, missing.size());
-    return "waiting for nodes: %d of %d are there, with %d workers of the %d needed; missing: %s%s"
+    List<NodeLink> away = links.stream().filter(link -> !link.isReady()).toList();
+    Map<Boolean, List<NodeLink>> refuses =
+        away.stream().collect(Collectors.partitioningBy(link -> link.refusal().isPresent()));
+    return "waiting for nodes: %d of %d are there, with %d workers of the %d needed%s%s"
         .formatted(
-            links.size() - missing.size(),
+            links.size() - away.size(),
             links.size(),
             workersThere(),
             needed,
-            String.join(", ", missing.subList(0, most)),
-            most < missing.size() ? " and " + (missing.size() - most) + " more" : "");
+            named("missing", refuses.get(false)),
+            named("refusing the run", refuses.get(true)));
+  }
+
+  private static String named(String what, List<NodeLink> some) {
+    return some.isEmpty()
+        ? ""
+        : "; %s: %s%s"
+            .formatted(
+                what,
+                some.stream()
+                    .limit(MOST_NAMED)
+                    .map(link -> link.node().toString())
+                    .collect(Collectors.joining(", ")),
+                some.size() > MOST_NAMED ? " and " + (some.size() - MOST_NAMED) + " more" : "");
   }
 }

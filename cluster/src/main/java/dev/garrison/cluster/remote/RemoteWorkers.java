@@ -14,6 +14,7 @@ import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.internal.InboundRoute;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
+import org.apache.logging.log4j.LogManager;
 
 /** A pool's workers, with the links to their nodes. Only the training loop asks them for steps. */
 final class RemoteWorkers {
@@ -69,12 +71,20 @@ final class RemoteWorkers {
           public void evaluated(Evaluated evaluated) {}
         };
     ImmutableList.Builder<NodeLink> all = ImmutableList.builder();
-    for (int node = 0; node < Math.min(nodes.size(), count); node++) {
+    for (int node = 0; node < nodes.size(); node++) {
       ImmutableMap<Integer, ProposalReceiver> hosted = hostedBy(node, nodes.size());
       if (!hosted.isEmpty()) {
         OpenMessage open = opening.apply(hosted.keySet());
         Optional<DatagramSession> port = datagrams.session(node, hosted.keySet());
         all.add(new NodeLink(nodes.get(node), open, codec, hosted, tallies, port, timer, listener));
+      } else if (!(nodes.get(node) instanceof InboundRoute)) {
+        LogManager.getLogger()
+            .info(
+                "{}: stays idle, since {}",
+                nodes.get(node),
+                node < count
+                    ? "its workers are colluding attackers, which the server simulates"
+                    : "there are more nodes than --nb-workers");
       }
     }
     this.links = all.build();
