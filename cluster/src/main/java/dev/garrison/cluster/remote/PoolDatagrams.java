@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.udp.DatagramCounts;
+import dev.garrison.cluster.udp.DatagramFormat;
 import dev.garrison.cluster.udp.DatagramReceiver;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.core.Reason;
@@ -28,16 +29,25 @@ final class PoolDatagrams implements AutoCloseable {
   private final Codec codec;
   private final Optional<DatagramReceiver> receiver;
 
-  PoolDatagrams(Optional<UdpOptions> udp, Codec codec) {
+  /** Receives on a free port if {@code port} is 0, or cannot be had. */
+  PoolDatagrams(Optional<UdpOptions> udp, int port, Codec codec) {
     this.udp = udp;
     this.codec = codec;
-    this.receiver = udp.map(options -> openReceiver());
+    this.receiver = udp.map(options -> openReceiver(port));
   }
 
-  private DatagramReceiver openReceiver() {
+  private DatagramReceiver openReceiver(int port) {
     try {
-      return DatagramReceiver.open(new InetSocketAddress(0).getAddress(), codec);
+      return DatagramReceiver.open(
+          new InetSocketAddress(port), new DatagramFormat(DatagramFormat.DEFAULT_SIZE, codec));
     } catch (IOException e) {
+      if (port != 0) {
+        LOG.warn(
+            "--udp: the server's port {} cannot be used: {}; taking a free one",
+            port,
+            Reason.of(e));
+        return openReceiver(0);
+      }
       throw UserException.option("udp", "no socket to receive datagrams on: " + Reason.of(e))
           .because(e);
     }

@@ -173,12 +173,44 @@ public final class RemotePool implements WorkerPool {
       Optional<ArrivalWindow> window,
       OneDnn oneDnn,
       boolean probe) {
+    this(
+        nodes,
+        run,
+        update,
+        timeout,
+        needed,
+        resync,
+        udp,
+        stopAsked,
+        longestWait,
+        window,
+        oneDnn,
+        probe,
+        0);
+  }
+
+  /** The same with the port for datagrams, 0 for a free one. */
+  @Internal
+  public RemotePool(
+      ImmutableList<Route> nodes,
+      RunSetup run,
+      UpdateSpec update,
+      StepTimeout timeout,
+      int needed,
+      int resync,
+      Optional<UdpOptions> udp,
+      BooleanSupplier stopAsked,
+      Optional<Duration> longestWait,
+      Optional<ArrivalWindow> window,
+      OneDnn oneDnn,
+      boolean probe,
+      int udpPort) {
     this.longestWait = longestWait;
     this.codec = run.codec().codec();
     this.resync = resync;
     this.stopAsked = stopAsked;
     // This may throw, so it comes first, when nothing is open yet.
-    this.datagrams = new PoolDatagrams(udp, codec);
+    this.datagrams = new PoolDatagrams(udp, udpPort, codec);
     PendingAnswers board = new PendingAnswers(window.isPresent());
     ByteString session = Sessions.random();
     this.workers =

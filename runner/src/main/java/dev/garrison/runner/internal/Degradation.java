@@ -53,6 +53,13 @@ public record Degradation(Kind kind, String why) {
   /** Judges a run by how many of its steps made no update. */
   @Internal
   public static Optional<Degradation> ofSkips(JsonObject identity, long skipped, long steps) {
+    return ofSkips(identity, skipped, steps, Optional.empty());
+  }
+
+  /** The same with the cause and its remedy, where more is known of them. */
+  @Internal
+  public static Optional<Degradation> ofSkips(
+      JsonObject identity, long skipped, long steps, Optional<String> cause) {
     // Kardam's filter rejects many honest gradients by design, so only a stall counts there
     boolean filters =
         identity.get("pre-aggregators") instanceof JsonArray stages
@@ -69,7 +76,10 @@ public record Degradation(Kind kind, String why) {
     return Optional.of(
         new Degradation(
             Kind.SKIPPED,
-            what + ": the rule had too few usable proposals; take more workers or a smaller --f"));
+            what
+                + ": "
+                + cause.orElse(
+                    "the rule had too few usable proposals; take more workers or a smaller --f")));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.gson.JsonObject;
 import dev.garrison.core.Reason;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.DatagramLoss;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.Degradation.Kind;
 import dev.garrison.runner.internal.SavedRun;
@@ -41,7 +42,13 @@ final class Degradations {
                       : "give the command again")));
     }
     return (trainer instanceof Degradable own ? own.degradation() : Optional.<Degradation>empty())
-        .or(() -> Degradation.ofSkips(run.identity, skipped, made))
+        .or(
+            () ->
+                Degradation.ofSkips(
+                    run.identity,
+                    skipped,
+                    made,
+                    DatagramLoss.behindSkips(config, trainer.counts(), skipped)))
         .or(
             () ->
                 config

@@ -62,6 +62,7 @@ final class Clusters {
         OneDnnSetting.of(config.options()),
         config.audit().isOn()
             || !run.setup().workers().batches().isEmpty()
-            || !run.setup().workers().code().isEmpty());
+            || !run.setup().workers().code().isEmpty(),
+        cluster.spec().job(cluster.serverJob()).get(0).getPort());
   }
 }

@@ -216,7 +216,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
 
   @Override
   public ImmutableList<String> warnings() {
-    return ServerWarnings.of(run.config(), parts);
+    return ServerWarnings.of(run.registry(), run.config(), parts);
   }
 
   @Override

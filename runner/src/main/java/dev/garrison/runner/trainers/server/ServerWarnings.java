@@ -6,9 +6,11 @@ import com.google.common.collect.Sets;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.internal.DatagramLoss;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.stream.Stream;
 
@@ -47,7 +49,8 @@ final class ServerWarnings {
   }
 
   /** All warnings. None of them keeps the run from starting. */
-  static ImmutableList<String> of(RunConfig config, ServerComponents parts) {
+  static ImmutableList<String> of(
+      PluginRegistry registry, RunConfig config, ServerComponents parts) {
     ImmutableList.Builder<String> warnings = ImmutableList.builder();
     WorkerRoles population = config.population();
     if (2L * population.declared() >= population.workers()) {
@@ -87,6 +90,10 @@ final class ServerWarnings {
         && parts.plan.learningRate().at(0) == 0.001f) {
       warnings.add(
           "--local-steps: workers send differences of models, of which the server's rate 0.001 applies next to nothing; give --lr 1");
+    }
+    // A lost sign abstains
+    if (!parts.codec.codec().packsSigns()) {
+      DatagramLoss.warning(registry, config).ifPresent(warnings::add);
     }
     parts.memoryWarning.ifPresent(warnings::add);
     if (!(parts.pool instanceof SeatedPool)) {

@@ -1,0 +1,81 @@
+package dev.garrison.runner.internal;
+
+import com.google.common.collect.ImmutableSet;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.cluster.udp.MissingValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.config.ClusterConfig;
+import dev.garrison.runner.config.RunConfig;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says what lost datagrams do to a run, before it and after it. */
+@Internal
+public final class DatagramLoss {
+  /** The bundled rules that use the rest of a proposal with a NaN. */
+  static final ImmutableSet<String> SKIP_NAN =
+      ImmutableSet.of(
+          "average-nan",
+          "majority-vote",
+          "mean-around-median",
+          "median",
+          "median-of-means",
+          "phocas",
+          "trimmed-mean");
+
+  private static final String REMEDY = "give --udp-fill zero, or leave --udp out";
+
+  private DatagramLoss() {}
+
+  /** Warns of a defence to which one lost datagram may cost a whole proposal. */
+  public static Optional<String> warning(PluginRegistry registry, RunConfig config) {
+    if (!fillsWithNan(config)) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            Stream.of(registry.describe(Aggregator.KIND, config.aggregator().name()).name())
+                .filter(rule -> !SKIP_NAN.contains(rule)),
+            config.preAggregators().stream().map(PluginSpec::name))
+        .findFirst()
+        .map(
+            name ->
+                "--udp: a lost datagram leaves NaN in a proposal, which can make all of it useless to %s; %s"
+                    .formatted(name, REMEDY));
+  }
+
+  /** The cause of skipped steps and its remedy, if lost datagrams can account for them. */
+  public static Optional<String> behindSkips(
+      RunConfig config, List<WorkerCounts> counts, long skipped) {
+    long all = counts.stream().mapToLong(WorkerCounts::datagrams).sum();
+    long lost = counts.stream().mapToLong(WorkerCounts::datagramsLost).sum();
+    if (lost == 0 || lost < skipped) {
+      return Optional.empty();
+    }
+    String loss = "%d of %d UDP datagrams were lost".formatted(lost, all);
+    long blocked =
+        counts.stream()
+            .filter(one -> one.datagrams() > 0 && one.datagramsLost() == one.datagrams())
+            .count();
+    if (blocked > 0) {
+      return Optional.of(
+          loss
+              + ", and none arrived from %d of the workers; open the server's UDP port in the firewall, or leave --udp out"
+                  .formatted(blocked));
+    }
+    return fillsWithNan(config)
+        ? Optional.of(loss + ", which left NaN in the proposals; " + REMEDY)
+        : Optional.empty();
+  }
+
+  private static boolean fillsWithNan(RunConfig config) {
+    return config
+        .cluster()
+        .flatMap(ClusterConfig::udp)
+        .filter(udp -> udp.fill() == MissingValues.NAN)
+        .isPresent();
+  }
+}
