@@ -158,6 +158,7 @@ final class RunSession {
     nodeLog.ifPresent(log -> attempts.go(log::draw));
     timeline.ifPresent(recorded -> attempts.go(() -> write(recorded)));
     attempts.go(this::judge);
+    attempts.go(this::noteUnusedRows);
     if (run.parts.transport() instanceof SiteTransport sites) {
       attempts.go(sites::noteEarlyEnd);
     }
@@ -366,6 +367,20 @@ final class RunSession {
       DurableFiles.write(config.behaviour().timeline().orElseThrow(), timeline.finish());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private void noteUnusedRows() {
+    // Under a code, other workers' proposals contain an absent one's batch
+    if (config.cluster().isPresent() && run.parts.copies().code().isEmpty()) {
+      List<String> losses =
+          UnusedRows.of(
+              trainer.assignments().byWorker().values(),
+              records.workers(),
+              config.arrivals().isEmpty());
+      if (!losses.isEmpty()) {
+        run.parts.notes().put("unused rows", String.join("; ", losses));
+      }
     }
   }
 
