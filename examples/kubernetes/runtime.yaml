@@ -39,7 +39,7 @@ spec:
                       image: garrison
                       workingDir: /shared
                       resources:
-                        requests: {cpu: "1", memory: 2Gi}
+                        requests: {cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi}
                         limits: {memory: 4Gi}
                       securityContext:
                         allowPrivilegeEscalation: false

@@ -14,6 +14,6 @@ run:
   checkpoint-dir: run
 env: []
 resources:
-  requests: {cpu: "1", memory: 2Gi}
+  requests: {cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi}
   limits: {memory: 4Gi}
 storage: 10Gi

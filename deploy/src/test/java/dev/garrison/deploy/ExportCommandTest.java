@@ -8,6 +8,8 @@ import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -44,7 +46,7 @@ class ExportCommandTest {
             Closer.create())
         .run(new Signals(), folder);
     StringBuilder all = new StringBuilder();
-    for (String file : List.of("secrets", "network", "nodes", "server")) {
+    for (String file : List.of("secrets", "network", "nodes", "server", "files")) {
       all.append(Files.readString(to.resolve(file + ".yaml")));
     }
     return all.toString();
@@ -55,6 +57,16 @@ class ExportCommandTest {
     String yaml = export("lab", "--max-step 9");
     KubernetesObjects objects = KubernetesObjects.read(yaml);
     objects.assertFitTogether(3);
+    assertEquals(
+        objects.of(PersistentVolumeClaim.class).get(0).getMetadata().getName(),
+        objects
+            .of(Pod.class)
+            .get(0)
+            .getSpec()
+            .getVolumes()
+            .get(0)
+            .getPersistentVolumeClaim()
+            .getClaimName());
     PodTemplateSpec server = objects.pods().get(3);
     assertEquals(ODD, KubernetesObjects.variables(server).get("ODD"));
     assertTrue(

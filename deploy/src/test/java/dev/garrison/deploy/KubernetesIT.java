@@ -100,6 +100,7 @@ class KubernetesIT extends EngineSuite {
                       secret,
                       entry,
                       pod.getSpec().getContainers().get(0).getArgs().stream()
+                          .filter(word -> !word.startsWith("--lease"))
                           .map(CommandWords::quote)
                           .collect(Collectors.joining(" "))));
     }

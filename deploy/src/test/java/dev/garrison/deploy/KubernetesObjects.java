@@ -107,6 +107,9 @@ record KubernetesObjects(List<HasMetadata> all) {
       TfConfig own = TfConfig.read(variables(pod));
       Container container = pod.getSpec().getContainers().get(0);
       assertEquals("4Gi", container.getResources().getLimits().get("memory").toString());
+      assertEquals(
+          "2Gi", container.getResources().getRequests().get("ephemeral-storage").toString());
+      assertEquals(!own.job().equals("ps"), container.getArgs().contains("--lease=31536000"));
       assertTrue(
           container.getVolumeMounts().stream()
               .anyMatch(

@@ -133,7 +133,7 @@ public record Manifests(
     }
     folder.writeText("secrets.yaml", secrets.toString());
     folder.writeText("nodes.yaml", nodes.toString());
-    for (String file : List.of("server", "network", "kustomization")) {
+    for (String file : List.of("server", "network", "files", "kustomization")) {
       folder.writeText(file + ".yaml", fill(file, SERVER, Map.of()));
     }
   }

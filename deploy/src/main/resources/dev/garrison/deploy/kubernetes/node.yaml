@@ -29,10 +29,11 @@ spec:
       containers:
         - name: garrison
           image: ${image}
-          args: ["--credentials", "/etc/garrison", "--config", ${run}]
+          # An idle node that ended would only be restarted, so it waits for as long as its certificate lasts
+          args: ["--credentials", "/etc/garrison", "--config", ${run}, "--lease=31536000"]
           env: ${env}
           resources:
-            requests: {cpu: "1", memory: 2Gi}
+            requests: {cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi}
             limits: {memory: 4Gi}
           securityContext:
             allowPrivilegeEscalation: false

@@ -41,7 +41,7 @@ spec:
           args: ["--credentials", "/etc/garrison", "--config", ${run}]
           env: ${env}
           resources:
-            requests: {cpu: "1", memory: 2Gi}
+            requests: {cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi}
             limits: {memory: 4Gi}
           securityContext:
             allowPrivilegeEscalation: false

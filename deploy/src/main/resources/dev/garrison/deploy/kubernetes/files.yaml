@@ -1,0 +1,32 @@
+---
+# Mounts the server's volume for kubectl cp, which cannot reach a pod that has ended. Apply it by itself.
+apiVersion: v1
+kind: Pod
+metadata:
+  name: "${name}-files"
+spec:
+  restartPolicy: Never
+  terminationGracePeriodSeconds: 1
+  automountServiceAccountToken: false
+  enableServiceLinks: false
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 10001
+    fsGroup: 10001
+    seccompProfile: {type: RuntimeDefault}
+  containers:
+    - name: files
+      image: ${image}
+      command: [sleep, "86400"]
+      resources:
+        requests: {cpu: 100m, memory: 64Mi}
+        limits: {memory: 256Mi}
+      securityContext:
+        allowPrivilegeEscalation: false
+        capabilities: {drop: [ALL]}
+      volumeMounts:
+        - {name: runs, mountPath: /runs}
+      workingDir: /runs
+  volumes:
+    - name: runs
+      persistentVolumeClaim: {claimName: "${name}-runs"}
