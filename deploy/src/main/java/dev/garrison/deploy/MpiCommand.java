@@ -57,7 +57,7 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
       return new MpiCommand(request, mpirun);
     }
     throw UserException.option(
-        "launcher", "--MPI needs mpirun; under Slurm, run srun --mpi=pmi2 bin/garrison-task --MPI");
+        "launcher", "--MPI needs mpirun; under Slurm, run srun --mpi=pmi2 garrison task --MPI");
   }
 
   @Override

@@ -60,7 +60,7 @@ final class RunnerArguments {
       plugins.forEach(place -> all.add(place.toString()));
     }
     if (HostFlags.MPI.isGiven(given) && !arguments.has("MPI")) {
-      throw HostFlags.MPI.refusal("give it to bin/deploy, too");
+      throw HostFlags.MPI.refusal("give it to garrison deploy, too");
     }
     if (arguments.has("MPI") && !HostFlags.MPI.isGiven(given)) {
       all.add("--MPI");
@@ -70,7 +70,7 @@ final class RunnerArguments {
     } else if (given.plugin(HostFlags.TRANSPORT.name()).orElseThrow().name().equals("tensorflow")
         != arguments.text("transport").orElse("").equals("tensorflow")) {
       throw HostFlags.TRANSPORT.refusal(
-          "bin/deploy starts nodes for another one; give both the same");
+          "garrison deploy starts nodes for another one; give both the same");
     }
     if (!HostFlags.NO_WAIT.isGiven(given)) {
       all.add("--no-wait");

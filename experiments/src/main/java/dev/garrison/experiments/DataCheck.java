@@ -27,7 +27,9 @@ public final class DataCheck {
               .formatted(
                   found.size() == 1 ? "one file" : found.size() + " files",
                   String.join("; ", found.subList(0, Math.min(NAMED, found.size()))),
-                  more > 0 ? "; and " + more + " more, which bin/runner --check-data names" : ""));
+                  more > 0
+                      ? "; and " + more + " more, which garrison train --check-data names"
+                      : ""));
     }
   }
 

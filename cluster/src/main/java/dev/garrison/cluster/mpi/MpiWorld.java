@@ -92,7 +92,7 @@ public final class MpiWorld implements AutoCloseable {
                 () ->
                     UserException.option(
                         "MPI",
-                        "mpirun did not start this; give bin/deploy --MPI, or run mpirun -np N bin/garrison-task --MPI"));
+                        "mpirun did not start this; give garrison deploy --MPI, or run mpirun -np N garrison task --MPI"));
     MpiWorld world = new MpiWorld(() -> new NativeMpi(System.getenv(), launched));
     Runtime.getRuntime().addShutdownHook(new Thread(world::close, "end of MPI"));
     return world;

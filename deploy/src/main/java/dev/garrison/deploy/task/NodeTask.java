@@ -125,7 +125,7 @@ final class NodeTask {
     throw UserException.option(
         "rendezvous",
         folder.path(),
-        "no answer of rank 0 for %d s; name a folder that all ranks share, or use bin/deploy, which needs none"
+        "no answer of rank 0 for %d s; name a folder that all ranks share, or use garrison deploy, which needs none"
             .formatted(patience.toSeconds()));
   }
 

@@ -115,7 +115,7 @@ record TaskRequest(
             .orElseThrow(
                 () ->
                     new UserException(
-                        "this is not one of several ranks; start it like mpirun -np 4 bin/garrison-task, or train in one process with bin/runner"));
+                        "this is not one of several ranks; start it like mpirun -np 4 garrison task, or train in one process with garrison train"));
     HostAndPort anywhere = HostAndPort.fromParts("anywhere", 0);
     ClusterSpec cluster =
         new ClusterSpec(

@@ -111,7 +111,7 @@ public final class Grpc implements Transport {
     Optional<Path> book = cluster().addressBook();
     if (book.isEmpty() && node.address().getPort() == 0) {
       throw HostFlags.SERVER.refusal(
-          node + " chooses its own port; give --address-book as bin/deploy prints it");
+          node + " chooses its own port; give --address-book as garrison deploy prints it");
     }
     return book.isPresent()
         ? new AddressBook(book.get()).route(node, credentials)

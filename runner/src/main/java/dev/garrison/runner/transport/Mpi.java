@@ -42,7 +42,7 @@ public final class Mpi implements Transport {
     this.config = config;
     this.world = MpiWorld.get();
     if (world.rank().rank() != 0 || config.cluster().isEmpty()) {
-      throw HostFlags.MPI.refusal("have mpirun start bin/garrison-task in place of bin/runner");
+      throw HostFlags.MPI.refusal("have mpirun start garrison task in place of garrison train");
     }
     int nodes = Clusters.of(config).workers().size();
     Clusters.evaluateHere(config);
