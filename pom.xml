@@ -37,15 +37,19 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- Version 3 needs Java 22 -->
+    <aircompressor.version>2.0.3</aircompressor.version>
     <archunit.version>1.4.1</archunit.version>
     <awssdk.version>2.59.7</awssdk.version>
     <batik.version>1.19</batik.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <brotli.version>0.1.2</brotli.version>
     <commons-cli.version>1.10.0</commons-cli.version>
     <hipparchus.version>4.1</hipparchus.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fabric8.version>8.0.0</fabric8.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <grpc.version>1.85.1</grpc.version>
     <gson.version>2.14.0</gson.version>
@@ -62,6 +66,7 @@
     <protobuf.version>3.25.8</protobuf.version>
     <!-- Fills memory that it is given, which SvhnFile relies on: try that with another version -->
     <mfl.version>0.5.15</mfl.version>
+    <parquet.version>1.18.2</parquet.version>
     <progressbar.version>0.10.2</progressbar.version>
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -215,6 +220,56 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Decodes Parquet's pages. Unlike parquet-hadoop, it needs nothing of Hadoop -->
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-column</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <!-- For writing geometries -->
+          <exclusion>
+            <groupId>org.locationtech.jts</groupId>
+            <artifactId>jts-core</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <!-- Reads Parquet's footers and page headers -->
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-format-structures</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <!-- Only marks generated code -->
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <!-- Snappy, Zstandard and LZ4 in Parquet files, without native code -->
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Brotli in Parquet files -->
+        <groupId>org.brotli</groupId>
+        <artifactId>dec</artifactId>
+        <version>${brotli.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Streams the rows of Excel workbooks -->
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Parquet and Amazon's SDK ask for an older one than Log4j's bridge -->
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>

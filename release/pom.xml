@@ -102,12 +102,6 @@
       <dependencyManagement>
         <dependencies>
           <dependency>
-            <!-- As in cloud -->
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-api</artifactId>
-            <version>${slf4j.version}</version>
-          </dependency>
-          <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-bom</artifactId>
             <version>${netty.version}</version>

@@ -53,6 +53,13 @@
       <artifactId>log4j-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Parquet logs through slf4j. A program that embeds Garrison chooses its own bridge -->
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-slf4j2-impl</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.tensorflow</groupId>
       <artifactId>tensorflow-core-api</artifactId>
     </dependency>
