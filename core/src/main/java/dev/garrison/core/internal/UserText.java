@@ -147,7 +147,7 @@ public final class UserText extends Reader {
       Optional<String> binary = Encodings.binaryFormat(head);
       if (binary.isPresent()) {
         throw new UserException(
-            "%s: is not text but %s; unpack it, or export it as text"
+            "%s: is not text but %s; unpack it if it is an archive, or export it as text such as CSV"
                 .formatted(file, binary.get()));
       }
       Optional<Charset> marked = Encodings.marked(head);

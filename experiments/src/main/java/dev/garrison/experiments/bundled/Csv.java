@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 @Plugin(
     name = "csv",
     summary =
-        "the user's own table (CSV), for classification or regression; default model"
+        "the user's own table (CSV, Excel or Parquet), for classification or regression; default model"
             + " logistic, for values linregnet")
 public final class Csv extends DatasetExperiment {
   private final Schema schema;

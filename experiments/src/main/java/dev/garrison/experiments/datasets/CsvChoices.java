@@ -21,7 +21,11 @@ import java.util.OptionalDouble;
  * @param separator between cells
  */
 public record CsvChoices(
-    @Arg(name = "file", help = "the table: a row per line; may be packed with gzip") Path file,
+    @Arg(
+            name = "file",
+            help =
+                "the table: text (also with gzip), an .xlsx workbook, or a Parquet file or folder")
+        Path file,
     @Arg(
             name = "label",
             value = TableRequest.SCHEMAS_LABEL,

@@ -3,6 +3,7 @@ package dev.garrison.experiments.datasets;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserText;
 import dev.garrison.experiments.internal.tables.Kind;
 import dev.garrison.experiments.internal.tables.Table;
@@ -47,7 +48,7 @@ public final class CsvTable {
   public static CsvTable read(CsvChoices choices, CsvOptions options, TableOptions further) {
     return new CsvTable(
         Table.load(
-            request(choices, options),
+            request(choices, options, further),
             further,
             options.schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE)),
         choices.file());
@@ -55,6 +56,12 @@ public final class CsvTable {
 
   /** What the arguments ask of the reader. Not API. */
   public static TableRequest request(CsvChoices choices, CsvOptions options) {
+    return request(choices, options, TableOptions.DEFAULTS);
+  }
+
+  /** The same with further options. */
+  @Internal
+  public static TableRequest request(CsvChoices choices, CsvOptions options, TableOptions further) {
     ImmutableMap.Builder<Kind, String> kinds = ImmutableMap.builder();
     options.drop().ifPresent(list -> kinds.put(Kind.DROP, list));
     options.category().ifPresent(list -> kinds.put(Kind.CATEGORY, list));
@@ -62,7 +69,7 @@ public final class CsvTable {
     options.date().ifPresent(list -> kinds.put(Kind.DATE, list));
     return new TableRequest(
         choices.file(),
-        format(choices, options),
+        format(choices, options, further.sheet()),
         choices.testFile(),
         choices.testShareOrUsual(),
         choices.dataSeed(),
@@ -80,7 +87,8 @@ public final class CsvTable {
         options.schema().map(Schema::read));
   }
 
-  private static TableFormat format(CsvChoices choices, CsvOptions options) {
+  private static TableFormat format(
+      CsvChoices choices, CsvOptions options, Optional<String> sheet) {
     return new TableFormat(
         switch (choices.separator()) {
           case AUTO -> Optional.empty();
@@ -97,7 +105,8 @@ public final class CsvTable {
         options.dateOrder(),
         options.encoding().map(UserText::encoding),
         options.skipLines(),
-        options.reading() == CsvOptions.Reading.LITERAL);
+        options.reading() == CsvOptions.Reading.LITERAL,
+        sheet);
   }
 
   /** Its training and test examples. */

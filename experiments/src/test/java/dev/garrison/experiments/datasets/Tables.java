@@ -68,7 +68,8 @@ final class Tables {
             text("calendar").map(Boolean::valueOf).orElse(false),
             constant("identifiers", TableOptions.Identifiers.KEEP),
             text("mapping").map(Path::of),
-            text("revision").map(Integer::valueOf).orElse(2)));
+            text("revision").map(Integer::valueOf).orElse(2),
+            text("sheet")));
   }
 
   /** A new file, with a line end for each tilde. */

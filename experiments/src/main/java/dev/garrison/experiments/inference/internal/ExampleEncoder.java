@@ -1,6 +1,7 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Column;
@@ -56,8 +57,9 @@ public final class ExampleEncoder implements AutoCloseable {
     if (!Files.exists(input)) {
       throw new UserException(input + ": no such file or folder; " + wanted());
     }
-    boolean pictures = Files.isDirectory(input) || ImageExamples.isImage(input);
-    boolean arrays = !pictures && input.toString().matches("(?is).*\\.np[yz]");
+    boolean table = DataFormat.of(input).hasColumns();
+    boolean pictures = Files.isDirectory(input) ? !table : ImageExamples.isImage(input);
+    boolean arrays = !pictures && !table;
     if (schema.inputs() instanceof TableInputs && !pictures && !arrays) {
       return new Rows(TableReader.open(input, schema, annotations, tableFormat, mapping));
     }

@@ -1,19 +1,12 @@
 package dev.garrison.experiments.internal.sites;
 
-import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
-import dev.garrison.experiments.internal.npz.NpzData;
 import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import dev.garrison.experiments.internal.splits.HeldOut;
-import dev.garrison.experiments.internal.tables.PrivateTable;
-import dev.garrison.experiments.internal.tables.Table;
 import dev.garrison.experiments.internal.tables.UnitWarnings;
-import dev.garrison.experiments.schema.ArrayInputs;
-import dev.garrison.experiments.schema.Schema;
-import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +45,7 @@ public record PrivateExamples(
    * @throws UserException if a budget with this unit cannot cover them
    */
   public static SiteData checked(SiteData data, Optional<String> unit) {
-    if (unit.isPresent() && !data.kind().equals("csv")) {
+    if (unit.isPresent() && !data.hasColumns()) {
       throw new UserException(
           "the privacy budget's unit:%s names a column, and %s has none; use a table, or a Python site with groups"
               .formatted(unit.get(), data.kind()));
@@ -63,7 +56,8 @@ public record PrivateExamples(
   /** What speaks against a budget's unit, as far as that shows before there is a task. */
   public static List<String> unitWarnings(SiteData given, Optional<String> unit) {
     // A pipe can be read only once
-    if (!given.kind().equals("csv") || !Files.isRegularFile(given.place())) {
+    if (!given.hasColumns()
+        || !(Files.isRegularFile(given.place()) || Files.isDirectory(given.place()))) {
       return List.of();
     }
     try {
@@ -82,14 +76,7 @@ public record PrivateExamples(
    */
   public static PrivateExamples read(SiteData given, Optional<String> unit, Path schemaFile) {
     SiteData source = checked(given, unit);
-    return switch (source.kind()) {
-      case "csv" -> table(source, unit, schemaFile);
-      case "npz" -> arrays(source, Schema.read(schemaFile));
-      default -> {
-        Split images = source.read(schemaFile);
-        yield without(images, unreadable(images.train()), unreadable(images.test()));
-      }
-    };
+    return source.format().orElseThrow().readPrivately(source, unit, schemaFile);
   }
 
   /** The number of training examples that can be used. */
@@ -102,58 +89,7 @@ public record PrivateExamples(
     return hasUsableTests ? data.test().size() : 0;
   }
 
-  private static PrivateExamples table(SiteData source, Optional<String> unit, Path schemaFile) {
-    boolean ownSchema = source.spec().args().containsKey("schema");
-    SiteTableArguments given =
-        (ownSchema ? source : source.with("schema", schemaFile.toString()))
-            .spec()
-            .bind(SiteTableArguments.class);
-    PrivateTable rows =
-        new PrivateTable(
-            given.request(),
-            given.further(),
-            SchemaAnnotations.read(given.reading().schema().orElseThrow()),
-            unit);
-    rows.checkFit(given.accept(), ownSchema);
-    Table table = rows.table();
-    Split data = new Split(table.train(), table.test(), Optional.of(source.place()));
-    return new PrivateExamples(
-        source.checked(data, table.schema(), Schema.read(schemaFile)),
-        rows.units(),
-        rows.trainingRows(),
-        rows.testRows(),
-        rows.hasUsableTests(),
-        rows.repeatedKeys());
-  }
-
-  private static PrivateExamples arrays(SiteData source, Schema schema) {
-    BitSet train = new BitSet();
-    BitSet test = new BitSet();
-    Split data = NpzData.loadMarking(source.place(), schema.label(), train, test).split();
-    Schema found = new Schema(new ArrayInputs(data.train().shape().input()), schema.label());
-    return without(source.checked(data, found, schema), train, test);
-  }
-
-  private static BitSet unreadable(Dataset data) {
-    BitSet unreadable = new BitSet();
-    // This check is faster than the loop, but does not give the indices
-    if (!data.problems(true).isEmpty()) {
-      Batch one = new Batch(data.shape(), 1);
-      for (int index = 0; index < data.size(); index++) {
-        try {
-          data.read(index, one, 0);
-        } catch (UserException e) {
-          unreadable.set(index);
-          if (unreadable.cardinality() == data.size()) {
-            throw e;
-          }
-        }
-      }
-    }
-    return unreadable;
-  }
-
-  private static PrivateExamples without(Split all, BitSet train, BitSet test) {
+  static PrivateExamples without(Split all, BitSet train, BitSet test) {
     return new PrivateExamples(
         new Split(
             usable(all.train(), train, "training"), usable(all.test(), test, "test"), all.place()),

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.sites;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
@@ -10,19 +9,11 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.Split;
-import dev.garrison.experiments.internal.TestShare;
-import dev.garrison.experiments.internal.images.FolderOptions;
-import dev.garrison.experiments.internal.npz.NpzData;
+import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.tables.SiteTable;
-import dev.garrison.experiments.internal.tables.Table;
 import dev.garrison.experiments.internal.tables.TableSummary;
-import dev.garrison.experiments.schema.ArrayInputs;
-import dev.garrison.experiments.schema.ImageInputs;
-import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
-import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,12 +27,11 @@ public final class SiteData {
 
   private static final ImmutableSet<String> OF_THE_RUN =
       ImmutableSet.of("model", "objective", "batch-size", "eval-batch-size", "partition");
-  private static final ImmutableMap<String, String> PLACES =
-      ImmutableMap.of("csv", "file", "npz", "file", "imagenet", "data-dir");
 
   private final PluginRegistry registry;
   private final PluginSpec spec;
   private final String kind;
+  private final Optional<SiteFormat> format;
 
   /**
    * Finds the mistakes that show without the schema.
@@ -52,28 +42,40 @@ public final class SiteData {
     this.registry = registry;
     kind = registry.describe(Experiment.KIND, given.name()).name();
     spec = registry.spelled(Experiment.KIND, given);
+    format =
+        DataFormat.named(kind).filter(SiteFormat.class::isInstance).map(SiteFormat.class::cast);
     for (String key : spec.args().keySet()) {
       if (OF_THE_RUN.contains(key)) {
         throw new UserException("%s: the run decides %s; leave it out".formatted(kind, key));
-      } else if (kind.matches("npz|imagenet")
-          && !key.equals(PLACES.get(kind))
-          && !(kind.equals("imagenet") && key.matches("augment|revision"))) {
+      } else if (format.isPresent() && !key.equals(placeArgument()) && !format.get().takes(key)) {
         throw new UserException(
             "%s: takes only %s here, and the rest from the schema; leave %s out"
-                .formatted(kind, PLACES.get(kind), key));
+                .formatted(kind, placeArgument(), key));
       }
     }
-    if (PLACES.containsKey(kind) && !Files.isReadable(place())) {
+    if (format.isPresent() && !Files.isReadable(place())) {
       throw new UserException(place() + ": does not exist, or cannot be read; correct the path");
     }
   }
 
+  /** Empty for an experiment that has its own data. */
+  Optional<SiteFormat> format() {
+    return format;
+  }
+
+  boolean hasColumns() {
+    return format.filter(DataFormat::hasColumns).isPresent();
+  }
+
+  private String placeArgument() {
+    return format.orElseThrow().placeArgument();
+  }
+
   Path place() {
-    String path = spec.args().get(PLACES.get(kind));
+    String path = spec.args().get(placeArgument());
     if (path == null) {
       throw new UserException(
-          "%s: the place of the examples is missing; add %s:PATH"
-              .formatted(kind, PLACES.get(kind)));
+          "%s: the place of the examples is missing; add %s:PATH".formatted(kind, placeArgument()));
     }
     return UserPath.parse(path);
   }
@@ -96,13 +98,13 @@ public final class SiteData {
   /** The file of a table's mapping, if it has one. */
   public Optional<Path> mapping() {
     return Optional.ofNullable(spec.args().get("mapping"))
-        .filter(file -> kind.equals("csv"))
+        .filter(file -> hasColumns())
         .map(UserPath::parse);
   }
 
   /** Summarizes a table, leaving out what fewer than {@code minCount} rows have. */
   public TableSummary summary(int minCount) {
-    if (!kind.equals("csv")) {
+    if (!hasColumns()) {
       throw new UserException(
           kind
               + ": only tables have summaries; garrison data --write-schema writes the schema of other data");
@@ -122,7 +124,7 @@ public final class SiteData {
     boolean divided =
         Stream.of("test-file", "test-share", "split", "split-by")
             .anyMatch(spec.args()::containsKey);
-    return kind.equals("csv") && !divided
+    return hasColumns() && !divided
         ? new SiteData(registry, spec.set("test-file", spec.args().get("file")))
         : this;
   }
@@ -151,67 +153,14 @@ public final class SiteData {
   }
 
   private Split load(Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
-    Schema schema = Schema.read(schemaFile);
-    return switch (kind) {
-      case "csv" ->
-          table(
-              spec.args().containsKey("schema") ? spec : spec.set("schema", schemaFile.toString()),
-              schema,
-              home,
-              farOff);
-      case "npz" -> {
-        Split data = NpzData.load(place(), schema.label()).split();
-        yield checked(
-            data,
-            new Schema(new ArrayInputs(data.train().shape().input()), schema.label()),
-            schema);
-      }
-      case "imagenet" -> images(schema, SchemaAnnotations.read(schemaFile).displayedImages());
-      default -> experiment(spec, schema);
-    };
-  }
-
-  private Split table(
-      PluginSpec source, Schema schema, Optional<Path> home, Optional<Consumer<String>> farOff) {
-    SiteTableArguments given = source.bind(SiteTableArguments.class);
-    Table table =
-        SiteTable.load(
-            given.request(),
-            given.further(),
-            SchemaAnnotations.read(given.reading().schema().orElseThrow()),
-            given.accept(),
-            home,
-            farOff);
-    return checked(
-        new Split(table.train(), table.test(), Optional.of(place())), table.schema(), schema);
+    return format.isPresent()
+        ? format.get().read(this, schemaFile, home, farOff)
+        : experiment(spec, Schema.read(schemaFile));
   }
 
   private Split experiment(PluginSpec source, Schema schema) {
     Experiment read = Experiment.create(registry, source, new Seed(0));
     return checked(new Split(read.train(), read.test(), read.place()), read.schema(), schema);
-  }
-
-  private Split images(Schema schema, boolean displayed) {
-    // Stored runs have revision:1 added, and a schema that agrees with it
-    if (spec.args().containsKey("revision")
-        && !spec.args().get("revision").equals(displayed ? "2" : "1")) {
-      throw new UserException("imagenet: revision contradicts the schema; leave it out");
-    }
-    String augment = spec.args().getOrDefault("augment", "standard");
-    if (!augment.matches("standard|none")) {
-      throw new UserException("imagenet: augment: expected standard or none, got " + augment);
-    }
-    if (!(schema.inputs() instanceof ImageInputs images
-        && schema.label() instanceof Label.Classes classes)) {
-      throw misfit("it describes no classes of images");
-    }
-    Split data =
-        ImagenetFiles.ofClasses(
-            place(),
-            classes.names(),
-            images.height(),
-            new FolderOptions(TestShare.DEFAULTS, augment.equals("standard"), displayed));
-    return checked(data, new Schema(data.test().schema().inputs(), classes), schema);
   }
 
   Split checked(Split data, Schema found, Schema wanted) {
@@ -232,7 +181,7 @@ public final class SiteData {
     return data;
   }
 
-  private UserException misfit(String why) {
+  UserException misfit(String why) {
     return new UserException(
         "%s: the examples do not fit the schema: %s; use data that it describes"
             .formatted(spec, why));

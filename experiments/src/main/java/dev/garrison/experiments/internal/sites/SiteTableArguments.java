@@ -17,6 +17,6 @@ public record SiteTableArguments(
     @Arg(name = "accept", help = "columns that may be far off the schema, as a+b; unset: none")
         Optional<String> accept) {
   TableRequest request() {
-    return CsvTable.request(choices, reading);
+    return CsvTable.request(choices, reading, further);
   }
 }

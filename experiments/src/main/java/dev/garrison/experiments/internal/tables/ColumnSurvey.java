@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Sees all cells of a column, in constant memory, and says what it holds. One thread. */
@@ -13,6 +14,7 @@ final class ColumnSurvey {
   private final Predicate<String> missing;
   private final boolean literal;
   private final char separator;
+  private final Optional<Kind> stated;
   private final double[] distinct = new double[MOST_NUMBERED_CLASSES + 1];
   private int distinctCount;
   private long filled;
@@ -33,11 +35,13 @@ final class ColumnSurvey {
     asDates = new ValueParser(file, name, true);
     this.missing = missing;
     separator = file.separator();
+    stated = file.names().find(name).flatMap(file::statedKind);
     literal = file.format().literal();
   }
 
   /** Returns whether the cell is a word. */
-  boolean add(String cell) {
+  boolean add(Row row, int position) {
+    String cell = row.cell(position);
     filled += cell.isEmpty() ? 0 : 1;
     if (Numbers.isLiteral(cell, separator)) {
       plain++;
@@ -47,7 +51,7 @@ final class ColumnSurvey {
     if (missing.test(cell)) {
       return false;
     }
-    Readings number = asNumbers.observe(cell);
+    Readings number = asNumbers.observe(cell, row.stored(position));
     if (number.isValid()) {
       double value = number.any();
       fractions |=
@@ -58,14 +62,14 @@ final class ColumnSurvey {
       previous = value;
       units |= !number.unit().isEmpty();
       remember(value);
-    } else if (!literal && asDates.observe(cell).isValid()) {
+    } else if (!literal && asDates.observe(cell, Double.NaN).isValid()) {
       dates++;
     } else {
       words++;
       codes &= cell.length() == 2 && CharMatcher.inRange('A', 'Z').matchesAllOf(cell);
       return true;
     }
-    return false;
+    return stated.equals(Optional.of(Kind.CATEGORY));
   }
 
   private void remember(double value) {
@@ -76,8 +80,13 @@ final class ColumnSurvey {
     }
   }
 
-  /** What most cells are: any others are then mistakes. */
+  /** What the file states, or else what the cells look like. */
   Kind kind() {
+    return stated.orElseGet(this::apparentKind);
+  }
+
+  /** What most cells are: any others are then mistakes. */
+  Kind apparentKind() {
     if (!literal && filled > 0 && numbers + dates + words == 0) {
       // Nothing but words like None
       return Kind.CATEGORY;

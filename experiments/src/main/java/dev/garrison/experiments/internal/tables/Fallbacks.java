@@ -80,7 +80,7 @@ final class Fallbacks {
 
   private static Optional<Table> literally(
       TableRequest request, TableOptions options, TableLoader failed, UserException refusal) {
-    if (!isOfFirstVersion(request, options)) {
+    if (!isOfFirstVersion(request, options) || FileFormat.of(request.file()).isPresent()) {
       return Optional.empty();
     }
     TableLoader next = new TableLoader(request.literal(), options, Set.of());

@@ -86,19 +86,18 @@ final class Field {
 
   /** The raw value of a cell that is not missing; NaN for a word that the schema lacks. */
   double read(Row row) throws Mistake {
-    String cell = cell(row);
     if (parser.isPresent()) {
-      double value = parser.get().parse(row, cell);
+      double value = parser.get().parse(row, position);
       if (Double.isNaN(value)) {
         throw new Mistake(
             row,
             () ->
                 "%s: expected a %s, got %s; correct it%s"
-                    .formatted(this, kind.argument(), Notes.quoted(cell), otherRemedy(row)));
+                    .formatted(this, kind.argument(), Notes.quoted(cell(row)), otherRemedy(row)));
       }
       return part.isPresent() ? number(row, part.get().of(value)) : value;
     }
-    return number(row, cell);
+    return number(row, cell(row));
   }
 
   private double number(Row row, String cell) {

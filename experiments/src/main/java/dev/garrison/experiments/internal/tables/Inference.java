@@ -150,7 +150,7 @@ final class Inference {
     for (Row row = file.next(); row != null; row = file.next()) {
       if (row.width() == names.size()) {
         for (int k : kept) {
-          boolean word = surveys.get(k).add(row.cell(k));
+          boolean word = surveys.get(k).add(row, k);
           if (word
               && options.identifiers() == TableOptions.Identifiers.DROP
               && words.get(k).size() <= TableLimits.CATEGORIES) {
@@ -160,7 +160,7 @@ final class Inference {
       }
       rows++;
       if (request.missing() != TableInputs.Missing.DROP) {
-        RawRows.checkRoom(rows, width, notes);
+        RawRows.checkRoom(Math.max(rows, file.statedRows()), width, notes);
       }
     }
     if (rows == 0) {
@@ -189,13 +189,14 @@ final class Inference {
   }
 
   private Kind guess(int k) {
+    file.checkFlat(k);
     ColumnSurvey survey = surveys.get(k);
     if (asWords.contains(names.get(k))) {
       return Kind.CATEGORY;
     } else if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
       notes.info(
           "column %s looks like an identifier or free text, and is left out; %s:%s keeps it"
-              .formatted(names.get(k), survey.kind().argument(), names.get(k)));
+              .formatted(names.get(k), survey.apparentKind().argument(), names.get(k)));
       return Kind.DROP;
     } else if (file.format().literal()) {
       return survey.kind();
@@ -210,6 +211,10 @@ final class Inference {
           "%s is a row index, and is left out; %s:%s keeps it"
               .formatted(column, survey.kind().argument(), names.isNameless(k) ? k : name));
       return Kind.DROP;
+    } else if (survey.kind() == Kind.CATEGORY && survey.apparentKind() != Kind.CATEGORY) {
+      notes.warn(
+          "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %2$s:%3$s"
+              .formatted(column, survey.apparentKind().argument(), name));
     } else if (survey.countsRows() && file.sample().size() >= ENOUGH) {
       notes.warn(
           "%s counts the rows, which gives the label away if they are sorted; drop:%s leaves it out"

@@ -201,9 +201,8 @@ final class Matching {
     Predicate<String> lacks = missing.inNumbers();
     ValueParser parser = new ValueParser(file, name, date);
     file.sample().stream()
-        .map(row -> row.cell(position))
-        .filter(lacks.negate())
-        .forEach(parser::observe);
+        .filter(row -> !lacks.test(row.cell(position)))
+        .forEach(row -> parser.observe(row.cell(position), row.stored(position)));
     return Field.ofValues(position, name, date ? Kind.DATE : Kind.NUMBER, lacks, parser, false);
   }
 

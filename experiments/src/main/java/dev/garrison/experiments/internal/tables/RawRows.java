@@ -67,6 +67,9 @@ final class RawRows {
   }
 
   private Rows all() {
+    if (missing != TableInputs.Missing.DROP) {
+      checkRoom(file.statedRows(), lacking.length, notes);
+    }
     for (Row row = file.next(); row != null; row = file.next()) {
       try {
         add(row);

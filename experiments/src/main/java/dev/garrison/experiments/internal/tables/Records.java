@@ -19,7 +19,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
 /** Splits a file into rows of cells by RFC 4180, in one pass and bounded memory. One thread. */
-final class Records implements AutoCloseable {
+final class Records implements RowSource {
   private static final Pattern SEP_LINE =
       Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[,; \\t]*+\\R");
   private static final Pattern LINE = Pattern.compile("[^\\r\\n]*+(?:\\r\\n?|\\n)");
@@ -79,12 +79,13 @@ final class Records implements AutoCloseable {
     }
   }
 
-  char separator() {
+  @Override
+  public char separator() {
     return separator;
   }
 
-  /** The next row, or null at the end. */
-  Row next() {
+  @Override
+  public Row next() {
     try {
       rowLength = 0;
       if (!records.hasNext()) {

@@ -23,6 +23,15 @@ record Row(long line, List<String> cells, List<String> written) {
     return position < cells.size() ? cells.get(position) : "";
   }
 
+  /** The number that the file stores in a cell, rather than as text; otherwise NaN. */
+  double stored(int position) {
+    return written instanceof StoredCells all
+            && position < all.size()
+            && (cells instanceof StoredCells || cell(position).equals(all.get(position)))
+        ? all.number(position)
+        : Double.NaN;
+  }
+
   int filled() {
     return cells.size() - Collections.frequency(cells, "");
   }

@@ -1,5 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.Iterables;
+import dev.garrison.core.internal.Escape;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,7 +21,7 @@ final class TableFile implements AutoCloseable {
   private static final Pattern FENCE = Pattern.compile("```\\w*");
   private static final Pattern TOTAL = Pattern.compile("(?i)(grand )?(totals?|sum|summe|gesamt):?");
 
-  private final Records records;
+  private final RowSource records;
   private final TableFormat format;
   private final Notes notes;
   private final boolean rowsAlone;
@@ -36,7 +38,7 @@ final class TableFile implements AutoCloseable {
   private long firstSkipped = Long.MAX_VALUE;
 
   private TableFile(
-      Records records,
+      RowSource records,
       TableFormat format,
       List<String> expected,
       boolean numericNames,
@@ -52,12 +54,15 @@ final class TableFile implements AutoCloseable {
       throw notes.refusal("is empty; it needs a row per example");
     }
     Layout layout = new Layout(first, notes);
-    boolean supplied = mapping.suppliesHeader(first);
+    boolean stated = records.header().isPresent();
+    boolean supplied = !stated && mapping.suppliesHeader(first);
     Optional<Boolean> named = supplied ? Optional.of(false) : format.header();
     Layout.Start start =
-        format.literal()
-            ? layout.literal(named, expected, separator())
-            : layout.find(named, expected, numericNames);
+        stated
+            ? new Layout.Start(0, true)
+            : format.literal()
+                ? layout.literal(named, expected, separator())
+                : layout.find(named, expected, numericNames);
     Row top = first.get(start.titles());
     differsFromLiteral =
         start.titles() == 0
@@ -125,9 +130,37 @@ final class TableFile implements AutoCloseable {
     return names.find(column).map(mapped::get).flatMap(Mapping.Entry::conversion);
   }
 
-  /** Refuses a conversion that would not act. */
+  /** The kind that the file states for a column, unless the mapping changes its cells. */
+  Optional<Kind> statedKind(int position) {
+    Mapping.Entry entry = mapped.get(position);
+    return entry == null || (entry.replacements().isEmpty() && entry.conversion().isEmpty())
+        ? records.kind(position)
+        : Optional.empty();
+  }
+
+  /** The number of examples if the file states it, and otherwise 0. */
+  long statedRows() {
+    return records.statedRows();
+  }
+
+  boolean isText() {
+    return records instanceof Records;
+  }
+
+  /** Refuses a column that is to be used, but holds lists or the like. */
+  void checkFlat(int position) {
+    if (records.isNested(position)) {
+      String name = names.get(position);
+      throw notes.refusal(
+          "column %s is nested, such as a list, a map or a struct; flatten it, or leave it out with drop:%s"
+              .formatted(Escape.excerpt(name), name.contains(",") ? "(" + name + ")" : name));
+    }
+  }
+
+  /** Refuses a nested column, and a conversion that would not act. */
   void checkConversions(Fields fields) {
     for (Field field : fields.all()) {
+      checkFlat(field.position());
       if (field.kind() != Kind.NUMBER && conversion(field.name()).isPresent()) {
         throw notes.refusal(
             field
@@ -177,7 +210,8 @@ final class TableFile implements AutoCloseable {
       Mapping mapping,
       Notes notes) {
     List<String> sources = mapping.sources(expected);
-    Records records = Records.open(file, format, sources, notes);
+    RowSource records =
+        FileFormat.rows(file, format, new FileFormat.Expectation(sources, rowsAlone), notes);
     try {
       return new TableFile(records, format, sources, numericNames, rowsAlone, mapping, notes);
     } catch (RuntimeException e) {
@@ -193,7 +227,7 @@ final class TableFile implements AutoCloseable {
   }
 
   private List<Row> firstRows() {
-    List<Row> rows = new ArrayList<>();
+    List<Row> rows = new ArrayList<>(records.header().stream().toList());
     long bytes = 0;
     for (Row row = nextFilled(); row != null; row = nextFilled()) {
       rows.add(row);
@@ -202,7 +236,9 @@ final class TableFile implements AutoCloseable {
         break;
       }
     }
-    if (!narrow && !format.literal()) {
+    if (records.header().isPresent()) {
+      return rows;
+    } else if (!narrow && !format.literal()) {
       rows.removeIf(row -> row.filled() == 0);
     }
     return rows.stream().dropWhile(row -> row.filled() == 0 && !format.literal()).toList();
@@ -237,6 +273,7 @@ final class TableFile implements AutoCloseable {
   /** As where files were concatenated. Numbers as names, or one name, could be an example too. */
   private boolean repeatsHeader(Row row) {
     return !format.literal()
+        && records.header().isEmpty()
         && !narrow
         && header.isPresent()
         && row.written().equals(header.get().cells())
@@ -244,6 +281,9 @@ final class TableFile implements AutoCloseable {
   }
 
   private Row nextFilled() {
+    if (records.header().isPresent()) {
+      return records.next();
+    }
     for (Row row = records.next(); row != null; row = records.next()) {
       narrow &= row.width() <= 1;
       // In a table of one column, "" is an example with a missing cell
@@ -268,10 +308,11 @@ final class TableFile implements AutoCloseable {
           "skipped %s without data (the first in line %d)"
               .formatted(Notes.count(skipped, "row"), firstSkipped));
     }
-    if (last != null && TOTAL.matcher(last.cell(0)).matches()) {
+    String first = last == null ? "" : Iterables.find(last.cells(), cell -> !cell.isEmpty(), "");
+    if (TOTAL.matcher(first).matches()) {
       notes.warn(
           "line %d begins with %s and is read as an example; if it holds totals, delete it"
-              .formatted(last.line(), Notes.quoted(last.cell(0))));
+              .formatted(last.line(), Notes.quoted(first)));
     }
   }
 

@@ -3,12 +3,14 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserText;
 import dev.garrison.experiments.schema.Notation;
 import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a user says about how a table's file is written. The rest is found out.
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param header whether a row holds the columns' names
  * @param skipLines at the top of the file
  * @param literal whether only plain numbers are understood, and nothing is tidied or left out
+ * @param sheet of a workbook, by name or position
  */
 public record TableFormat(
     Optional<Character> separator,
@@ -25,9 +28,33 @@ public record TableFormat(
     Notation.DateOrder dates,
     Optional<Charset> encoding,
     int skipLines,
-    boolean literal) {
+    boolean literal,
+    @Internal Optional<String> sheet) {
   /** Nothing is said. */
   public static final TableFormat AUTO = parse("");
+
+  /** Without a sheet. */
+  public TableFormat(
+      Optional<Character> separator,
+      Optional<Boolean> header,
+      Notation.Decimal decimal,
+      Notation.DateOrder dates,
+      Optional<Charset> encoding,
+      int skipLines,
+      boolean literal) {
+    this(separator, header, decimal, dates, encoding, skipLines, literal, Optional.empty());
+  }
+
+  /** The given arguments among those that only some formats have. */
+  Stream<String> layoutArguments() {
+    return Stream.of(
+            separator.map(given -> "separator"),
+            encoding.map(given -> "encoding"),
+            header.filter(given -> !given).map(given -> "header:false"),
+            Optional.of("skip-lines").filter(name -> skipLines > 0),
+            sheet.map(given -> "sheet"))
+        .flatMap(Optional::stream);
+  }
 
   /**
    * Reads {@code separator:tab,decimal:comma}: arguments as the experiment csv takes them.
@@ -69,10 +96,11 @@ public record TableFormat(
                 .orElse(Notation.DateOrder.AUTO),
             Optional.ofNullable(given.remove("encoding")).map(UserText::encoding),
             Integer.parseInt(skip),
-            false);
+            false,
+            Optional.ofNullable(given.remove("sheet")));
     if (!given.isEmpty()) {
       throw new UserException(
-          "unknown argument \"%s\"; known: separator, header, decimal, date-order, encoding, skip-lines, mapping"
+          "unknown argument \"%s\"; known: separator, header, decimal, date-order, encoding, skip-lines, sheet, mapping"
               .formatted(given.keySet().iterator().next()));
     }
     return format;
@@ -99,6 +127,7 @@ public record TableFormat(
         dates,
         encoding,
         skipLines,
-        literal);
+        literal,
+        sheet);
   }
 }

@@ -104,8 +104,9 @@ final class TableLoader {
 
   private static void checkFile(TableRequest request, Notes notes) {
     Path path = request.file();
-    if (Files.exists(path) && !Files.isRegularFile(path)) {
-      throw notes.refusal("is a folder or a pipe; save the table as one file");
+    if (Files.exists(path) && !Files.isRegularFile(path) && FileFormat.of(path).isEmpty()) {
+      throw notes.refusal(
+          "is a pipe, or a folder without Parquet files; save the table as one file");
     }
   }
 
@@ -145,7 +146,7 @@ final class TableLoader {
     try (TableFile file = open()) {
       Rows rows = read(file, fields, request.missing());
       guesses.orElseThrow().warnOfTask(rows);
-      if (Fallbacks.isOfFirstVersion(request, options)) {
+      if (file.isText() && Fallbacks.isOfFirstVersion(request, options)) {
         guesses.orElseThrow().warnOfLiteral();
       }
       options

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param identifiers what becomes of columns that name their rows
  * @param mapping file that renames columns, replaces cells and converts units
  * @param revision of the reader, which stored runs keep
+ * @param sheet of a workbook
  */
 public record TableOptions(
     @Arg(
@@ -49,11 +51,23 @@ public record TableOptions(
             max = 2,
             help =
                 "of the reader; 1 keeps constant columns and takes a header with numbers for an example")
-        int revision) {
+        int revision,
+    @Internal
+        @Arg(
+            name = "sheet",
+            help =
+                "of a workbook, by name or by position from 0 on; unset: the first that has the table")
+        Optional<String> sheet) {
   /** Every argument's default. */
   public static final TableOptions DEFAULTS =
       new TableOptions(
-          Optional.empty(), Optional.empty(), false, Identifiers.KEEP, Optional.empty(), 2);
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          Identifiers.KEEP,
+          Optional.empty(),
+          2,
+          Optional.empty());
 
   /** How test rows are chosen. */
   public enum Method {
@@ -72,6 +86,23 @@ public record TableOptions(
     if (splitBy.isPresent() && split.equals(Optional.of(Method.RANDOM))) {
       throw new UserException("csv: split-by splits by a hash; leave split:random out");
     }
+  }
+
+  /**
+   * Without a sheet.
+   *
+   * @deprecated use the constructor that takes one
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public TableOptions(
+      Optional<Method> split,
+      Optional<String> splitBy,
+      boolean calendar,
+      Identifiers identifiers,
+      Optional<Path> mapping,
+      int revision) {
+    this(split, splitBy, calendar, identifiers, mapping, revision, Optional.empty());
   }
 
   boolean hashes() {

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserPath;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
@@ -35,6 +36,12 @@ public final class TableReader implements AutoCloseable {
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));
     advice = new PredictionAdvice(file, fields, Matching.table(schema, file.notes()).columns());
     raw = new double[fields.all().size()];
+  }
+
+  /** Whether a folder holds the parts of a table. */
+  @Internal
+  public static boolean readsFolder(Path folder) {
+    return FileFormat.of(folder).isPresent();
   }
 
   /** Opens a file, or a pipe, and finds out how it is written. */
@@ -139,6 +146,7 @@ public final class TableReader implements AutoCloseable {
             .map(name -> names.resolve("--keep", name, names.size() - 1))
             .distinct()
             .toList();
+    kept.forEach(file::checkFlat);
     return kept.stream().map(names::get).toList();
   }
 

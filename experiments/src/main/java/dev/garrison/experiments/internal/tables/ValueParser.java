@@ -58,8 +58,15 @@ final class ValueParser {
         .reduce(Convention.OPEN, Convention::and);
   }
 
-  /** Looks at a cell, and keeps what it proves. */
-  Readings observe(String cell) {
+  /**
+   * Looks at a cell, and keeps what it proves.
+   *
+   * @param stored the cell's {@link Row#stored} number, which proves nothing about the notation
+   */
+  Readings observe(String cell, double stored) {
+    if (!date && !Double.isNaN(stored)) {
+      return Readings.of(stored);
+    }
     Readings readings =
         date
             ? Dates.read(cell)
@@ -71,13 +78,18 @@ final class ValueParser {
     return readings;
   }
 
-  double parse(Row row, String cell) throws Mistake {
-    double value = written(row, cell);
+  double parse(Row row, int position) throws Mistake {
+    double value = row.stored(position);
+    if (date || Double.isNaN(value)) {
+      value = written(row, row.cell(position));
+    } else {
+      checkPercent(Readings.of(value));
+    }
     return conversion.isPresent() ? conversion.get().applyAsDouble(value) : value;
   }
 
   private double written(Row row, String cell) throws Mistake {
-    Readings readings = observe(cell);
+    Readings readings = observe(cell, Double.NaN);
     if (!readings.isValid()) {
       return Double.NaN;
     }

@@ -9,6 +9,7 @@ import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.DataFile;
+import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.options.internal.Flags;
@@ -92,8 +93,9 @@ public final class ShortForm {
               + ": no such file or folder; name a table, an .npz file or a folder of class folders");
     }
     PluginSpec place = DataFile.experiment(writable(path, "rename the file"));
+    DataFormat format = DataFormat.named(place.name()).orElseThrow();
     if (given.has(LABEL)) {
-      if (!place.name().equals("csv")) {
+      if (!format.hasColumns()) {
         throw UserException.option(
             LABEL, "names a column, and %s is not a table; leave it out".formatted(path));
       }
@@ -107,18 +109,12 @@ public final class ShortForm {
     PluginSpec spec =
         registry.spelled(Experiment.KIND, place.with(given.all(Flags.EXPERIMENT.argsName())));
     Map<String, String> args = new LinkedHashMap<>(spec.args());
-    if (spec.name().equals("imagenet")) {
-      args.putIfAbsent("image-size", "32");
-      args.putIfAbsent("augment", "none");
-    } else if (spec.name().equals("csv") && !args.containsKey("schema")) {
-      if (!args.containsKey(LABEL)) {
-        throw UserException.option(
-            LABEL,
-            "missing; give the column to predict by its name, by its position from 0, or as last");
-      }
-      args.putIfAbsent("missing", "mean");
-      args.putIfAbsent("identifiers", "drop");
+    if (format.hasColumns() && !args.containsKey("schema") && !args.containsKey(LABEL)) {
+      throw UserException.option(
+          LABEL,
+          "missing; give the column to predict by its name, by its position from 0, or as last");
     }
+    format.shortFormArguments(spec.args()).forEach(args::putIfAbsent);
     return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
   }
 

@@ -1,0 +1,108 @@
+package dev.garrison.experiments.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Strings;
+import com.google.common.collect.Streams;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The files of a data set that Spark, pandas or Hive wrote as a folder. */
+@Internal
+public final class PartFiles {
+  private static final Pattern DIGITS = Pattern.compile("\\d+");
+  private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
+
+  /** Orders names alike on every machine, with part-2 before part-10. */
+  public static final Comparator<String> ORDER =
+      Comparator.<String, String>comparing(
+              name ->
+                  DIGITS
+                      .matcher(name)
+                      .replaceAll(number -> Strings.padStart(number.group(), 20, '0')))
+          .thenComparing(Comparator.naturalOrder());
+
+  private PartFiles() {}
+
+  /**
+   * The files below a folder in their order, or the path itself if it is a file.
+   *
+   * @throws UserException without the folder's name, if its files are not simply its rows
+   */
+  public static List<Path> of(Path root) throws IOException {
+    if (Stream.of("_delta_log", ".hoodie").map(root::resolve).anyMatch(Files::isDirectory)) {
+      throw new UserException(
+          "is a Delta Lake or Hudi table, whose files include deleted rows; export it as plain Parquet");
+    } else if (Files.isDirectory(root.resolve("_temporary"))) {
+      throw new UserException(
+          "has a folder _temporary, so its writer has not finished; wait, or write it again");
+    }
+    try (Stream<Path> files = walk(root)) {
+      return files.sorted(Comparator.comparing(Path::toString, ORDER)).toList();
+    }
+  }
+
+  /** The same files, lazily and in any order. The caller closes the stream. */
+  @SuppressWarnings("StreamResourceLeak")
+  public static Stream<Path> walk(Path root) throws IOException {
+    return Files.walk(root, FileVisitOption.FOLLOW_LINKS)
+        .filter(path -> !Files.isDirectory(path))
+        .filter(
+            path ->
+                Streams.stream(root.relativize(path))
+                    .map(Path::toString)
+                    .noneMatch(PartFiles::isHidden));
+  }
+
+  /** Like _SUCCESS and checksums. */
+  private static boolean isHidden(String name) {
+    return name.startsWith(".") || (name.startsWith("_") && !name.contains("="));
+  }
+
+  /** The cells in the folders' names of a relative path like {@code year=2024/part-0}. */
+  public static Map<String, String> partition(Path relative) {
+    Map<String, String> cells = new LinkedHashMap<>();
+    for (int k = 0; k < relative.getNameCount() - 1; k++) {
+      String name = relative.getName(k).toString();
+      int sign = name.indexOf('=');
+      if (sign > 0) {
+        String value = name.substring(sign + 1);
+        cells.put(
+            unescaped(name.substring(0, sign)),
+            value.equals("__HIVE_DEFAULT_PARTITION__") ? "" : unescaped(value));
+      }
+    }
+    return cells;
+  }
+
+  private static String unescaped(String text) {
+    return ESCAPES
+        .matcher(text)
+        .replaceAll(bytes -> Matcher.quoteReplacement(URLDecoder.decode(bytes.group(), UTF_8)));
+  }
+
+  /** Whether a regular file begins with one of some marks. A pipe is left untouched. */
+  public static boolean beginsWith(Path file, String... marks) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return Stream.of(marks)
+          .anyMatch(new String(in.readNBytes(Long.BYTES), StandardCharsets.ISO_8859_1)::startsWith);
+    }
+  }
+}

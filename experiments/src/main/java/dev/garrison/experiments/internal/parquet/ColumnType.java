@@ -1,0 +1,16 @@
+package dev.garrison.experiments.internal.parquet;
+
+import dev.garrison.core.internal.Internal;
+
+/** What a Parquet file says that a column holds. */
+@Internal
+public enum ColumnType {
+  NUMBER,
+  DATE,
+  /** Strings, booleans, times of day, and the categories of pandas. */
+  TEXT,
+  /** Only nulls, or a partition's value, which is part of a folder's name. */
+  UNKNOWN,
+  /** Lists, maps, structs, intervals and geometries, which are not read. */
+  NESTED
+}

@@ -1,0 +1,149 @@
+package dev.garrison.experiments.internal.parquet;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Sets;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.PartFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One pass over the rows of a Parquet file, or of the files in a folder. Every failure is a {@link
+ * UserException}, to which the caller adds the table's name. One thread.
+ */
+@Internal
+public final class ParquetTable implements AutoCloseable {
+  private final Path root;
+  private final Iterator<Path> parts;
+  private final Map<String, ColumnType> columns = new LinkedHashMap<>();
+  private long rows;
+  private Path part;
+  private ParquetFile file;
+  private int[] places;
+
+  /** A row with only the partition's cells. */
+  private Object[] blank;
+
+  /**
+   * Reads the footers.
+   *
+   * @param root the file, or the folder below which the partitions' folders lie
+   * @param files the file, or some of the folder's
+   */
+  public ParquetTable(Path root, List<Path> files) {
+    this.root = root;
+    parts = files.iterator();
+    for (Path path : files) {
+      part = path;
+      try (ParquetFile one = ParquetFile.open(path)) {
+        Map<String, ColumnType> own = new LinkedHashMap<>(one.columns());
+        partition().keySet().forEach(name -> own.putIfAbsent(name, ColumnType.UNKNOWN));
+        merge(own);
+        rows += one.rows();
+      } catch (IOException | RuntimeException e) {
+        throw refusal(e);
+      }
+    }
+  }
+
+  private Map<String, String> partition() {
+    return PartFiles.partition(root.relativize(part));
+  }
+
+  private void merge(Map<String, ColumnType> own) {
+    if (!columns.isEmpty() && !columns.keySet().equals(own.keySet())) {
+      throw unlike(Sets.symmetricDifference(columns.keySet(), own.keySet()).iterator().next());
+    }
+    own.forEach(
+        (name, type) -> {
+          ColumnType known = columns.getOrDefault(name, ColumnType.UNKNOWN);
+          if (known == ColumnType.UNKNOWN) {
+            columns.put(name, type);
+          } else if (type != known && type != ColumnType.UNKNOWN) {
+            throw unlike(name);
+          }
+        });
+  }
+
+  private static UserException unlike(String column) {
+    return new UserException(
+        "differs from the files before it in column %s; give all files the same columns and types, or name one file"
+            .formatted(Escape.excerpt(column)));
+  }
+
+  /** The first file's columns, and then those of the partitions. */
+  public ImmutableMap<String, ColumnType> columns() {
+    return ImmutableMap.copyOf(columns);
+  }
+
+  /** The number of rows that the footers state. */
+  public long rows() {
+    return rows;
+  }
+
+  /** The next row, or null at the end. A value is a Double, Long, BigDecimal, String or null. */
+  public Object[] next() {
+    try {
+      while (file != null || openNext()) {
+        Object[] row = blank.clone();
+        if (file.next(row, places)) {
+          return row;
+        }
+        close();
+      }
+      return null;
+    } catch (IOException | RuntimeException e) {
+      throw refusal(e);
+    }
+  }
+
+  private boolean openNext() throws IOException {
+    if (!parts.hasNext()) {
+      return false;
+    }
+    part = parts.next();
+    file = ParquetFile.open(part);
+    Map<String, Integer> positions = new HashMap<>();
+    columns.keySet().forEach(name -> positions.put(name, positions.size()));
+    places = file.columns().keySet().stream().mapToInt(positions::get).toArray();
+    Map<String, String> cells = partition();
+    cells.keySet().removeAll(file.columns().keySet());
+    blank = columns.keySet().stream().map(cells::get).toArray();
+    return true;
+  }
+
+  /** The decoders answer damage with any unchecked exception. */
+  private UserException refusal(Exception e) {
+    String problem;
+    if (e instanceof UserException) {
+      problem = e.getMessage();
+    } else if (e instanceof FileSystemException) {
+      problem = "cannot be read: " + Reason.of(e);
+    } else {
+      problem = "is a damaged Parquet file; copy or write it again";
+    }
+    return new UserException((part.equals(root) ? "" : root.relativize(part) + ": ") + problem, e);
+  }
+
+  @Override
+  public void close() {
+    if (file != null) {
+      try {
+        file.close();
+        file = null;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

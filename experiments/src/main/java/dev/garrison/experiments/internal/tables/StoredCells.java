@@ -1,0 +1,64 @@
+package dev.garrison.experiments.internal.tables;
+
+import java.math.BigDecimal;
+import java.util.AbstractList;
+
+/**
+ * A row's cells from a format that stores numbers as numbers. These need no guess about their
+ * notation, and become text only on demand. One thread.
+ */
+final class StoredCells extends AbstractList<String> {
+  private static final double LARGEST_PLAIN = 1e15;
+  private static final double SMALLEST_PLAIN = 1e-4;
+
+  private final Object[] values;
+  private final String[] texts;
+
+  /** Takes over values that are numbers, strings, or null for an empty cell. */
+  StoredCells(Object[] values) {
+    this.values = values;
+    texts = new String[values.length];
+  }
+
+  /** NaN unless the cell is a finite number. */
+  double number(int position) {
+    return values[position] instanceof Number number && Double.isFinite(number.doubleValue())
+        ? number.doubleValue()
+        : Double.NaN;
+  }
+
+  @Override
+  public String get(int position) {
+    if (texts[position] == null) {
+      texts[position] = text(values[position]);
+    }
+    return texts[position];
+  }
+
+  private static String text(Object value) {
+    if (value instanceof Double number) {
+      return ofDouble(number);
+    } else if (value instanceof BigDecimal number) {
+      return number.toPlainString();
+    }
+    return value == null ? "" : Words.tidy(value.toString());
+  }
+
+  private static String ofDouble(double number) {
+    double size = Math.abs(number);
+    if (Double.isNaN(number)) {
+      return "";
+    } else if (size < LARGEST_PLAIN && number == Math.rint(number)) {
+      return Long.toString((long) number);
+    }
+    String text = Double.toString(number);
+    return text.contains("E") && size >= SMALLEST_PLAIN && size < LARGEST_PLAIN
+        ? new BigDecimal(text).stripTrailingZeros().toPlainString()
+        : text;
+  }
+
+  @Override
+  public int size() {
+    return values.length;
+  }
+}
