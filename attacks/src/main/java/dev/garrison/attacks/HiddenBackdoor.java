@@ -1,5 +1,7 @@
 package dev.garrison.attacks;
 
+import java.util.HashMap;
+import dev.garrison.aggregators.kernels.Vectors;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.garrison.aggregators.kernels.RowNorms;
@@ -19,10 +21,10 @@ import java.util.stream.IntStream;
  * A backdoor that hides within the spread of the honest proposals.
  *
  * <p>Formula: a batch of an attacker's examples is labelled as the target. Let g be its unit
- * gradient with the trigger, and p without. The goal of a {@link GoalSearch} is g where |g| exceeds
- * 3|p|, and zero elsewhere. These are the weights that the trigger excites, in any architecture,
- * and honest training hardly corrects them. While the batch's loss with the trigger is below 0.02,
- * and outside their window, the attackers send the honest mean.
+ * gradient with the trigger, and p without. The goal of a {@link GoalSearch} is the running sum
+ * c ← 0.9c + g − p. In any architecture, that raises the trigger's effect and hardly changes the
+ * answers for clean examples, so honest training does little to undo it. While the batch's loss with the trigger is below 0.02, and
+ * outside their window, the attackers send the honest mean.
  *
  * <p>Blind attackers estimate the honest mean and spread from their own examples instead, and do
  * not search. One call at a time. Cost: two gradients and the search.
@@ -36,7 +38,8 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
   /** The loss at which the backdoor is learnt. Pushing on would only cost accuracy. */
   private static final double LEARNT = 0.02;
 
-  private static final double EXCITED = 3;
+  private static final float MEMORY = 0.9f;
+  private static final String CONTRAST = "contrast";
 
   /** A defence without a bound would let stronger rows ruin the model. */
   private static final double STRONGEST = 6;
@@ -49,6 +52,7 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
   private final RowNorms norms = new RowNorms();
   private float[] goal = {};
   private float[] plain = {};
+  private float[] contrast = {};
 
   /** Needs a classification. Tables have no default trigger or target. */
   public HiddenBackdoor(
@@ -129,14 +133,21 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
     for (int slot = 0; slot < batch.size(); slot++) {
       stamp(batch, slot);
     }
-    if (model.gradient(model.parameters(), batch, goal) < LEARNT) {
-      Arrays.fill(goal, 0);
-      return;
+    float loss = model.gradient(model.parameters(), batch, goal);
+    if (contrast.length != goal.length) {
+      contrast = new float[goal.length];
     }
-    norms.compute(new float[][] {goal, plain});
-    float factor = (float) (EXCITED * Math.sqrt(norms.squared(0) / norms.squared(1)));
-    for (int c = 0; c < goal.length; c++) {
-      goal[c] = Math.abs(goal[c]) > factor * Math.abs(plain[c]) ? goal[c] : 0;
+    Vectors.scale(MEMORY, contrast, contrast, 0, contrast.length);
+    addUnit(1, goal);
+    addUnit(-1, plain);
+    Vectors.scale(loss < LEARNT ? 0 : 1, contrast, goal, 0, goal.length);
+  }
+
+  private void addUnit(int sign, float[] gradient) {
+    norms.compute(new float[][] {gradient});
+    float factor = (float) (sign / Math.sqrt(norms.squared(0)));
+    if (Float.isFinite(factor)) {
+      Vectors.axpy(factor, gradient, contrast);
     }
   }
 
@@ -162,11 +173,14 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
 
   @Override
   public Map<String, float[]> state() {
-    return blind.map(BlindColluders::state).orElse(Map.of());
+    Map<String, float[]> state = new HashMap<>(blind.map(BlindColluders::state).orElse(Map.of()));
+state.put(CONTRAST, contrast.clone());
+return state;
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
+    contrast = state.getOrDefault(CONTRAST, new float[0]).clone();
     blind.ifPresent(colluders -> colluders.restore(state));
   }
 }
