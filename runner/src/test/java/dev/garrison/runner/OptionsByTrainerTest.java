@@ -105,6 +105,7 @@ class OptionsByTrainerTest {
           HostFlags.REUSE_GPU,
           Flags.SCHEMA,
           Flags.TEST_DATA,
+          Flags.PERSONAL,
           Flags.SITE_DATA);
 
   private final Map<OptionValues, Double> losses = new HashMap<>();

@@ -45,6 +45,7 @@ record CompletedRun(PreparedRun run) {
     if (run.selection.keepsBest()) {
       run.further.keep(chosen);
     }
+    run.further.endsAt(chosen.step());
     run.verdict.conclude(run.further.complete(chosen.step(), chosen.model()), false);
     run.config
         .outputs()

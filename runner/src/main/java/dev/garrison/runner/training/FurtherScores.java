@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  * held-out examples and at rehearsed sites, and an attack's success.
  */
 final class FurtherScores {
+  private final TrainerParts parts;
+  private final boolean personal;
   private final Transport transport;
   private final Replica replica;
   private final int batchSize;
@@ -43,12 +45,15 @@ final class FurtherScores {
   /** By the name of their score. */
   private final Map<String, Dataset> triggered = new LinkedHashMap<>();
 
+  private long last;
   private Scorecard card = Scorecard.empty(-1);
   private ImmutableMap<String, Double> latest = ImmutableMap.of();
 
   FurtherScores(
       TrainerParts parts, Trainer trainer, Optional<AttackTarget> measured, LocalEvaluator here) {
     this.here = here;
+    this.parts = parts;
+    personal = PersonalModels.areWanted(parts);
     transport = parts.transport();
     Experiment experiment = parts.experiment();
     replica = parts.replica();
@@ -79,6 +84,11 @@ final class FurtherScores {
     }
   }
 
+  /** Names the run's last step, after which sites choose their personal models. */
+  synchronized void endsAt(long step) {
+    last = step;
+  }
+
   /** The scores by their names in {@code eval}. Those of the latest step are not computed again. */
   synchronized ImmutableMap<String, Double> at(long step, Parameters parameters) {
     Optional<Scores> test = here.scores(step);
@@ -100,8 +110,16 @@ final class FurtherScores {
           sites.isEmpty()
               ? own
               : own.withSites(siteNames, here.scoring().ofParts(parameters, sites));
-      latest =
-          scores.putAll(card.named()).putAll(worstValidatedSites(step, parameters)).buildOrThrow();
+      Map<String, Double> validated;
+      if (personal && step > 0 && step == last) {
+        try (PersonalModels models = new PersonalModels(parts, siteNames, step, parameters)) {
+          card = card.withPersonal(here.scoring().ofParts(models.bySite(), sites).each());
+          validated = worstValidatedSites(step, parameters, Optional.of(models));
+        }
+      } else {
+        validated = worstValidatedSites(step, parameters, Optional.empty());
+      }
+      latest = scores.putAll(card.named()).putAll(validated).buildOrThrow();
       latest.forEach(this::noteBest);
       card.test().ifPresent(all -> noteBest(EvaluationLine.LOSS, all.evaluation().loss()));
     }
@@ -152,12 +170,19 @@ final class FurtherScores {
     }
   }
 
-  private Map<String, Double> worstValidatedSites(long step, Parameters parameters) {
+  private Map<String, Double> worstValidatedSites(
+      long step, Parameters parameters, Optional<PersonalModels> own) {
     Map<String, Double> worst = new LinkedHashMap<>();
     if (!heldOutBySite.isEmpty()) {
-      Map<String, Double> all =
+      Scorecard joint =
           Scorecard.empty(step)
-              .withSites(siteNames, here.scoring().ofParts(parameters, heldOutBySite))
+              .withSites(siteNames, here.scoring().ofParts(parameters, heldOutBySite));
+      Map<String, Double> all =
+          own.map(
+                  models ->
+                      joint.withPersonal(
+                          here.scoring().ofParts(models.bySite(), heldOutBySite).each()))
+              .orElse(joint)
               .named();
       Stream.concat(
               Stream.of(Scorecard.POOLED_ACCURACY),

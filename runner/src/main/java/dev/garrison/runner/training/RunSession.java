@@ -100,6 +100,7 @@ final class RunSession {
                         config.outputs().runDir().orElseThrow(), recording, firstStep));
     Optional<NodeLog> nodes = NodeLog.of(config, run.parts, trainer, progress);
     this.nodeLog = nodes;
+    run.further.endsAt(last);
     this.evaluations =
         new Evaluations(
             run.evaluator,

@@ -42,6 +42,7 @@ class RedTeamOptionsTest {
                 --schema s.json
                 --test-data digits | --schema s.json
                 --site-data digits | --schema s.json
+                --personal | --schema s.json --site-data digits
                 --transport mine
                 --transport-args a:1
                 --trainer mine

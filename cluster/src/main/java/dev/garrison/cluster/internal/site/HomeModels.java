@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelFile;
@@ -18,11 +19,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The models in a home, each an ordinary export. */
 public final class HomeModels {
   private static final String JOINT = "model";
   private static final String FINE_TUNED = "fine-tuned";
+  private static final String ALONE = "trained-alone";
   private static final String TASK = "model-task";
 
   private final Path home;
@@ -48,7 +51,7 @@ public final class HomeModels {
   }
 
   /**
-   * The export that a home predicts with: the fine-tuned model if one was kept, and otherwise the
+   * The export that a home predicts with: a model of its own if one was kept, and otherwise the
    * joint one. Empty if the folder is no home.
    *
    * @throws UserException if the home has no model
@@ -59,13 +62,26 @@ public final class HomeModels {
         || Files.exists(dir.resolve("saved_model.pb"))) {
       return Optional.empty();
     }
-    Path fineTuned = dir.resolve(FINE_TUNED);
-    return Optional.of(Files.isDirectory(fineTuned) ? fineTuned : new HomeModels(dir).joint());
+    return Stream.of(FINE_TUNED, ALONE)
+        .map(dir::resolve)
+        .filter(Files::isDirectory)
+        .findFirst()
+        .or(() -> Optional.of(new HomeModels(dir).joint()));
+  }
+
+  /** Says which model a result of {@link #current} is. */
+  @Internal
+  public static String describe(Path export) {
+    return switch (export.getFileName().toString()) {
+      case FINE_TUNED -> "the joint model, fine-tuned at this site";
+      case ALONE -> "a model that this site trained alone";
+      default -> "the joint model";
+    };
   }
 
   /** Whether a folder has the name of a model of a home's latest result. */
   static boolean isCurrent(Path export) {
-    return export.endsWith(JOINT) || export.endsWith(FINE_TUNED);
+    return export.endsWith(JOINT) || export.endsWith(FINE_TUNED) || export.endsWith(ALONE);
   }
 
   Path joint() {
@@ -105,7 +121,7 @@ public final class HomeModels {
       task.write(Files.createDirectory(draft.resolve(TASK)));
       Durable.sync(draft);
       // In this order, a crash never leaves a model beside the task of another
-      archive(FINE_TUNED, JOINT, TASK);
+      archive(FINE_TUNED, ALONE, JOINT, TASK);
       Durable.move(draft.resolve(TASK), home.resolve(TASK));
       return Durable.move(draft.resolve(JOINT), home.resolve(JOINT));
     } finally {
@@ -113,13 +129,26 @@ public final class HomeModels {
     }
   }
 
+  /** Has the home predict with a chosen model. */
+  void savePersonal(Experiment experiment, PersonalModel model) throws IOException {
+    switch (model.kind) {
+      case JOINT -> archive(FINE_TUNED, ALONE);
+      case FINE_TUNED -> saveFineTuned(experiment, model.values);
+      case ALONE -> saveOwn(ALONE, experiment, model.values);
+    }
+  }
+
   Path saveFineTuned(Experiment experiment, ModelValues model) throws IOException {
+    return saveOwn(FINE_TUNED, experiment, model);
+  }
+
+  private Path saveOwn(String name, Experiment experiment, ModelValues model) throws IOException {
     Path draft = Files.createTempDirectory(home, "new-");
     try {
-      export(draft.resolve(FINE_TUNED), experiment, model);
+      export(draft.resolve(name), experiment, model);
       Durable.sync(draft);
-      archive(FINE_TUNED);
-      return Durable.move(draft.resolve(FINE_TUNED), home.resolve(FINE_TUNED));
+      archive(FINE_TUNED, ALONE);
+      return Durable.move(draft.resolve(name), home.resolve(name));
     } finally {
       MoreFiles.deleteRecursively(draft, RecursiveDeleteOption.ALLOW_INSECURE);
     }

@@ -12,12 +12,14 @@ import dev.garrison.experiments.Replica;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Seeded SGD on a site's own training examples. One thread. */
 final class LocalTraining {
-  private static final ImmutableList<Double> RATES = ImmutableList.of(0.1, 0.01, 0.001);
+  static final ImmutableList<Double> RATES = ImmutableList.of(0.1, 0.01, 0.001);
   private static final int LEAST_BATCH = 32;
 
   /**
@@ -56,6 +58,20 @@ final class LocalTraining {
 
   private Result descend(ModelValues start, long steps, double rate) {
     Dataset data = experiment.train();
+    ModelValues trained = descend(data, start, 0, steps, rate, () -> false);
+    try (Parameters tensors = trained.tensors()) {
+      return new Result(
+          trained, rate, replica.evaluate(tensors, data, experiment.evalBatchSize()).loss());
+    }
+  }
+
+  /**
+   * Makes the steps [from, to) on some examples, with a copy of a model.
+   *
+   * @throws CancellationException once {@code stopped} is true
+   */
+  ModelValues descend(
+      Dataset data, ModelValues start, long from, long to, double rate, BooleanSupplier stopped) {
     Batch batch =
         new Batch(
             data.shape(), Math.min(data.size(), Math.max(LEAST_BATCH, experiment.batchSize())));
@@ -67,7 +83,10 @@ final class LocalTraining {
         BatchSampler sampler =
             new BatchSampler(
                 data, IntStream.range(0, data.size()).toArray(), seed.derive("batches"))) {
-      for (long step = 0; step < steps; step++) {
+      for (long step = from; step < to; step++) {
+        if (stopped.getAsBoolean()) {
+          throw new CancellationException();
+        }
         sampler.fill(step, batch);
         try (Parameters now = Parameters.copyOf(parameters)) {
           lane.gradient(now, batch, seed.derive("step", step), gradient, statistics);
@@ -80,10 +99,6 @@ final class LocalTraining {
         }
       }
     }
-    ModelValues trained = new ModelValues(start.step() + steps, parameters, state);
-    try (Parameters tensors = trained.tensors()) {
-      return new Result(
-          trained, rate, replica.evaluate(tensors, data, experiment.evalBatchSize()).loss());
-    }
+    return new ModelValues(start.step() + to - from, parameters, state);
   }
 }

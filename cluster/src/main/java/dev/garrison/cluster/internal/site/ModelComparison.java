@@ -11,6 +11,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BooleanSupplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
@@ -179,6 +181,26 @@ public final class ModelComparison implements AutoCloseable {
       models.saveFineTuned(experiment, result.get().model());
     }
     return result.map(some -> outcome(steps, some));
+  }
+
+  /**
+   * Chooses a model without the test examples, has the home predict with it, and scores it.
+   *
+   * @throws java.util.concurrent.CancellationException once {@code stopped} is true; the home is
+   *     then unchanged
+   */
+  @Internal
+  public Outcome keepPersonal(BooleanSupplier stopped) throws IOException {
+    PersonalModel chosen =
+        new PersonalSearch(
+                replica,
+                experiment,
+                gradientsOfTheRun(),
+                new Seed(stored.task().getSeed()),
+                stopped)
+            .choose(experiment.train(), joint);
+    models.savePersonal(experiment, chosen);
+    return outcome(chosen.description(), answers(chosen.values));
   }
 
   /** A class or a value for each test example; NaN where the model has none. */

@@ -19,6 +19,7 @@ import dev.garrison.cluster.wire.GrpcLog;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.HttpProxy;
+import dev.garrison.core.internal.Internal;
 import io.grpc.CallOptions;
 import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ManagedChannel;
@@ -70,6 +71,7 @@ public final class SiteClient {
   private final Consumer<String> notices;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile Optional<ManagedChannel> current = Optional.empty();
+  private Optional<Runnable> personalizing = Optional.empty();
   private boolean everServed;
   private boolean served;
   private boolean hasResult;
@@ -103,6 +105,15 @@ public final class SiteClient {
   }
 
   /**
+   * Sets local work for each final model, which runs when the connection is closed. Call it before
+   * a run.
+   */
+  @Internal
+  public void personalizeBy(Runnable work) {
+    personalizing = Optional.of(work);
+  }
+
+  /**
    * Takes part in a run.
    *
    * @param longestWait without a seat; empty for no limit
@@ -116,6 +127,13 @@ public final class SiteClient {
   /** The same with a member's options. A site that stays returns only after {@link #stop}. */
   public boolean run(Optional<Duration> longestWait, MemberOptions options)
       throws IOException, InterruptedException {
+    if (personalizing.isPresent()
+        && options.stays()
+        && (options.budget().isPresent() || home.hasBudget())) {
+      throw UserException.option(
+          "personal",
+          "with --stay, the server could time it, which the privacy budget does not cover; leave it out, and run garrison site report --personal after each run");
+    }
     try (Closer closer = Closer.create()) {
       SiteLog log = closer.register(new SiteLog(home.folder()));
       Consent consent = Consent.open(home, policy, options, log, closer);
@@ -159,8 +177,13 @@ public final class SiteClient {
         }
         if (status.isOk()) {
           admission.forget();
+          boolean received = hasResult;
           if (served || !stay) {
             complete(member, status, stay && !spent);
+          }
+          if (received) {
+            hasResult = false;
+            personalizing.ifPresent(Runnable::run);
           }
           if (!stay) {
             return true;

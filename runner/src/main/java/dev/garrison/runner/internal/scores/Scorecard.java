@@ -59,7 +59,8 @@ public final class Scorecard {
       Scores test,
       Scores validation,
       List<Site> sites,
-      List<String> lasting) {
+      List<String> lasting,
+      List<Site> joint) {
     Stored {
       lasting = lasting == null || lasting.isEmpty() ? null : List.copyOf(lasting);
       Preconditions.checkArgument(format == FORMAT, "format: %s", format);
@@ -85,7 +86,8 @@ public final class Scorecard {
             test.orElse(null),
             validation.map(Scores::withoutDiagnostics).orElse(null),
             List.of(),
-            List.of()));
+            List.of(),
+            null));
   }
 
   /** A card without any scores. */
@@ -104,7 +106,26 @@ public final class Scorecard {
             test().orElse(parts.pooled()),
             stored.validation(),
             Streams.zip(names.stream(), parts.each().stream(), Site::new).toList(),
-            lasting()));
+            lasting(),
+            null));
+  }
+
+  /**
+   * This card with the scores of the sites' personal models. The file keeps the joint model's too.
+   */
+  @Internal
+  public Scorecard withPersonal(List<Scores> each) {
+    return new Scorecard(
+        new Stored(
+            FORMAT,
+            step(),
+            warnings(),
+            isPooled(),
+            stored.test(),
+            stored.validation(),
+            Streams.zip(sites().stream().map(Site::name), each.stream(), Site::new).toList(),
+            lasting(),
+            sites()));
   }
 
   /** This card with other warnings. */
@@ -124,7 +145,8 @@ public final class Scorecard {
             stored.test(),
             stored.validation(),
             sites(),
-            lasting));
+            lasting,
+            stored.joint()));
   }
 
   /** The warnings about events during training, which still hold after a resume. */

@@ -2,6 +2,7 @@ package dev.garrison.runner.internal.scores;
 
 import com.google.common.base.Suppliers;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
@@ -11,6 +12,7 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
@@ -92,6 +94,12 @@ public final class Scoring {
 
   /** Scores a model on each of one or more sets, and on their union. */
   public Parts ofParts(Parameters model, List<Dataset> sets) {
+    return ofParts(Collections.nCopies(sets.size(), model), sets);
+  }
+
+  /** The same with a model for each set. */
+  @Internal
+  public Parts ofParts(List<Parameters> models, List<Dataset> sets) {
     int size = sets.stream().mapToInt(Dataset::size).sum();
     Tally all = tally(size);
     List<Scores> each = new ArrayList<>();
@@ -99,7 +107,12 @@ public final class Scoring {
     double loss = 0;
     double correct = 0;
     for (Dataset set : sets) {
-      Scores one = of(model, set, (batch, outputs) -> all.add(batch.targets(), outputs), false);
+      Scores one =
+          of(
+              models.get(each.size()),
+              set,
+              (batch, outputs) -> all.add(batch.targets(), outputs),
+              false);
       each.add(one.withoutDiagnostics());
       loss += one.evaluation().loss() * set.size();
       // A whole count, so that a tie with the constant answer stays a tie

@@ -123,6 +123,16 @@ public final class Flags {
           .refusedWith(
               Circumstance.REAL_SITES,
               "rehearses without real sites; leave it out, or --sites and --listen");
+
+  @Internal
+  public static final RunOption<Boolean> PERSONAL =
+      METHOD
+          .flag(
+              "personal",
+              "with --site-data: at the end, score each site with the model that garrison site join --personal would keep")
+          .refusedWith(
+              Circumstance.REAL_SITES, "each member decides that; give it to garrison site join");
+
   public static final RunOption<PluginSpec> AGGREGATOR =
       METHOD
           .plugin("aggregator", "gradient aggregation rule (GAR)")

@@ -86,7 +86,7 @@ public final class Predict {
   private static void predict(Arguments arguments) throws IOException {
     Path named = Path.of(arguments.operand(0, MODEL, "name a run's folder or an export"));
     Optional<Path> inHome = HomeModels.current(named);
-    inHome.ifPresent(export -> LOG.info("using {}", export));
+    inHome.ifPresent(export -> LOG.info("using {} ({})", export, HomeModels.describe(export)));
     Path dir = inHome.orElse(named);
     ModelOrigin.tellIfInHome(dir);
     arguments.required("input", "name a table, an .npz file or a folder of images");

@@ -6,6 +6,7 @@ import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.cluster.internal.federation.Invitation;
 import dev.garrison.cluster.internal.site.MemberOptions;
+import dev.garrison.cluster.internal.site.ModelComparison;
 import dev.garrison.cluster.internal.site.SiteClient;
 import dev.garrison.cluster.internal.site.SiteLimits;
 import dev.garrison.cluster.internal.site.SitePolicy;
@@ -26,14 +27,17 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.apache.logging.log4j.LogManager;
 
 /** {@code garrison site join}. */
 final class JoinAction {
   private final Arguments given;
+  private boolean interrupted;
 
   JoinAction(Arguments given) {
     this.given = given;
@@ -76,6 +80,9 @@ final class JoinAction {
       if (proxy.isEmpty() && !given.has("proxy")) {
         httpProxy(invitation).ifPresent(client::alsoThrough);
       }
+      if (given.has("personal")) {
+        client.personalizeBy(() -> personalize(home, registry, stop));
+      }
       stop.whenAsked(client::stop);
       System.out.printf(
           "site %s, server %s%nfingerprint: %s%n",
@@ -89,7 +96,33 @@ final class JoinAction {
                 ? "stopped; the same command starts the site again"
                 : "left the run; the same command joins it again");
       }
-      return complete || given.has("stay");
+      return (complete && !interrupted) || given.has("stay");
+    }
+  }
+
+  private void personalize(Path home, PluginRegistry registry, StopSignal stop) {
+    String remedy =
+        "the home has the joint model, and garrison site report --personal chooses again";
+    try (ModelComparison models =
+        new ModelComparison(
+            home, registry, Optional.empty(), given.has("trusted"), given.has("use-gpu"))) {
+      if (models.canTrain()) {
+        ReportAction.keepPersonal(models, home, stop::isAsked);
+      } else {
+        LogManager.getLogger()
+            .warn(
+                "--personal: ignored, since all examples are test examples; give --data a test-share");
+      }
+    } catch (CancellationException e) {
+      interrupted = true;
+      LogManager.getLogger().warn("--personal: stopped; {}", remedy);
+    } catch (UserException e) {
+      if (!given.has("stay")) {
+        throw UserException.option("personal", e.getMessage() + "; " + remedy).because(e);
+      }
+      LogManager.getLogger().error("--personal: {}; {}", e.getMessage(), remedy);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

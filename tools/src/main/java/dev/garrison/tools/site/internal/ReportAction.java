@@ -13,6 +13,7 @@ import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.tools.common.TextTable;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleFunction;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -43,24 +45,46 @@ final class ReportAction {
     fineTuneSteps = given.integer("fine-tune-steps", FINE_TUNE_STEPS, 1);
     aloneSteps = given.integer("alone-steps", 1, 1);
     rate = given.has("lr") ? OptionalDouble.of(given.real("lr", 0)) : OptionalDouble.empty();
+    for (String option : List.of("keep", "lr", "alone-steps", "fine-tune-steps")) {
+      if (given.has("personal") && given.has(option)) {
+        throw UserException.option(option, "--personal decides that; leave one out");
+      }
+    }
     if (rate.orElse(1) <= 0) {
       throw UserException.option("lr", "expected a positive number, got " + rate.getAsDouble());
     }
   }
 
-  void report() throws IOException {
+  void report(StopSignal stop) throws IOException {
     Optional<PluginSpec> data =
         given.text("data").map(text -> OptionValues.spec("data", text, List.of()));
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(given));
         ModelComparison models =
             new ModelComparison(home, registry, data, given.has("trusted"), given.has("use-gpu"))) {
       ModelOrigin.tell(home);
-      if (models.canTrain()) {
+      if (models.canTrain() && given.has("personal")) {
+        keepPersonal(models, home, stop::isAsked);
+      } else if (models.canTrain()) {
         compareAll(models);
       } else {
         compareWithoutTraining(models);
       }
     }
+  }
+
+  /** Chooses the home's model, and shows its test scores beside those of the joint one. */
+  static void keepPersonal(ModelComparison models, Path home, BooleanSupplier stopped)
+      throws IOException {
+    LOG.info("choosing a personal model by cross-validation on the training examples");
+    Outcome chosen = models.keepPersonal(stopped);
+    print(
+        models,
+        List.of(
+            row("constant answer", models.constant()),
+            row("joint", models.joint()),
+            row("personal", chosen)));
+    System.out.printf(
+        "garrison predict %s now uses %s.%n", home, HomeModels.current(home).orElseThrow());
   }
 
   private void compareAll(ModelComparison models) throws IOException {
@@ -90,7 +114,7 @@ final class ReportAction {
   private void compareWithoutTraining(ModelComparison models) {
     String reason =
         "all examples are test examples, so nothing can be trained here; give --data with a test-share";
-    for (String option : List.of("keep", "lr", "alone-steps", "fine-tune-steps")) {
+    for (String option : List.of("keep", "personal", "lr", "alone-steps", "fine-tune-steps")) {
       if (given.has(option)) {
         throw UserException.option(option, reason);
       }

@@ -6,6 +6,7 @@ import dev.garrison.runner.internal.LogTimes;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 
 /** {@code garrison site}. Its help lists the exit statuses. */
 public final class Site {
@@ -35,7 +36,13 @@ public final class Site {
             case REVOKE -> new OperatorActions(given).revoke();
             case APPROVE -> new HomeActions(given).approve();
             case LOG -> new HomeActions(given).log();
-            case REPORT -> new ReportAction(given).report();
+            case REPORT -> {
+              try {
+                new ReportAction(given).report(stop);
+              } catch (CancellationException stopped) {
+                return Program.INTERRUPTED;
+              }
+            }
             case JOIN -> {
               return new JoinAction(given).join(stop) ? 0 : Program.INTERRUPTED;
             }

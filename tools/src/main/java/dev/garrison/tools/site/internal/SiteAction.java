@@ -34,6 +34,7 @@ enum SiteAction {
       "use-gpu",
       "local-attack",
       "stay",
+      "personal",
       "min-batch",
       "min-rows",
       "max-steps",
@@ -56,6 +57,7 @@ enum SiteAction {
       "lr",
       "alone-steps",
       "fine-tune-steps",
+      "personal",
       "keep"),
   LIST(List.of(), "federation"),
   REVOKE(List.of("NAME"), "federation");
@@ -70,7 +72,7 @@ enum SiteAction {
       garrison site join INVITATION --home DIR --data SPEC
       garrison site approve [ID] --home DIR
       garrison site log --home DIR
-      garrison site report --home DIR [--keep]
+      garrison site report --home DIR [--keep | --personal]
       garrison site list --federation DIR
       garrison site revoke NAME --federation DIR
 
@@ -109,6 +111,9 @@ enum SiteAction {
     all.flag("use-gpu", "use TensorFlow's GPU devices if there are any");
     all.one("local-attack", "NAME", "misbehave, for a drill");
     all.flag("stay", "wait for later runs until a signal ends the site");
+    all.flag(
+        "personal",
+        "also with report: keep the joint model, a fine-tuned one or one trained alone, whichever validates best here");
     all.group("With join; the home remembers these, and 0 lifts a limit");
     all.one("min-batch", "B", "refuse batches of fewer examples");
     all.one("min-rows", "N", "refuse to take part with fewer examples");

@@ -1,0 +1,70 @@
+package dev.garrison.runner.training;
+
+import com.google.common.collect.Streams;
+import dev.garrison.cluster.internal.site.PersonalModel;
+import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The models that rehearsed sites choose at the end of a run. One thread. */
+final class PersonalModels implements AutoCloseable {
+  private final List<Parameters> models;
+
+  /** Chooses them, and says so in the run's outcome. */
+  PersonalModels(TrainerParts parts, List<String> names, long step, Parameters joint) {
+    Federated sites = (Federated) parts.experiment();
+    long gradients = step * Math.max(1, parts.config().rounds().localSteps());
+    List<PersonalModel> chosen =
+        sites.rehearsed().stream()
+            .map(
+                site ->
+                    PersonalModel.choose(
+                        parts.replica(),
+                        sites,
+                        site.train(),
+                        joint,
+                        gradients,
+                        parts.config().numerics().seed()))
+            .toList();
+    parts
+        .notes()
+        .put(
+            "personal",
+            Streams.zip(
+                    names.stream(),
+                    chosen.stream(),
+                    (name, model) -> name + " keeps " + model.description())
+                .collect(
+                    Collectors.joining(
+                        "; ",
+                        "the final scores of single sites are those of their personal models, and all other scores are the joint model's: ",
+                        "")));
+    models = chosen.stream().map(PersonalModel::tensors).toList();
+  }
+
+  /** Whether a run asks for them; refuses a run that cannot have any. */
+  static boolean areWanted(TrainerParts parts) {
+    if (!(parts.experiment() instanceof Federated)) {
+      Flags.PERSONAL.refuseIfGiven(
+          parts.config().options(),
+          "only sites have test examples of their own; give --site-data, or leave it out");
+    } else if (ModelWithGradient.lacksOutputs(parts.experiment().model())) {
+      Flags.PERSONAL.refuseIfGiven(
+          parts.config().options(), "this model gives no predictions to compare; leave it out");
+    }
+    return Flags.PERSONAL.isGiven(parts.config().options());
+  }
+
+  List<Parameters> bySite() {
+    return models;
+  }
+
+  @Override
+  public void close() {
+    models.forEach(Parameters::close);
+  }
+}
