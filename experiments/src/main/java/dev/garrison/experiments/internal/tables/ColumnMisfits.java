@@ -43,12 +43,13 @@ final class ColumnMisfits {
   }
 
   /**
-   * The columns of numbers in which so many cells are far off, or shrunk, that a site with a
-   * privacy budget stops. Each cell is judged alone. So for a uniform secret, one of n rows changes
-   * whether there is such a column with a probability of at most 5/n, whatever the schema.
+   * The columns of numbers in which so many cells are far off that a site with a privacy budget
+   * stops. Each cell is judged alone. So for a uniform secret, one of n rows changes whether there
+   * is such a column with a probability of at most 2.5/n, whatever the schema. A shrunk column is
+   * not among them: one large cell is all that tells it from a skewed one.
    *
    * @param total the number of rows, with the unusable ones
-   * @param secret from 0 to 1; it places the thresholds
+   * @param secret from 0 to 1; it places the threshold
    */
   static Map<String, String> gross(
       Schema schema, Fields fields, Rows rows, int total, double secret, Notes notes) {
@@ -62,12 +63,8 @@ final class ColumnMisfits {
             DoubleStream.of(rows.present(k))
                 .filter(value -> !isIndicator(new double[] {value}, scaling))
                 .toArray();
-        long small =
-            DoubleStream.of(values)
-                .filter(value -> value != 0 && isNearZero(value, scaling))
-                .count();
-        if (far(values, scaling) > (FAR_SHARE + 0.4 * secret) * total
-            || small > (0.7 + 0.2 * secret) * total) {
+
+        if (far(values, scaling) > (FAR_SHARE + 0.4 * secret) * total) {
           Field field = fields.all().get(k);
           found.put(field.name(), notes.about(field + ": " + farOff(Stats.of(values), scaling)));
         }

@@ -142,11 +142,9 @@ class PrivateExamplesTest extends SiteTables {
 
   @Test
   void aColumnInAnotherUnitStopsTheSiteUnlessItIsAccepted() throws IOException {
-    for (double factor : new double[] {365, 0.03}) {
-      Path file = table("units.csv", "age,sex,ill", 40, k -> factor * age(k) + ",0,no");
-      assertRefused("column age: is far off", () -> read(file, Optional.empty()));
-      assertTrue(read(file, Optional.empty(), "accept:age").units().count() > 0);
-    }
+    Path days = table("units.csv", "age,sex,ill", 40, k -> 365 * age(k) + ",0,no");
+    assertRefused("column age: is far off", () -> read(days, Optional.empty()));
+    assertTrue(read(days, Optional.empty(), "accept:age").units().count() > 0);
     // The schema's classes leave only this row usable, so it must not decide
     Path file =
         table("one.csv", "age,sex,ill", 40, k -> k == 0 ? "9999,0,no" : age(k) + ",0,other");
@@ -247,5 +245,14 @@ class PrivateExamplesTest extends SiteTables {
     String own = "schema:" + schema();
     assertRefused("give decimal:comma in --data", () -> read(file, Optional.empty(), own));
     assertTrue(read(file, Optional.empty(), own, "decimal:comma").hasUsableTests());
+  }
+
+  @Test
+  void aColumnWithManySmallCellsDoesNotStopTheSite() throws IOException {
+    for (int adults : new int[] {0, 1, 3, 10}) {
+      Path file =
+          table("infants.csv", "age,sex,ill", 40, k -> (k < adults ? 60 : 2 + k % 2) + ",0,no");
+      assertTrue(read(file, Optional.empty()).units().count() > 0);
+    }
   }
 }
