@@ -8,8 +8,8 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
 
 /**
- * Fully connected layers with ReLU, from the flattened input to the classes. With 100 hidden units
- * on 28×28×1 and 10 classes 79,510 parameters. Immutable, any thread.
+ * Fully connected layers with ReLU, from the flattened input to the classes or a real value. With
+ * 100 hidden units on 28×28×1 and 10 classes 79,510 parameters. Immutable, any thread.
  */
 @Plugin(name = "mlp", summary = "Fully connected layers with ReLU between them")
 public final class Mlp extends LayeredModel {
@@ -49,12 +49,17 @@ public final class Mlp extends LayeredModel {
   }
 
   @Override
+  public boolean fits(DataShape data) {
+    return data.targets() == 1;
+  }
+
+  @Override
   protected Layers layers(DataShape data) {
     Layers layers = Layers.none(init.weights());
     for (int i = 0; i < hidden.size(); i++) {
       layers = layers.denseRelu("dense" + (i + 1), hidden.get(i));
     }
-    return layers.dense("dense" + (hidden.size() + 1), data.classes());
+    return layers.dense("dense" + (hidden.size() + 1), Math.max(1, data.classes()));
   }
 
   private static int units(String text, String hidden) {

@@ -3,7 +3,6 @@ package dev.garrison.experiments.models;
 import static dev.garrison.experiments.models.Oracle.dense;
 import static dev.garrison.experiments.models.Oracle.relu;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,10 +24,10 @@ class MlpTest extends ModelContract {
   }
 
   @Test
-  void fitsAnyClassificationButNoRegression() {
+  void fitsAnyClassificationAndARegression() {
     assertTrue(model().fits(IMAGES));
     assertTrue(model().fits(POINTS));
-    assertFalse(model().fits(REGRESSION));
+    assertTrue(model().fits(REGRESSION));
   }
 
   @Test
