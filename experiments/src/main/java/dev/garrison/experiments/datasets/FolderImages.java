@@ -105,12 +105,17 @@ final class FolderImages implements EncodedImages {
     if (!displayed) {
       images.warnOfTags();
     }
+    DimImages.warning(images.sample().map(Path::of)).ifPresent(LOG::warn);
     return images;
   }
 
+  private Stream<String> sample() {
+    return IntStream.iterate(0, i -> i < size(), i -> i + 1 + size() / SAMPLED_FOR_TAGS)
+        .mapToObj(this::file);
+  }
+
   private void warnOfTags() {
-    IntStream.iterate(0, i -> i < size(), i -> i + 1 + size() / SAMPLED_FOR_TAGS)
-        .mapToObj(this::file)
+    sample()
         .filter(file -> !ImageTags.read(Path.of(file)).equals(ImageTags.PLAIN))
         .findFirst()
         .ifPresent(
