@@ -4,12 +4,14 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.gson.GsonBuilder;
 import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The keys of a table's columns in a signature. Python makes parameters of them, and cannot load an
@@ -29,10 +31,14 @@ final class InputKeys {
 
   private InputKeys() {}
 
-  /** A key for each column that has inputs, by the column's name. */
+  /** A key for each column that a caller gives, by the column's name. */
   static Map<String, String> of(TableInputs table) {
+    Set<String> marks = MissingMarks.sources(table).keySet();
     return of(
-        table.columns().stream().filter(column -> column.width() > 0).map(Column::name).toList());
+        table.columns().stream()
+            .filter(column -> column.width() > 0 && !marks.contains(column.name()))
+            .map(Column::name)
+            .toList());
   }
 
   /** Distinct keys for distinct names. A name that is fit to be a key stays as it is. */

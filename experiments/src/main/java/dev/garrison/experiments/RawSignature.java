@@ -6,6 +6,7 @@ import dev.garrison.experiments.internal.PixelOps;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -37,6 +38,7 @@ final class RawSignature {
   private final Set<String> constantWords;
   private final Map<String, Operand<?>> inputs = new LinkedHashMap<>();
   private final Map<String, String> keys = new HashMap<>();
+  private final Map<String, Operand<TFloat32>> numberInputs = new HashMap<>();
   private final Operand<TFloat32> encoded;
 
   RawSignature(Ops tf, Schema schema, Set<String> constantWords) {
@@ -102,13 +104,17 @@ final class RawSignature {
   private Operand<TFloat32> table(TableInputs table) {
     List<Operand<TFloat32>> parts = new ArrayList<>();
     List<Column.Numeric> adjacent = new ArrayList<>();
+    Map<String, String> marks = MissingMarks.sources(table);
     for (Column column : table.columns()) {
       if (column instanceof Column.Numeric numeric) {
         adjacent.add(numeric);
       } else if (column.width() > 0) {
         numbers(adjacent).ifPresent(parts::add);
         adjacent.clear();
-        parts.add(oneHot((Column.Categorical) column));
+        parts.add(
+            marks.containsKey(column.name())
+                ? mark(marks.get(column.name()))
+                : oneHot((Column.Categorical) column));
       }
     }
     numbers(adjacent).ifPresent(parts::add);
@@ -121,8 +127,7 @@ final class RawSignature {
       return Optional.empty();
     }
     List<Operand<TFloat32>> cells = new ArrayList<>();
-    columns.forEach(
-        column -> cells.add(input(keys.get(column.name()), TFloat32.class, Shape.of(-1))));
+    columns.forEach(column -> cells.add(cells(column.name())));
     Operand<TFloat32> rows = tf.stack(cells, Stack.axis(1L));
     Operand<TFloat32> filled =
         tf.select(tf.math.isNan(rows), each(columns, Column.Numeric::fill), rows);
@@ -130,6 +135,16 @@ final class RawSignature {
         tf.math.div(
             tf.math.sub(filled, each(columns, column -> column.scaling().mean())),
             each(columns, column -> column.scaling().deviation())));
+  }
+
+  private Operand<TFloat32> cells(String column) {
+    return numberInputs.computeIfAbsent(
+        keys.get(column), key -> input(key, TFloat32.class, Shape.of(-1)));
+  }
+
+  private Operand<TFloat32> mark(String column) {
+    return tf.expandDims(
+        tf.dtypes.cast(tf.math.isNan(cells(column)), TFloat32.class), tf.constant(1));
   }
 
   private Operand<TFloat32> each(

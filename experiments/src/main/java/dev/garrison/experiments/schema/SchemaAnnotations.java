@@ -58,7 +58,7 @@ public final class SchemaAnnotations {
     return constantWords;
   }
 
-  /** The currency or percent sign of each column that has one, by its name. */
+  /** The unit of each column that has one, by its name. For times, it is their offset from UTC. */
   public ImmutableMap<String, String> units() {
     return units;
   }

@@ -6,6 +6,7 @@ import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -16,6 +17,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Turns raw examples into a model's inputs, as its schema says. What does not fit the schema is a
@@ -25,6 +28,7 @@ public final class ExampleEncoder implements AutoCloseable {
   private final Schema schema;
   private final SchemaAnnotations annotations;
   private final Map<String, DatePart.Source> dateParts;
+  private final Map<String, String> marks;
   private final Optional<ImageEncoder> images;
 
   /** The caller closes it. */
@@ -36,6 +40,7 @@ public final class ExampleEncoder implements AutoCloseable {
   public ExampleEncoder(Schema schema, SchemaAnnotations annotations) {
     this.annotations = annotations;
     this.schema = schema;
+    marks = schema.inputs() instanceof TableInputs table ? MissingMarks.sources(table) : Map.of();
     dateParts = schema.inputs() instanceof TableInputs table ? DatePart.sources(table) : Map.of();
     images =
         schema.inputs() instanceof ImageInputs image
@@ -83,9 +88,14 @@ public final class ExampleEncoder implements AutoCloseable {
   /** Encodes an array, the pixels of an image, or the cells of a table of numbers. */
   public float[] encode(float[] raw, List<Integer> shape) {
     if (schema.inputs() instanceof TableInputs table
-        && !table.columns().stream().allMatch(Column.Numeric.class::isInstance)) {
+        && !table.columns().stream()
+            .allMatch(
+                column -> column instanceof Column.Numeric || marks.containsKey(column.name()))) {
       throw new UserException(
           "the model takes categories, which an array cannot hold; " + wanted());
+    }
+    if (!marks.isEmpty()) {
+      return encode(named(raw, shape));
     }
     List<Integer> own = schema.inputs().shape();
     if (images.isPresent()
@@ -119,6 +129,15 @@ public final class ExampleEncoder implements AutoCloseable {
     float[] encoded = new float[table.width()];
     int at = 0;
     for (Column column : table.columns()) {
+      if (marks.containsKey(column.name()) && !row.containsKey(column.name())) {
+        Object marked = row.get(marks.get(column.name()));
+        encoded[at++] =
+            marked == null
+                    || (marked instanceof Number number && Double.isNaN(number.doubleValue()))
+                ? 1
+                : 0;
+        continue;
+      }
       DatePart.Source source = row.containsKey(column.name()) ? null : dateParts.get(column.name());
       if (source == null && !row.containsKey(column.name())) {
         throw new UserException(
@@ -142,6 +161,20 @@ public final class ExampleEncoder implements AutoCloseable {
       at += column.width();
     }
     return encoded;
+  }
+
+  /** An array's cells by the names of a table's numbers. */
+  private Map<String, Float> named(float[] raw, List<Integer> shape) {
+    List<Column> numbers =
+        ((TableInputs) schema.inputs())
+            .columns().stream().filter(Column.Numeric.class::isInstance).toList();
+    if (raw.length != numbers.size() || squeezed(shape).size() > 1) {
+      throw new UserException(
+          "has shape %s, but the model takes [%d]; reshape it".formatted(shape, numbers.size()));
+    }
+    return IntStream.range(0, raw.length)
+        .boxed()
+        .collect(Collectors.toMap(k -> numbers.get(k).name(), k -> raw[k]));
   }
 
   /** Null for a missing date. */

@@ -37,7 +37,7 @@ final class ColumnAdvice {
   }
 
   static void onNumbers(Field field, double[] values, Notes notes) {
-    if (identifies(field.name(), values)) {
+    if (identifies(field.name(), values) || nearlyIdentifies(field.name(), values)) {
       identifier(field, notes);
     }
   }
@@ -51,24 +51,35 @@ final class ColumnAdvice {
     return IntStream.range(1, sorted.length).allMatch(k -> sorted[k] >= sorted[k - 1] + 1);
   }
 
+  /** Whether a column is named like an identifier or a key, and few of its whole numbers recur. */
+  static boolean nearlyIdentifies(String name, double[] values) {
+    return (ID.matcher(name).find() || KeyName.of(name) == KeyName.CERTAIN)
+        && DoubleStream.of(values).allMatch(value -> value % 1 == 0)
+        && identifies((int) DoubleStream.of(values).distinct().count(), values.length);
+  }
+
   /** Whether nearly every row has a word of its own. */
   static boolean identifies(int words, long rows) {
     return words >= MANY && words >= 0.9 * rows;
   }
 
-  static void onWords(Field field, int rows, boolean label, Notes notes) {
+  static void onWords(Fields fields, Field field, int rows, Notes notes) {
+    boolean label = field.equals(fields.label());
     List<String> words = field.vocabulary().words();
     String noun = label ? "classes" : "categories";
     List<String> numbers = words.stream().filter(NUMBER_LIKE.asMatchPredicate()).toList();
     Optional<String> odd = words.stream().filter(word -> !Numbers.read(word).isValid()).findFirst();
     if (numbers.size() > MANY && 2 * numbers.size() > words.size() && odd.isPresent()) {
       notes.warn(
-          "%s is read as %d %s, since %s is no number or date; if it holds quantities, write them without units and list other words in missing-values%s"
+          "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s"
               .formatted(
                   field,
                   words.size(),
                   noun,
                   Notes.quoted(odd.get()),
+                  Measures.commonUnit(words).isPresent()
+                      ? "write them without units, or say " + field.argument(Kind.NUMBER)
+                      : "write them without units and list other words in missing-values",
                   label ? "" : "; if it is an identifier, say " + field.argument(Kind.DROP)));
     } else if (!label && !field.isComputed() && identifies(words.size(), rows)) {
       identifier(field, notes);
@@ -105,8 +116,9 @@ final class ColumnAdvice {
         .ifPresent(
             word ->
                 notes.info(
-                    "%s: %s is one of the %s; if it stands for a missing value, say missing-values:%s"
-                        .formatted(field, Notes.quoted(word), noun, word)));
+                    "%s: %s is one of the %s; if it stands for a missing value, say %s"
+                        .formatted(
+                            field, Notes.quoted(word), noun, fields.missingValuesWith(word))));
   }
 
   private static void identifier(Field field, Notes notes) {

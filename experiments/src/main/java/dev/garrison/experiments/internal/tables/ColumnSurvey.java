@@ -4,10 +4,15 @@ import com.google.common.base.CharMatcher;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Sees all cells of a column, in constant memory, and says what it holds. One thread. */
 final class ColumnSurvey {
   private static final int MOST_NUMBERED_CLASSES = 20;
+
+  /** Like A10 or 12B, but not like 12kg. */
+  private static final Pattern CODE =
+      Pattern.compile("\\p{L}[\\p{L}./ _-]*+\\d[\\w./ -]*+|\\d++\\p{Lu}\\d*+");
 
   private final ValueParser asNumbers;
   private final ValueParser asDates;
@@ -22,6 +27,7 @@ final class ColumnSurvey {
   private long dates;
   private long words;
   private long plain;
+  private long codeWords;
   private long literalWords;
   private boolean units;
   private boolean fractions;
@@ -30,12 +36,13 @@ final class ColumnSurvey {
   private boolean zeroPadded;
   private double previous;
 
-  ColumnSurvey(TableFile file, String name, Predicate<String> missing) {
-    asNumbers = new ValueParser(file, name, false);
-    asDates = new ValueParser(file, name, true);
+  ColumnSurvey(TableFile file, int position, Predicate<String> missing) {
+    String name = file.names().get(position);
+    asNumbers = new ValueParser(file, position, name, false);
+    asDates = new ValueParser(file, position, name, true);
     this.missing = missing;
     separator = file.separator();
-    stated = file.names().find(name).flatMap(file::statedKind);
+    stated = file.statedKind(position);
     literal = file.format().literal();
   }
 
@@ -51,7 +58,7 @@ final class ColumnSurvey {
     if (missing.test(cell)) {
       return false;
     }
-    Readings number = asNumbers.observe(cell, row.stored(position));
+    Readings number = asNumbers.observe(row);
     if (number.isValid()) {
       double value = number.any();
       fractions |=
@@ -62,9 +69,10 @@ final class ColumnSurvey {
       previous = value;
       units |= !number.unit().isEmpty();
       remember(value);
-    } else if (!literal && asDates.observe(cell, Double.NaN).isValid()) {
+    } else if (!literal && asDates.observe(row).isValid()) {
       dates++;
     } else {
+      codeWords += codeWords == words && CODE.matcher(cell).matches() ? 1 : 0;
       words++;
       codes &= cell.length() == 2 && CharMatcher.inRange('A', 'Z').matchesAllOf(cell);
       return true;
@@ -82,7 +90,8 @@ final class ColumnSurvey {
 
   /** What the file states, or else what the cells look like. */
   Kind kind() {
-    return stated.orElseGet(this::apparentKind);
+    // No type of a file holds a number with its unit
+    return stated.filter(kind -> !asNumbers.allowsUnit()).orElseGet(this::apparentKind);
   }
 
   /** What most cells are: any others are then mistakes. */
@@ -128,6 +137,21 @@ final class ColumnSurvey {
   /** Whether its numbers are like the postal code 01067. */
   boolean holdsNumericCodes() {
     return kind() == Kind.NUMBER && zeroPadded && !fractions;
+  }
+
+  /** Whether it mixes whole numbers with more words like A10 than mistyping explains. */
+  boolean holdsMixedCodes() {
+    return kind() == Kind.NUMBER
+        && !fractions
+        && !units
+        && words > 0
+        && codeWords == words
+        && (zeroPadded || 10 * words >= filled);
+  }
+
+  /** The number of cells that are not missing. */
+  long present() {
+    return numbers + dates + words;
   }
 
   /** Whether each cell is one more than the last. */

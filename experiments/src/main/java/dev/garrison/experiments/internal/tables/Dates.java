@@ -1,10 +1,12 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Strings;
 import java.time.LocalDate;
 import java.time.Month;
 import java.time.Year;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,7 +31,7 @@ final class Dates {
   private static final Pattern COMPACT = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)");
   private static final Pattern TIME =
       Pattern.compile(
-          "(?:t|,? +)([01]?\\d|2[0-3]):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d+)?))?\\h?([ap]m)? ?(?:z|utc|gmt)?(?:([-+])([01]\\d):?([0-5]\\d)?)?");
+          "(?:t|,? +)([01]?\\d|2[0-3]):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d+)?))?\\h?([ap]m)? ?(z|utc|gmt)?(?:([-+])([01]\\d):?([0-5]\\d)?)?");
 
   private Dates() {}
 
@@ -66,6 +68,21 @@ final class Dates {
       return Readings.NONE;
     }
     return new Readings(days(c, b, a) + time, days(c, a, b) + time, "");
+  }
+
+  /** A time's offset or zone as it is written, or "" for none; empty if the cell has no time. */
+  static Optional<String> zone(String cell) {
+    if (cell.indexOf(':') < 0) {
+      return Optional.empty();
+    }
+    String text = cell.toLowerCase(Locale.ROOT);
+    Matcher time = TIME.matcher(text);
+    return time.find()
+        ? Optional.of(
+            time.group(6) != null
+                ? text.substring(time.start(6))
+                : Strings.nullToEmpty(time.group(5)))
+        : Optional.empty();
   }
 
   /** Whether the century of a valid date is a guess. */
@@ -115,7 +132,7 @@ final class Dates {
         time.group(4) == null
             ? part(time, 1)
             : part(time, 1) % 12 + (time.group(4).equals("pm") ? 12 : 0);
-    double offset = (part(time, 6) * 60 + part(time, 7)) * ("-".equals(time.group(5)) ? -1 : 1);
+    double offset = (part(time, 7) * 60 + part(time, 8)) * ("-".equals(time.group(6)) ? -1 : 1);
     return ((hours * 60 + part(time, 2) - offset) * 60 + part(time, 3)) / SECONDS_A_DAY;
   }
 

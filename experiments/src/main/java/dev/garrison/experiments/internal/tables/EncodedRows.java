@@ -23,11 +23,13 @@ final class EncodedRows implements Dataset {
   private final Label label;
   private final SchemaAnnotations annotations;
   private final RowEncoder encoder;
+  private final TableFindings findings;
 
   /** Takes the rows of {@link RawRows} over, with words numbered as in the schema. */
   EncodedRows(Rows examples, Schema schema, SchemaAnnotations annotations, Notes notes) {
     this.annotations = annotations;
     this.examples = examples;
+    findings = notes.findings();
     rows = examples.values();
     shape = schema.shape();
     label = schema.label();
@@ -38,6 +40,10 @@ final class EncodedRows implements Dataset {
         throw notes.refusal(overflow.get());
       }
     }
+  }
+
+  TableFindings findings() {
+    return findings;
   }
 
   @Override

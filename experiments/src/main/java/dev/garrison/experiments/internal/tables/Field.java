@@ -1,7 +1,12 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.schema.MissingMarks;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -22,8 +27,11 @@ final class Field {
   private Optional<DatePart> part = Optional.empty();
   private Optional<Mistake> mistake = Optional.empty();
   private boolean anyWord;
+  private boolean marksGaps;
+  private final Set<String> markers = new LinkedHashSet<>();
+  private final Extremes extremes = new Extremes();
   private long gaps;
-  private String marker = "";
+
   private long unknown;
   private String firstUnknown = "";
   private String firstRespelt = "";
@@ -69,32 +77,55 @@ final class Field {
     return field;
   }
 
+  /** A column that has its one category where this column's cell is missing. */
+  Field mark() {
+    Field field =
+        ofWords(
+            position,
+            MissingMarks.name(name),
+            missing,
+            new Vocabulary(List.of(MissingMarks.CATEGORY), true),
+            learns);
+    field.marksGaps = true;
+    return field;
+  }
+
+  boolean isMark() {
+    return marksGaps;
+  }
+
   boolean isComputed() {
-    return part.isPresent();
+    return part.isPresent() || marksGaps;
   }
 
   /** Whether the row's cell is missing. Ask once a row: it counts them. */
   boolean lacks(Row row) {
     String cell = cell(row);
-    boolean lacks = missing.test(cell);
+    boolean lacks = !marksGaps && missing.test(cell);
     if (lacks && !isComputed()) {
       gaps++;
-      marker = marker.isEmpty() ? cell : marker;
+      if (!cell.isEmpty()) {
+        markers.add(cell);
+      }
     }
     return lacks;
   }
 
   /** The raw value of a cell that is not missing; NaN for a word that the schema lacks. */
   double read(Row row) throws Mistake {
-    if (parser.isPresent()) {
-      double value = parser.get().parse(row, position);
+    if (marksGaps) {
+      return missing.test(cell(row)) ? 0 : Double.NaN;
+    } else if (parser.isPresent()) {
+      double value = parser.get().parse(row);
       if (Double.isNaN(value)) {
         throw new Mistake(
             row,
             () ->
-                "%s: expected a %s, got %s; correct it%s"
-                    .formatted(this, kind.argument(), Notes.quoted(cell(row)), otherRemedy(row)));
+                "%s: expected %s, got %s; correct it%s"
+                    .formatted(
+                        this, parser.get().expected(), Notes.quoted(cell(row)), otherRemedy(row)));
       }
+      extremes.add(value, row, position);
       return part.isPresent() ? number(row, part.get().of(value)) : value;
     }
     return number(row, cell(row));
@@ -137,7 +168,7 @@ final class Field {
 
   /** The argument that gives this column a kind, as it has to be typed. */
   String argument(Kind wanted) {
-    return wanted.argument() + ":" + (name.contains(",") ? "(" + name + ")" : name);
+    return Notes.argument(wanted.argument(), name);
   }
 
   /** How many cells were missing, if any: {@code 3 in age ("NA")}. */
@@ -145,7 +176,7 @@ final class Field {
     return gaps == 0
         ? Optional.empty()
         : Optional.of(
-            gaps + " in " + name + (marker.isEmpty() ? "" : " (" + Notes.quoted(marker) + ")"));
+            gaps + " in " + name + (markers.isEmpty() ? "" : " (" + Notes.quoted(marker()) + ")"));
   }
 
   /** The first word that the schema lacks, with its line; empty if there was none. */
@@ -171,7 +202,16 @@ final class Field {
 
   /** The first word that stood for a missing value; empty if none did. */
   String marker() {
-    return marker;
+    return Iterables.getFirst(markers, "");
+  }
+
+  /** All words that stood for a missing value. */
+  Set<String> markers() {
+    return markers;
+  }
+
+  Extremes extremes() {
+    return extremes;
   }
 
   void blame(Mistake found) {

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The columns of an open file that are used.
@@ -24,6 +26,10 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
     return all.subList(0, all.size() - 1);
   }
 
+  private Stream<Field> written() {
+    return all.stream().filter(field -> !field.isComputed());
+  }
+
   List<ValueParser> parsers() {
     return all.stream().flatMap(field -> field.parser().stream()).toList();
   }
@@ -36,24 +42,39 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
   /** The units of the cells so far, by column. */
   Map<String, String> units() {
     Map<String, String> units = new LinkedHashMap<>();
-    all.forEach(
-        field ->
-            field
-                .parser()
-                .map(ValueParser::unit)
-                .filter(unit -> !unit.isEmpty())
-                .ifPresent(unit -> units.put(field.name(), unit)));
+    written()
+        .forEach(
+            field ->
+                field
+                    .parser()
+                    .map(ValueParser::unit)
+                    .filter(unit -> !unit.isEmpty())
+                    .ifPresent(unit -> units.put(field.name(), unit)));
     return units;
   }
 
   /** Warns of the columns whose cells so far have another unit than in training. */
   void compareUnits(SchemaAnnotations trained) {
-    all.forEach(
-        field ->
-            field
-                .parser()
-                .ifPresent(
-                    parser -> parser.compareUnit(trained.units().getOrDefault(field.name(), ""))));
+    written()
+        .forEach(
+            field ->
+                field
+                    .parser()
+                    .ifPresent(
+                        parser ->
+                            parser.compareUnit(trained.units().getOrDefault(field.name(), ""))));
+  }
+
+  /**
+   * The argument that makes a cell missing. It replaces the usual spellings, so it lists those in
+   * use.
+   */
+  String missingValuesWith(String cell) {
+    return Notes.argument(
+        "missing-values",
+        Stream.concat(all.stream().flatMap(field -> field.markers().stream()), Stream.of(cell))
+            .distinct()
+            .collect(Collectors.joining(",")));
   }
 
   /** How many cells were missing in which columns; empty if none was. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Goes through a table without a schema, and decides what becomes of each column. */
 final class Inference {
@@ -25,6 +26,9 @@ final class Inference {
 
   /** With fewer rows, a column may count them by chance. */
   private static final int ENOUGH = 20;
+
+  /** Fewer missing cells teach a model nothing. */
+  private static final int MARKED_FROM = 5;
 
   private final TableFile file;
   private final TableRequest request;
@@ -42,6 +46,7 @@ final class Inference {
   private final Set<String> asWords;
 
   private long rows;
+  private boolean summarizes;
 
   Inference(TableFile file, TableRequest request, TableOptions options, Set<String> asWords) {
     this.asWords = asWords;
@@ -53,8 +58,14 @@ final class Inference {
     missing = new MissingValues(request.missingValues(), file.format().literal());
     surveys =
         IntStream.range(0, names.size())
-            .mapToObj(k -> new ColumnSurvey(file, names.get(k), missing.inNumbers()))
+            .mapToObj(k -> new ColumnSurvey(file, k, missing.inNumbers()))
             .toList();
+  }
+
+  /** Like {@link #fields}, without keys and marks. */
+  Fields fieldsOfSummary() {
+    summarizes = true;
+    return fields();
   }
 
   /** Reads the file to its end. */
@@ -64,10 +75,18 @@ final class Inference {
           "line 1 has one cell, at least 2 are needed; if another sign stands between cells, say so with separator:comma, semicolon or tab");
     }
     // A misspelt name is refused before a long file is read
-    resolve(names.size() - 1);
-    survey();
+    int likelyLabel = resolve(names.size() - 1);
+    IntStream.range(0, names.size()).forEach(this::allowCommonUnit);
+    KeySearch search =
+        new KeySearch(
+            file,
+            likelyLabel,
+            IntStream.range(0, names.size())
+                .filter(k -> declared.getOrDefault(k, Kind.DROP) == Kind.DROP));
+    survey(search);
     int label = resolve(IntStream.range(0, names.size()).filter(k -> !isSpare(k)).max().orElse(0));
     checkRepeats(label);
+    treatKeys(search, label);
     List<Field> all = new ArrayList<>();
     ImmutableList.Builder<String> ignored = ImmutableList.builder();
     for (int k = 0; k < names.size(); k++) {
@@ -83,6 +102,9 @@ final class Inference {
     if (options.calendar()) {
       all.addAll(dateParts(all));
     }
+    if (options.isThorough() && request.missing() == TableInputs.Missing.MEAN && !summarizes) {
+      all.addAll(marks(all));
+    }
     all.add(field(label, labelKind(label), true));
     Fields fields = new Fields(all, ignored.build());
     ValueParser.confer(fields.parsers(), Notation.USUAL);
@@ -92,6 +114,77 @@ final class Inference {
   /** What was seen of a column; empty if an argument gives its kind. */
   Optional<ColumnSurvey> guessed(int position) {
     return declared.containsKey(position) ? Optional.empty() : Optional.of(surveys.get(position));
+  }
+
+  /** A few different cells, like the terms of loans, do as well as categories. */
+  private void allowCommonUnit(int k) {
+    boolean asked = declared.get(k) == Kind.NUMBER;
+    if (!file.format().literal() && (asked || (options.isThorough() && !declared.containsKey(k)))) {
+      List<String> cells = firstWords(k);
+      Measures.commonUnit(cells)
+          .filter(unit -> asked || cells.size() > ENOUGH)
+          .ifPresent(surveys.get(k).parser(Kind.NUMBER)::allowUnit);
+    }
+  }
+
+  private List<String> firstWords(int k) {
+    return file.sample().stream()
+        .map(row -> row.cell(k))
+        .distinct()
+        .filter(missing.inNumbers().negate())
+        .filter(cell -> !Layout.isValue(cell))
+        .toList();
+  }
+
+  private void treatKeys(KeySearch search, int label) {
+    Stream<KeyColumn> keys =
+        search.keys(surveys.get(label).holdsClasses()).stream()
+            .filter(key -> key.position() != label);
+    if (summarizes) {
+      for (int k : keys.map(KeyColumn::position).toList()) {
+        if (declared.putIfAbsent(k, Kind.DROP) == null) {
+          notes.warn(
+              "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s"
+                  .formatted(names.get(k), Notes.argument("split-by", names.get(k)), keeping(k)));
+        }
+      }
+    } else if (options.splitBy().isPresent()) {
+      notes
+          .findings()
+          .leaveOut(
+              names.get(names.resolve("split-by", options.splitBy().get(), names.size() - 1)),
+              "the key by which the rows are split");
+    } else if (request.testFile().isEmpty()) {
+      keys.filter(KeyColumn::repeats).findFirst().ifPresent(key -> search.warn(key, options));
+    }
+  }
+
+  /** How to keep a column that is left out, if that is possible. */
+  private String keeping(int k) {
+    Kind kind = kind(k) == surveys.get(k).kind() ? surveys.get(k).apparentKind() : kind(k);
+    return kind == Kind.CATEGORY && words.get(k).size() > TableLimits.CATEGORIES
+        ? ""
+        : "; "
+            + Notes.argument(
+                kind.argument(), names.isNameless(k) ? Integer.toString(k) : names.get(k))
+            + " keeps it";
+  }
+
+  private Kind kind(int k) {
+    return options.isThorough() && surveys.get(k).holdsMixedCodes()
+        ? Kind.CATEGORY
+        : surveys.get(k).kind();
+  }
+
+  private List<Field> marks(List<Field> inputs) {
+    return inputs.stream()
+        .filter(
+            input ->
+                input.kind() != Kind.CATEGORY
+                    && rows - surveys.get(input.position()).present() >= MARKED_FROM)
+        .map(Field::mark)
+        .filter(mark -> names.find(mark.name()).isEmpty())
+        .toList();
   }
 
   private List<Field> dateParts(List<Field> inputs) {
@@ -140,7 +233,7 @@ final class Inference {
     return label;
   }
 
-  private void survey() {
+  private void survey(KeySearch search) {
     int[] kept =
         IntStream.range(0, names.size())
             .filter(k -> declared.get(k) != Kind.DROP || names.isNameless(k))
@@ -149,6 +242,7 @@ final class Inference {
 
     for (Row row = file.next(); row != null; row = file.next()) {
       if (row.width() == names.size()) {
+        search.add(row);
         for (int k : kept) {
           boolean word = surveys.get(k).add(row, k);
           if (word
@@ -194,9 +288,7 @@ final class Inference {
     if (asWords.contains(names.get(k))) {
       return Kind.CATEGORY;
     } else if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
-      notes.info(
-          "column %s looks like an identifier or free text, and is left out; %s:%s keeps it"
-              .formatted(names.get(k), survey.apparentKind().argument(), names.get(k)));
+      tellOfIdentifier(k);
       return Kind.DROP;
     } else if (file.format().literal()) {
       return survey.kind();
@@ -205,41 +297,76 @@ final class Inference {
     String column = "column " + (names.isNameless(k) ? k : name);
     if (isSpare(k) || (survey.isEmpty() && request.missing() != TableInputs.Missing.REFUSE)) {
       notes.info(column + " is empty, and is left out");
+      notes.findings().leaveOut(name, "empty");
       return Kind.DROP;
     } else if (isIndex(k)) {
-      notes.info(
-          "%s is a row index, and is left out; %s:%s keeps it"
-              .formatted(column, survey.kind().argument(), names.isNameless(k) ? k : name));
+      notes.info(column + " is a row index, and is left out" + keeping(k));
+      notes.findings().leaveOut(name, "a row index");
       return Kind.DROP;
     } else if (survey.kind() == Kind.CATEGORY && survey.apparentKind() != Kind.CATEGORY) {
       notes.warn(
-          "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %2$s:%3$s"
-              .formatted(column, survey.apparentKind().argument(), name));
+          "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %3$s"
+              .formatted(
+                  column,
+                  survey.apparentKind().argument(),
+                  Notes.argument(survey.apparentKind().argument(), name)));
+    } else if (kind(k) != survey.kind()) {
+      notes.info(column + " mixes numbers with codes, and is read as categories");
+      return kind(k);
     } else if (survey.countsRows() && file.sample().size() >= ENOUGH) {
       notes.warn(
-          "%s counts the rows, which gives the label away if they are sorted; drop:%s leaves it out"
-              .formatted(column, name));
+          "%s counts the rows, which gives the label away if they are sorted; %s leaves it out"
+              .formatted(column, Notes.argument("drop", name)));
     } else if (survey.holdsNumericCodes()) {
       notes.warn(
-          "%s has leading zeros, but is read as quantities; if it holds codes, say category:%s"
-              .formatted(column, name));
+          "%s has leading zeros, but is read as quantities; if it holds codes, say %s"
+              .formatted(column, Notes.argument("category", name)));
     } else if (survey.kind() == Kind.DATE) {
       notes.info(
-          "%s holds dates, which are read as days; category:%s makes each a category"
-              .formatted(column, name));
+          "%s holds dates, which are read as days; %s makes each a category"
+              .formatted(column, Notes.argument("category", name)));
     }
     return survey.kind();
+  }
+
+  private void tellOfIdentifier(int k) {
+    String name = names.get(k);
+    List<String> cells = firstWords(k);
+    if (Measures.prevail(cells)) {
+      notes.findings().leaveOut(name, "numbers with units");
+      notes.warn(
+          "column %s is left out, since cells like %s have units; if it holds quantities, %s"
+              .formatted(
+                  name,
+                  Notes.quoted(cells.get(0)),
+                  Measures.commonUnit(cells).isPresent()
+                      ? "say " + Notes.argument("number", name)
+                      : "write them all in one unit and list other words in missing-values"));
+    } else {
+      notes.findings().leaveOut(name, "an identifier or free text");
+      notes.info(
+          "column "
+              + name
+              + " looks like an identifier or free text, and is left out"
+              + keeping(k));
+    }
   }
 
   private boolean isIdentifier(int k) {
     if (surveys.get(k).kind() == Kind.CATEGORY) {
       int different = words.get(k).size();
       return different > TableLimits.CATEGORIES || ColumnAdvice.identifies(different, rows);
+    } else if (kind(k) == Kind.CATEGORY) {
+      // Only the words among mixed codes have been counted
+      long different = file.sample().stream().map(row -> row.cell(k)).distinct().count();
+      return different >= ENOUGH && 2 * different > file.sample().size();
+    } else if (!surveys.get(k).holdsIntegers()) {
+      return false;
     }
-    return surveys.get(k).holdsIntegers()
-        && ColumnAdvice.identifies(
-            names.get(k),
-            file.sample().stream().mapToDouble(row -> Numbers.read(row.cell(k)).any()).toArray());
+    double[] values =
+        file.sample().stream().mapToDouble(row -> Numbers.read(row.cell(k)).any()).toArray();
+    return ColumnAdvice.identifies(names.get(k), values)
+        || (options.isThorough() && ColumnAdvice.nearlyIdentifies(names.get(k), values));
   }
 
   /** What a separator at the end of each line makes. */
@@ -290,7 +417,7 @@ final class Inference {
     Predicate<String> usual;
     if (!markers || asWords.contains(names.get(k))) {
       usual = String::isEmpty;
-    } else if (survey.kind() == Kind.NUMBER && !declared.containsKey(k)) {
+    } else if (kind(k) == Kind.NUMBER && !declared.containsKey(k)) {
       usual = MissingValues::amongNumbers;
     } else {
       usual =

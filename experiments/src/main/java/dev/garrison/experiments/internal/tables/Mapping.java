@@ -26,9 +26,23 @@ final class Mapping {
       String from,
       Vocabulary cells,
       List<String> replacements,
+      List<Boolean> numbers,
       Optional<DoubleUnaryOperator> conversion) {
+    private int find(String cell) {
+      return replacements.isEmpty() ? Vocabulary.UNKNOWN : cells.find(cell);
+    }
+
+    boolean replaces(String cell) {
+      return find(cell) != Vocabulary.UNKNOWN;
+    }
+
+    /** Whether a cell becomes a number of JSON, which has a decimal point in any file. */
+    boolean givesNumber(String cell) {
+      return replaces(cell) && numbers.get(find(cell));
+    }
+
     String replace(String cell) {
-      int found = replacements.isEmpty() ? Vocabulary.UNKNOWN : cells.find(cell);
+      int found = find(cell);
       return found == Vocabulary.UNKNOWN ? cell : replacements.get(found);
     }
   }
@@ -86,6 +100,7 @@ final class Mapping {
         values.values().stream()
             .map(value -> value.isNull() ? "" : Words.tidy(value.word()))
             .toList(),
+        values.values().stream().map(value -> !value.isText()).toList(),
         factor == divisor && offset == 0
             ? Optional.empty()
             : Optional.of(value -> value * factor / divisor + offset));

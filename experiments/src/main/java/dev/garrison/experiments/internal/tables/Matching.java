@@ -5,7 +5,9 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,10 +34,16 @@ final class Matching {
   /** The columns that the file lacks, and that come from its dates. */
   private final Map<String, DatePart.Source> computed;
 
+  /** The marks that the file lacks, with the columns that they mark. */
+  private final Map<String, String> marks;
+
+  private final SchemaAnnotations annotations;
+
   /** For each column of the schema that the file has. */
   private final Map<String, Integer> positions;
 
-  Matching(TableFile file, Schema schema) {
+  Matching(TableFile file, Schema schema, SchemaAnnotations annotations) {
+    this.annotations = annotations;
     this.file = file;
     label = schema.label();
     names = file.names();
@@ -44,6 +52,8 @@ final class Matching {
     missing = new MissingValues(table.notation().missingValues(), file.format().literal());
     computed = DatePart.sources(table);
     computed.keySet().removeIf(name -> names.find(name).isPresent());
+    marks = MissingMarks.sources(table);
+    marks.keySet().removeIf(name -> names.find(name).isPresent());
     positions = table.notation().header() ? byName() : byPosition();
   }
 
@@ -77,7 +87,7 @@ final class Matching {
         Stream.concat(
                 table.columns().stream().map(Column::name),
                 Stream.of(label.name()).filter(name -> labelled))
-            .filter(name -> !computed.containsKey(name))
+            .filter(this::isWritten)
             .toList();
     List<String> absent = needed.stream().filter(name -> !positions.containsKey(name)).toList();
     if (!absent.isEmpty()) {
@@ -90,7 +100,10 @@ final class Matching {
     boolean markers = !labelled || table.missing() != TableInputs.Missing.REFUSE;
     for (Column column : table.columns()) {
       DatePart.Source source = computed.get(column.name());
-      if (source != null) {
+      if (marks.containsKey(column.name())) {
+        all.add(values(marks.get(column.name()), false).mark());
+        continue;
+      } else if (source != null) {
         all.add(
             values(source.date(), true)
                 .part(
@@ -192,17 +205,20 @@ final class Matching {
     return found;
   }
 
+  private boolean isWritten(String column) {
+    return !computed.containsKey(column) && !marks.containsKey(column);
+  }
+
   private List<String> written(List<String> columns) {
-    return columns.stream().filter(name -> !computed.containsKey(name)).toList();
+    return columns.stream().filter(this::isWritten).toList();
   }
 
   private Field values(String name, boolean date) {
     int position = positions.get(name);
     Predicate<String> lacks = missing.inNumbers();
-    ValueParser parser = new ValueParser(file, name, date);
-    file.sample().stream()
-        .filter(row -> !lacks.test(row.cell(position)))
-        .forEach(row -> parser.observe(row.cell(position), row.stored(position)));
+    ValueParser parser = new ValueParser(file, position, name, date);
+    parser.allowUnit(annotations.units().getOrDefault(name, ""));
+    file.sample().stream().filter(row -> !lacks.test(row.cell(position))).forEach(parser::observe);
     return Field.ofValues(position, name, date ? Kind.DATE : Kind.NUMBER, lacks, parser, false);
   }
 

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import java.math.BigDecimal;
@@ -24,6 +25,7 @@ final class Notes {
   private final Path file;
   private final Executor log;
   private final Set<String> said = new LinkedHashSet<>();
+  private final TableFindings findings = new TableFindings();
 
   Notes(Path file) {
     this(file, Runnable::run);
@@ -40,7 +42,20 @@ final class Notes {
   }
 
   void warn(String text) {
+    if (said.size() < MOST) {
+      findings.warn(text);
+    }
     say(Level.WARN, text);
+  }
+
+  /** Warns that the scores may be too good. */
+  void doubt(String text) {
+    findings.doubt(text);
+    warn(text);
+  }
+
+  TableFindings findings() {
+    return findings;
   }
 
   private void say(Level level, String text) {
@@ -60,6 +75,12 @@ final class Notes {
 
   ImmutableList<String> all() {
     return ImmutableList.copyOf(said);
+  }
+
+  /** An argument as it has to be typed in a shell. */
+  static String argument(String key, String value) {
+    return ShellWords.quoted(
+        key + ":" + (value.contains(",") || value.startsWith("(") ? "(" + value + ")" : value));
   }
 
   static String quoted(String cell) {

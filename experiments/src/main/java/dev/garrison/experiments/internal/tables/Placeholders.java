@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.core.internal.Escape;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
@@ -28,24 +29,30 @@ final class Placeholders {
         Arrays.setAll(values, row -> rows.get(row)[column]);
         DoubleSummaryStatistics all =
             DoubleStream.of(values).filter(Double::isFinite).summaryStatistics();
-        check(field, values, all.getMin(), notes);
-        check(field, values, all.getMax(), notes);
+        check(fields, field, values, all.getMin(), notes);
+        check(fields, field, values, all.getMax(), notes);
       }
     }
   }
 
   /** Zero is never named, since it is the commonest real value of counts and amounts. */
-  private static void check(Field field, double[] values, double extreme, Notes notes) {
-    if (extreme == 0) {
+  private static void check(
+      Fields fields, Field field, double[] values, double extreme, Notes notes) {
+    if (extreme == 0 || Double.isInfinite(extreme)) {
       return;
     }
+    // A mapping may have converted the value, but missing-values is compared with the cell
+    String cell = field.extremes().cell(extreme);
+    Readings written = Numbers.read(cell);
+    String listed =
+        written.isValid() && written.unit().isEmpty() ? Notes.number(written.any()) : cell;
     DoubleSummaryStatistics others = new DoubleSummaryStatistics();
     Set<Double> different = new HashSet<>();
     int count = 0;
     for (double value : values) {
       if (value == extreme) {
         count++;
-      } else if (!Double.isNaN(value)) {
+      } else if (Double.isFinite(value)) {
         others.accept(value);
         if (different.size() < MANY) {
           different.add(value);
@@ -57,17 +64,19 @@ final class Placeholders {
     boolean loneNegative = extreme <= -1 && others.getMin() >= 0 && different.size() == MANY;
     boolean recurs = different.size() > FEW && count >= Math.max(FEW, values.length / 100);
     if ((apart || loneNegative)
-        && (recurs || NINES.matcher(Long.toString((long) extreme)).matches())) {
+        && (recurs
+            || NINES.matcher(Long.toString((long) extreme)).matches()
+            || NINES.matcher(listed).matches())) {
       notes.warn(
-          "%s: %s fills %d of %d rows, and the others lie from %s to %s; if it stands for a missing value, say missing-values:%s and missing:mean"
+          "%s: %s fills %d of %d rows, and the others lie from %s to %s; if it stands for a missing value, say %s and missing:mean"
               .formatted(
                   field,
-                  Notes.number(extreme),
+                  Escape.excerpt(cell),
                   count,
                   values.length,
-                  Notes.number(others.getMin()),
-                  Notes.number(others.getMax()),
-                  Notes.number(extreme)));
+                  Notes.rounded(others.getMin()),
+                  Notes.rounded(others.getMax()),
+                  fields.missingValuesWith(listed)));
     }
   }
 }

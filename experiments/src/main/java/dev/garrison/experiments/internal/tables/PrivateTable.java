@@ -76,7 +76,7 @@ public final class PrivateTable {
     try (TableFile file =
         TableFile.openPrivately(
             path, request.format().orHeader(header), unit.stream().toList(), mapping, own)) {
-      Fields fields = new Matching(file, schema).fields(true);
+      Fields fields = new Matching(file, schema, annotations).fields(true);
       if (path.equals(request.file())) {
         ImposedSchema.checkColumns(request, file, fields);
       }
@@ -85,6 +85,8 @@ public final class PrivateTable {
       Rows usable = read.usable(read.all());
       fields.compareUnits(annotations);
       Placeholders.check(fields, usable.values(), own);
+      Outliers.check(fields, usable, own);
+      file.warnOfUnusedValues();
       ColumnMisfits.of(schema, fields, usable, own).forEach(misfits::putIfAbsent);
       ColumnMisfits.gross(schema, fields, usable, read.all().length, SECRET, own)
           .forEach(grossMisfits::putIfAbsent);

@@ -189,7 +189,7 @@ final class RawRows {
                         ? ""
                         : ", or %s if it is a real value"
                             .formatted(
-                                label ? "missing-values:()" : field.argument(Kind.CATEGORY))));
+                                label ? "'missing-values:()'" : field.argument(Kind.CATEGORY))));
   }
 
   private double value(Row row, Field field, boolean label) throws Mistake {

@@ -7,6 +7,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
@@ -70,7 +71,13 @@ final class SchemaFit {
     }
     int width = columns.stream().mapToInt(Column::width).sum();
     if (width == 0) {
-      throw notes.refusal("no column is left as an input; it needs one beside the label");
+      List<String> reasons =
+          notes.findings().leftOut().entrySet().stream()
+              .map(column -> column.getKey() + " is " + column.getValue())
+              .toList();
+      throw notes.refusal(
+          "no column is left as an input%s; it needs one beside the label, with numbers, dates or recurring words"
+              .formatted(reasons.isEmpty() ? "" : " (" + Notes.some(reasons) + ")"));
     } else if (width > TableLimits.INPUTS) {
       throw notes.refusal(
           "its columns make %d inputs, more than the limit of %d; leave some out with drop:NAME"
@@ -88,6 +95,9 @@ final class SchemaFit {
 
   private Column column(int k) {
     Field field = fields.all().get(k);
+    if (field.isMark()) {
+      return new Column.Categorical(field.name(), ImmutableList.of(MissingMarks.CATEGORY));
+    }
     double[] values = values(k);
     if (field.kind() != Kind.CATEGORY) {
       ColumnAdvice.onNumbers(field, values, notes);
@@ -121,7 +131,7 @@ final class SchemaFit {
         constantWords.add(field.name());
       }
     }
-    ColumnAdvice.onWords(field, all.size(), false, notes);
+    ColumnAdvice.onWords(fields, field, all.size(), notes);
     renumber(k, categories);
     return new Column.Categorical(field.name(), categories);
   }
@@ -142,7 +152,7 @@ final class SchemaFit {
           "%s: all rows are of class %s, at least 2 classes are needed; name another column as label, or add rows of another class"
               .formatted(field, Notes.quoted(words.get(0))));
     }
-    ColumnAdvice.onWords(field, all.size(), true, notes);
+    ColumnAdvice.onWords(fields, field, all.size(), notes);
     ToDoubleFunction<String> value = word -> Numbers.literal(word, file.separator());
     Comparator<String> order =
         words.stream().mapToDouble(value).noneMatch(Double::isNaN)

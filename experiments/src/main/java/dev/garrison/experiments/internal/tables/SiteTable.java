@@ -98,8 +98,10 @@ public final class SiteTable {
     }
     return Optional.of(
         Escape.oneLine(
-            "%s; convert with mapping:FILE, or add accept:%s if the cells are right"
-                .formatted(String.join("; ", open.values()), String.join("+", misfits.keySet()))));
+            "%s; convert with mapping:FILE, or add %s if the cells are right"
+                .formatted(
+                    String.join("; ", open.values()),
+                    Notes.argument("accept", String.join("+", misfits.keySet())))));
   }
 
   static void warnOfUnscaled(Table table, TableRequest request) {

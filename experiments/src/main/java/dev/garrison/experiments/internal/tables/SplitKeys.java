@@ -8,6 +8,7 @@ final class SplitKeys {
   private final ColumnNames names;
   private final ColumnNames written;
   private final Optional<Integer> group;
+  private boolean allowsBlanks;
 
   SplitKeys(TableFile file, Fields fields, Optional<String> column) {
     names = file.names();
@@ -18,9 +19,14 @@ final class SplitKeys {
     }
   }
 
+  /** Makes a row without a key a group of its own. */
+  void allowBlanks() {
+    allowsBlanks = true;
+  }
+
   /** A row's hash does not depend on the order of named columns, a nameless index or a mapping. */
   long of(Row row) throws Mistake {
-    if (group.isPresent()) {
+    if (group.isPresent() && !(allowsBlanks && MissingValues.amongWords(row.cell(group.get())))) {
       String cell = row.cell(group.get());
       if (cell.isEmpty()) {
         throw new Mistake(

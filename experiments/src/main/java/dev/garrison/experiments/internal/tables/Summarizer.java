@@ -36,11 +36,16 @@ final class Summarizer {
       if (values.length < minCount) {
         columns.add(ColumnSummary.withheld(field.name()));
       } else if (field.kind() == Kind.CATEGORY) {
-        ColumnAdvice.onWords(field, rows.size(), field.equals(fields.label()), notes);
+        ColumnAdvice.onWords(fields, field, rows.size(), notes);
         columns.add(words(field, values, minCount, notes));
       } else {
         ColumnAdvice.onNumbers(field, values, notes);
-        columns.add(numbers(field, values, units.getOrDefault(field.name(), ""), notes));
+        columns.add(
+            numbers(
+                field,
+                values,
+                field.kind() == Kind.DATE ? "" : units.getOrDefault(field.name(), ""),
+                notes));
       }
     }
     ColumnSummary label = columns.remove(columns.size() - 1);

@@ -4,10 +4,12 @@ import com.google.common.collect.Iterables;
 import dev.garrison.core.internal.Escape;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -31,6 +33,7 @@ final class TableFile implements AutoCloseable {
   private final Map<Integer, Mapping.Entry> mapped;
   private final List<Row> sample;
   private final Iterator<Row> ahead;
+  private final Set<Integer> replaced = new HashSet<>();
   private boolean narrow = true;
   private Row last;
   private boolean differsFromLiteral;
@@ -121,8 +124,34 @@ final class TableFile implements AutoCloseable {
       return row;
     }
     List<String> cells = new ArrayList<>(row.cells());
-    mapped.forEach((k, entry) -> cells.set(k, entry.replace(cells.get(k))));
+    mapped.forEach(
+        (k, entry) -> {
+          if (!replaced.contains(k) && entry.replaces(cells.get(k))) {
+            replaced.add(k);
+          }
+          cells.set(k, entry.replace(cells.get(k)));
+        });
     return new Row(row.line(), cells, row.cells());
+  }
+
+  /** What the mapping says about a column. */
+  Optional<Mapping.Entry> mappingOf(int position) {
+    return Optional.ofNullable(mapped.get(position));
+  }
+
+  /** Once all rows are read, warns of the columns in which the mapping found nothing to replace. */
+  void warnOfUnusedValues() {
+    mapped.forEach(
+        (k, entry) -> {
+          if (!entry.replacements().isEmpty() && !replaced.contains(k) && !sample.isEmpty()) {
+            notes.warn(
+                "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping"
+                    .formatted(
+                        entry.name(),
+                        Notes.some(entry.cells().words()),
+                        Notes.quoted(sample.get(0).cell(k))));
+          }
+        });
   }
 
   /** How the mapping converts a column's numbers, if it does. */

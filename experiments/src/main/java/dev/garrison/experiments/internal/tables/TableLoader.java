@@ -115,20 +115,25 @@ final class TableLoader {
     checkFile(request, notes);
     Fields fields;
     try (TableFile file = open()) {
-      fields = new Inference(file, request, options, asWords).fields();
+      fields = new Inference(file, request, options, asWords).fieldsOfSummary();
     }
     try (TableFile file = open()) {
-      return Summarizer.of(file, fields, read(file, fields, request.missing()), request, minCount);
+      Rows rows = read(file, fields, request.missing());
+      review(file, fields, rows);
+      Outliers.check(fields, rows, notes);
+      return Summarizer.of(file, fields, rows, request, minCount);
     }
   }
 
   private Table imposed(SchemaAnnotations annotations) {
     Schema schema = ImposedSchema.of(request, options, notes);
     try (TableFile file = Matching.open(request.file(), request.format(), schema, mapping, notes)) {
-      Fields fields = new Matching(file, schema).fields(true);
+      Fields fields = new Matching(file, schema, annotations).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
       Rows rows = read(file, fields, Matching.table(schema, notes).missing());
       fields.compareUnits(annotations);
+      review(file, fields, rows);
+      Outliers.check(fields, rows, notes);
       misfits.putAll(ColumnMisfits.of(schema, fields, rows, notes));
       ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows, notes);
       // These rows, or those of other sites, may have other words to learn from
@@ -154,9 +159,10 @@ final class TableLoader {
           .ifPresent(
               path ->
                   notes.warn(
-                      "to predict from a file like this one, give garrison predict --table mapping:"
-                          + path));
-      Parts parts = split(rows);
+                      "to predict from a file like this one, give garrison predict --table "
+                          + Notes.argument("mapping", path.toString())));
+      review(file, fields, rows);
+      Parts parts = withoutOutliers(fields, split(rows));
       boolean dropsConstants = options.revision() > 1 && !request.format().literal();
       SchemaFit fit =
           new SchemaFit(
@@ -164,6 +170,24 @@ final class TableLoader {
       Schema schema = fit.schema();
       return table(schema, fit.annotations(), parts);
     }
+  }
+
+  private void review(TableFile file, Fields fields, Rows rows) {
+    file.warnOfUnusedValues();
+    Leaks.check(fields, rows, notes);
+  }
+
+  /** Test rows all stay, since new rows will have such cells too. */
+  private Parts withoutOutliers(Fields fields, Parts parts) {
+    Inference inference = guesses.orElseThrow().inference();
+    Rows train =
+        Outliers.without(
+            fields,
+            parts.train(),
+            field -> options.isThorough() && inference.guessed(field.position()).isPresent(),
+            notes);
+    Outliers.check(fields, parts.test(), notes);
+    return new Parts(train, parts.test());
   }
 
   private TableFile open() {
@@ -178,13 +202,14 @@ final class TableLoader {
   private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
     file.checkConversions(fields);
     used.addAll(fields.all());
-    return RawRows.read(
-        file,
-        fields,
-        missing,
+    Optional<SplitKeys> keys =
         options.hashes() || memory.isPresent()
             ? Optional.of(new SplitKeys(file, fields, options.splitBy()))
-            : Optional.empty());
+            : Optional.empty();
+    if (options.isThorough()) {
+      keys.ifPresent(SplitKeys::allowBlanks);
+    }
+    return RawRows.read(file, fields, missing, keys);
   }
 
   /** Takes the test rows out; both parts keep the file's order. */
@@ -230,7 +255,7 @@ final class TableLoader {
     if (request.testFile().isPresent()) {
       try (TableFile file =
           Matching.open(request.testFile().get(), request.format(), schema, mapping, testNotes)) {
-        Fields fields = new Matching(file, schema).fields(true);
+        Fields fields = new Matching(file, schema, annotations).fields(true);
         fields.allowAnyWord(annotations.constantWords());
         test = read(file, fields, inputs.missing());
         ColumnMisfits.of(schema, fields, test, testNotes).forEach(misfits::putIfAbsent);

@@ -48,9 +48,9 @@ public record TableOptions(
             value = "2",
             earlier = "1",
             min = 1,
-            max = 2,
+            max = 3,
             help =
-                "of the reader; 1 keeps constant columns and takes a header with numbers for an example")
+                "of the reader; 1 keeps constant columns and takes a header with numbers for an example; 3 also reads units and codes, marks missing numbers, and does not train on gross outliers")
         int revision,
     @Internal
         @Arg(
@@ -103,6 +103,11 @@ public record TableOptions(
       Optional<Path> mapping,
       int revision) {
     this(split, splitBy, calendar, identifiers, mapping, revision, Optional.empty());
+  }
+
+  /** Whether it is the reading of the short form. */
+  boolean isThorough() {
+    return revision > 2;
   }
 
   boolean hashes() {

@@ -30,7 +30,7 @@ public final class TableReader implements AutoCloseable {
   private TableReader(TableFile file, Schema schema, SchemaAnnotations annotations) {
     this.annotations = annotations;
     this.file = file;
-    fields = new Matching(file, schema).fields(false);
+    fields = new Matching(file, schema, annotations).fields(false);
     file.checkConversions(fields);
     fields.allowAnyWord(annotations.constantWords());
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.schema.Notation;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -18,6 +19,10 @@ final class ValueParser {
   private final boolean date;
   private final Convention ordered;
   private final Optional<DoubleUnaryOperator> conversion;
+  private final int position;
+  private final Optional<Mapping.Entry> mapping;
+  private final TimeZones zones;
+  private String measure = "";
   private Convention proven = Convention.OPEN;
   private Convention suggested = Convention.OPEN;
 
@@ -31,11 +36,14 @@ final class ValueParser {
   private boolean warnedOfPercent;
   private boolean warnedOfYear;
 
-  ValueParser(TableFile file, String column, boolean date) {
+  ValueParser(TableFile file, int position, String column, boolean date) {
     this.file = file;
     this.column = column;
     this.date = date;
     conversion = file.conversion(column);
+    this.position = position;
+    mapping = file.mappingOf(position);
+    zones = new TimeZones(column, file.notes());
     ordered = Convention.of(date, file.format().decimal(), file.format().dates());
   }
 
@@ -58,27 +66,59 @@ final class ValueParser {
         .reduce(Convention.OPEN, Convention::and);
   }
 
-  /**
-   * Looks at a cell, and keeps what it proves.
-   *
-   * @param stored the cell's {@link Row#stored} number, which proves nothing about the notation
-   */
-  Readings observe(String cell, double stored) {
-    if (!date && !Double.isNaN(stored)) {
-      return Readings.of(stored);
-    }
+  /** Also reads numbers that are followed by this unit of measurement. */
+  void allowUnit(String allowed) {
+    measure = date ? "" : allowed;
+  }
+
+  boolean allowsUnit() {
+    return !measure.isEmpty();
+  }
+
+  private Readings read(String cell) {
     Readings readings =
         date
             ? Dates.read(cell)
             : file.format().literal()
                 ? Readings.of(Numbers.literal(cell, file.separator()))
                 : Numbers.read(cell);
+    if (readings.isValid() || measure.isEmpty()) {
+      return readings;
+    }
+    Readings measured = Measures.read(cell);
+    return measured.unit().equals(measure) ? measured : readings;
+  }
+
+  /** The value of a cell that the mapping wrote, which says nothing about the file's notation. */
+  private Readings replacement(Row row, String cell) {
+    if (mapping.isEmpty()
+        || position >= row.written().size()
+        || !mapping.get().replaces(row.written().get(position))) {
+      return Readings.NONE;
+    }
+    Readings readings = read(cell);
+    return readings.isAmbiguous() && !mapping.get().givesNumber(row.written().get(position))
+        ? Readings.NONE
+        : new Readings(readings.any(), readings.any(), readings.unit());
+  }
+
+  /** Looks at a cell, and keeps what it proves. A stored number proves nothing. */
+  Readings observe(Row row) {
+    if (!date && !Double.isNaN(row.stored(position))) {
+      return Readings.of(row.stored(position));
+    }
+    String cell = row.cell(position);
+    Readings replacement = replacement(row, cell);
+    if (replacement.isValid()) {
+      return replacement;
+    }
+    Readings readings = read(cell);
     proven = proven.and(Convention.of(readings));
     bareIntegers |= readings.first() == readings.second() && readings.first() != 0;
     return readings;
   }
 
-  double parse(Row row, int position) throws Mistake {
+  double parse(Row row) throws Mistake {
     double value = row.stored(position);
     if (date || Double.isNaN(value)) {
       value = written(row, row.cell(position));
@@ -89,13 +129,16 @@ final class ValueParser {
   }
 
   private double written(Row row, String cell) throws Mistake {
-    Readings readings = observe(cell, Double.NaN);
+    Readings readings = observe(row);
     if (!readings.isValid()) {
       return Double.NaN;
     }
     checkUnit(row, cell, readings.unit());
     checkPercent(readings);
     checkYear(cell);
+    if (date) {
+      zones.add(cell);
+    }
     if (ordered.isDecided()) {
       if (Double.isNaN(ordered.pick(readings))) {
         String remedy =
@@ -181,13 +224,25 @@ final class ValueParser {
                     column, Notes.quoted(cell), unit.equals("%") ? "hundredths" : "numbers"));
   }
 
-  /** The currency or percent sign of the cells so far, or empty. */
+  /** The unit of the cells so far, or their offset from UTC; empty if they have none. */
   String unit() {
-    return conversion.isPresent() ? "" : unit;
+    return date ? zones.offset() : conversion.isPresent() && measure.isEmpty() ? "" : unit;
+  }
+
+  /** What a valid cell holds, for a message. */
+  String expected() {
+    return date
+        ? "a date"
+        : measure.isEmpty() ? "a number" : "a number in " + Escape.excerpt(measure);
   }
 
   /** Warns if the cells so far have another unit than a schema's. A currency may be left off. */
   void compareUnit(String expected) {
+    if (date) {
+      zones.compare(expected);
+      return;
+    }
+
     if (conversion.isPresent()
         || unit.equals(expected)
         || (unit.isEmpty() && !(unitless && expected.equals("%")))) {

@@ -1,0 +1,73 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.base.Suppliers;
+import com.google.common.primitives.ImmutableDoubleArray;
+import dev.garrison.core.internal.Escape;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Looks for the keys of persons or devices among a table's first rows. One thread. */
+final class KeySearch {
+  private static final int MOST_COLUMNS = 30;
+  private static final int MOST_ROWS = 100_000;
+
+  private final TableFile file;
+  private final int label;
+  private final List<KeyColumn> columns;
+  private final ImmutableDoubleArray.Builder labels = ImmutableDoubleArray.builder();
+  private int rows;
+
+  /** Considers the columns at some positions. */
+  KeySearch(TableFile file, int label, IntStream positions) {
+    this.file = file;
+    this.label = label;
+    columns =
+        positions
+            .filter(k -> k != label)
+            .boxed()
+            .flatMap(k -> KeyColumn.of(file, k).stream())
+            .sorted(Comparator.comparing(KeyColumn::name))
+            .limit(MOST_COLUMNS)
+            .toList();
+  }
+
+  void add(Row row) {
+    if (rows < MOST_ROWS && !columns.isEmpty()) {
+      rows++;
+      Readings number = Numbers.read(row.cell(label));
+      labels.add(number.isValid() ? number.any() : row.cell(label).hashCode());
+      columns.forEach(column -> column.add(row));
+    }
+  }
+
+  /** The likeliest first, and of equally likely ones that with the largest groups. */
+  List<KeyColumn> keys(boolean classes) {
+    Supplier<Dependence> dependence =
+        Suppliers.memoize(() -> new Dependence(rows, labels.build()::get, classes, rows));
+    return columns.stream()
+        .filter(column -> column.isKey(dependence))
+        .sorted(Comparator.comparing(KeyColumn::name).thenComparingInt(KeyColumn::groups))
+        .toList();
+  }
+
+  /** Warns that a split which ignores this key flatters the model. */
+  void warn(KeyColumn key, TableOptions options) {
+    String name = file.names().get(key.position());
+    file.notes().findings().key(new TableFindings.Key(name, key.groups()));
+    file.notes()
+        .doubt(
+            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; keep their rows together with %s%s%s"
+                .formatted(
+                    Escape.excerpt(name),
+                    key.groups(),
+                    key.rows(),
+                    Notes.argument("split-by", name),
+                    key.hasBlanks() && !options.isThorough() ? " and revision:3" : "",
+                    options.split().equals(Optional.of(TableOptions.Method.RANDOM))
+                        ? ", in place of split:random"
+                        : ""));
+  }
+}

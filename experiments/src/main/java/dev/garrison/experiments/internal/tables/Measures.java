@@ -1,0 +1,34 @@
+package dev.garrison.experiments.internal.tables;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Numbers that are followed by a unit of measurement, like {@code 36.8 kg}. */
+final class Measures {
+  private static final Pattern MEASURE =
+      Pattern.compile("([-+−]?[.,]?\\d[\\d.,'\\h]{0,40}+)([\\p{L}°][\\p{L}°/²³. ]{0,12}+[23]?)");
+
+  private Measures() {}
+
+  /** A cell's number and unit; invalid unless it has both. */
+  static Readings read(String cell) {
+    Matcher parts = MEASURE.matcher(cell);
+    Readings number = parts.matches() ? Numbers.read(Words.tidy(parts.group(1))) : Readings.NONE;
+    return number.isValid()
+        ? new Readings(number.first(), number.second(), parts.group(2))
+        : number;
+  }
+
+  /** The unit, if all of these cells have the same one. */
+  static Optional<String> commonUnit(List<String> cells) {
+    List<String> units = cells.stream().map(cell -> read(cell).unit()).distinct().limit(2).toList();
+    return units.stream().findFirst().filter(unit -> units.size() == 1 && !unit.isEmpty());
+  }
+
+  /** Whether most of these cells have some unit. */
+  static boolean prevail(List<String> cells) {
+    return 2 * cells.stream().filter(cell -> read(cell).isValid()).count() > cells.size();
+  }
+}

@@ -1,0 +1,144 @@
+package dev.garrison.experiments.datasets;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.ShellWords;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.experiments.internal.tables.TableFindings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TableDoubtsTest {
+  @TempDir private Path folder;
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  private static TableFindings findings(Path file, String arguments) {
+    return TableFindings.of(Tables.read(file, arguments).split().train()).orElseThrow();
+  }
+
+  /** Eight rows for each of 100 persons, whose label is a coin toss. */
+  private Path visits(String name, String key) {
+    int[] tosses = random.ints(100, 0, 2).toArray();
+    return Tables.write(
+        folder,
+        name + ",x,y",
+        800,
+        k -> key.formatted(k / 8) + "," + random.nextInt(90) + "," + tosses[k / 8]);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "patient_id,P-1%03d",
+    "DeviceSerial,%d",
+    "subject,%d",
+    "case id,%d",
+    "who,n%dx",
+    "tag,%d"
+  })
+  void aKeyIsNamedUntilTheSplitFollowsIt(String name, String key) {
+    Path file = visits(name, key);
+    TableFindings found = findings(file, "");
+    assertEquals(Optional.of(new TableFindings.Key(name, 100)), found.key());
+    assertEquals(1, found.doubts().size());
+    Tables.assertSays(ShellWords.quoted("split-by:" + name), found.doubts());
+    assertEquals(found.key(), findings(file, "drop:" + name).key());
+    assertEquals(List.of(), findings(file, "split-by:" + name).doubts());
+  }
+
+  @Test
+  void ordinaryColumnsRaiseNoDoubtInATableThatIsSortedByItsLabel() {
+    Path file =
+        Tables.write(
+            folder,
+            "town,product_id,member,age,y",
+            800,
+            k ->
+                "t%d,%d,%s,%d,%d"
+                    .formatted(
+                        random.nextInt(200),
+                        random.nextInt(60),
+                        random.nextBoolean(),
+                        random.nextInt(40) + k / 400 * 30,
+                        k / 400));
+    assertEquals(List.of(), findings(file, "").doubts());
+  }
+
+  @Test
+  void aRowWithoutAKeyIsAGroupOfItsOwn() {
+    Path file =
+        Tables.write(
+            folder,
+            "user_id,x,y",
+            200,
+            k -> (k == 9 ? "" : k / 4) + "," + random.nextInt(90) + "," + k % 2);
+    Tables.assertSays("split-by:user_id and revision:3", findings(file, "missing:mean").doubts());
+    assertEquals(List.of(), findings(file, "split-by:user_id,revision:3").doubts());
+  }
+
+  @Test
+  void oneRepeatedNumberDoesNotHideAnIdentifier() {
+    Path file =
+        Tables.write(
+            folder,
+            "customer_id,x,y",
+            200,
+            k -> 3 * Math.max(1, k) + "," + random.nextInt(90) + "," + k / 100);
+    assertEquals(
+        Set.of("customer_id"), findings(file, "identifiers:drop,revision:3").leftOut().keySet());
+    TableFindings earlier = findings(file, "identifiers:drop");
+    assertEquals(Map.of(), earlier.leftOut());
+    Tables.assertSays("looks like an identifier", earlier.warnings());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"moved,''", "reason%d,''", "%d,''", "1%d,0", "shut,open"})
+  void aColumnThatGivesTheLabelAwayIsNamed(String left, String stayed) {
+    Path file =
+        Tables.write(
+            folder,
+            "age,after,left",
+            400,
+            k ->
+                random.nextInt(90)
+                    + ","
+                    + (k % 10 == 0 ? left.formatted(k) + ",yes" : stayed + ",no"));
+    List<String> doubts = findings(file, "missing:mean").doubts();
+    assertEquals(1, doubts.size());
+    Tables.assertSays("leave it out with drop:after", doubts);
+  }
+
+  @Test
+  void aFunctionOfARealLabelIsNamed() {
+    Path file =
+        Tables.write(
+            folder,
+            "age,log,price",
+            100,
+            k -> random.nextInt(90) + "," + k / 10.0 + "," + Math.exp(k / 10.0));
+    Tables.assertSays("column log alone nearly gives the label", findings(file, "").doubts());
+  }
+
+  @Test
+  void aSummaryListsKeysOnlyOnRequest() {
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
+      SiteData data =
+          new SiteData(
+              registry, PluginSpec.parse("csv,label:y,file:" + visits("patient_id", "P-1%03d")));
+      assertFalse(data.summary(5).toJson().contains("P-1"));
+      assertTrue(data.with("category", "patient_id").summary(5).toJson().contains("P-1"));
+    }
+  }
+}
