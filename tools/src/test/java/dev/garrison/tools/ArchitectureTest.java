@@ -13,6 +13,7 @@ import dev.garrison.tools.peer.Peer;
 import dev.garrison.tools.plot.Plot;
 import dev.garrison.tools.predict.internal.Predict;
 import dev.garrison.tools.privacy.internal.PrivacyCommand;
+import dev.garrison.tools.redteam.CompareDefences;
 import dev.garrison.tools.redteam.RedTeam;
 import dev.garrison.tools.replay.Replay;
 import dev.garrison.tools.signsgd.SignSgd;
@@ -50,6 +51,7 @@ class ArchitectureTest {
         Main.class,
         Advise.class,
         RedTeam.class,
+        CompareDefences.class,
         SignSgd.class,
         Plot.class,
         Data.class,

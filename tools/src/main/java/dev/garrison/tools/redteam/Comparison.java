@@ -128,7 +128,7 @@ public final class Comparison {
   }
 
   /** The score that all reports show, or else the usual one of their data. */
-  private static Criterion metric(List<Path> folders) {
+  static Criterion metric(List<Path> folders) {
     Set<Criterion> shown = new HashSet<>();
     Set<Criterion> usual = new LinkedHashSet<>();
     for (Path folder : folders) {
@@ -153,7 +153,7 @@ public final class Comparison {
         .toList();
   }
 
-  private static ImmutableList<Row> rows(Path folder, Criterion metric) {
+  static ImmutableList<Row> rows(Path folder, Criterion metric) {
     Path file = folder.resolve(Report.RUNS);
     if (!Files.isRegularFile(file)) {
       throw new UserException("DIR: %s: no red team's report is there".formatted(folder));

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 /** One question to a sweep's results. One thread. */
 public final class Query {
   private static final int ENOUGH_FOR_BOOTSTRAP = 10;
-  private static final int ENOUGH_FOR_FLIPS = 6;
   private final OptionValues options;
   private final List<Cell> cells;
   private final Set<String> keys = new LinkedHashSet<>();
@@ -211,10 +210,8 @@ public final class Query {
     if (options.has("bootstrap") && seeds < ENOUGH_FOR_BOOTSTRAP) {
       warnings.add("--bootstrap: its intervals are too narrow for %d seeds".formatted(seeds));
     }
-    if (options.has("compare") && seeds < ENOUGH_FOR_FLIPS) {
-      warnings.add(
-          "with %d seeds the sign flips cannot reach p < 0.05, and the t-test assumes normal differences"
-              .formatted(seeds));
+    if (options.has("compare")) {
+      SeedTables.tooFewForTests(seeds).ifPresent(warnings::add);
     }
     long useless = answer.lines().stream().mapToLong(line -> line.cell().useless()).sum();
     if (useless > 0) {

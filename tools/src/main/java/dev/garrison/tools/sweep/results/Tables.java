@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** An answer as a table. */
@@ -129,23 +128,21 @@ final class Tables {
   private static String brief(Answer answer, Answer.Line line) {
     Statistics.Interval interval = answer.interval(line);
     String remark = remark(line.cell());
-    String spread =
-        Double.isNaN(interval.low())
-            ? ""
-            : answer.bootstrap()
-                ? " [%s, %s]"
-                    .formatted(TextTable.number(interval.low()), TextTable.number(interval.high()))
-                : " ± " + TextTable.number(interval.high() - interval.mean());
-    return (TextTable.number(interval.mean())
-            + spread
-            + (remark.isEmpty() ? "" : " (" + remark + ")"))
-        .strip();
+    String estimate =
+        answer.bootstrap() && !Double.isNaN(interval.low())
+            ? "%s [%s, %s]"
+                .formatted(
+                    TextTable.number(interval.mean()),
+                    TextTable.number(interval.low()),
+                    TextTable.number(interval.high()))
+            : SeedTables.brief(interval);
+    return (estimate + (remark.isEmpty() ? "" : " (" + remark + ")")).strip();
   }
 
   /** One value of an axis less another, over equal seeds, for each setting that has both. */
   static TextTable comparison(Answer answer, String axis, String first, String second) {
 
-    Map<Setting, double[]> differences = new LinkedHashMap<>();
+    Map<List<String>, double[]> differences = new LinkedHashMap<>();
     answer
         .by(answer.others(axis))
         .forEach(
@@ -153,7 +150,7 @@ final class Tables {
               Map<Long, Double> a = values(group, axis, first);
               Map<Long, Double> b = values(group, axis, second);
               differences.put(
-                  name,
+                  List.copyOf(name.values().values()),
                   a.keySet().stream()
                       .filter(b::containsKey)
                       .mapToDouble(seed -> a.get(seed) - b.get(seed))
@@ -165,38 +162,8 @@ final class Tables {
           "compare",
           "no two finished runs differ only in that; reduce other axes with --where, --worst or --best");
     }
-    double[] raw = differences.values().stream().mapToDouble(Statistics::paired).toArray();
-    double[] adjusted = Statistics.holm(raw);
-    List<List<String>> rows = new ArrayList<>();
-    differences.forEach(
-        (name, some) -> {
-          Statistics.Interval interval = answer.interval(some);
-          rows.add(
-              row(
-                  name.values().values(),
-                  Stream.concat(
-                      Stream.of("" + some.length),
-                      DoubleStream.of(
-                              interval.mean(),
-                              interval.low(),
-                              interval.high(),
-                              raw[rows.size()],
-                              adjusted[rows.size()],
-                              Statistics.signFlip(some))
-                          .mapToObj(TextTable::number))));
-        });
-    return new TextTable(
-        row(
-            Answer.names(answer.others(axis)),
-            Stream.of(
-                "seeds",
-                first + " - " + second,
-                "95% from",
-                "to",
-                "p",
-                "p, Holm over " + raw.length,
-                "p, sign flips")),
-        rows);
+    return SeedTables.paired(
+        Answer.names(answer.others(axis)), first + " - " + second, differences, answer::interval);
   }
 
   private static Map<Long, Double> values(List<Answer.Line> group, String axis, String value) {

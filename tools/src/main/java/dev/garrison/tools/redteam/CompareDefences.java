@@ -1,0 +1,58 @@
+package dev.garrison.tools.redteam;
+
+import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.cli.internal.TypedNames;
+import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.internal.Criterion;
+import dev.garrison.tools.sweep.results.SeedTables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Writes the tables of Python's {@code garrison.compare}, once its red teams are done. */
+@Internal
+public final class CompareDefences {
+  private CompareDefences() {}
+
+  /**
+   * Runs the program and ends the process with its status.
+   *
+   * @param words a folder whose {@code defences.txt} has a defence's name on each line; the red
+   *     team of line K is in its subfolder K
+   */
+  public static void main(String[] words) {
+    System.exit(TypedNames.run(words, () -> write(Path.of(words[0]))));
+  }
+
+  private static int write(Path dir) throws IOException {
+    List<String> names = Files.readAllLines(dir.resolve("defences.txt"));
+    List<Path> folders =
+        IntStream.rangeClosed(1, names.size()).mapToObj(k -> dir.resolve("" + k)).toList();
+    Criterion metric = Comparison.metric(folders);
+    Map<String, List<Row>> redTeams = new LinkedHashMap<>();
+    for (int k = 0; k < names.size(); k++) {
+      redTeams.put(names.get(k), Comparison.rows(folders.get(k), metric));
+    }
+    DefenceTables tables = new DefenceTables(redTeams);
+    write(dir, "summary", tables.summary());
+    write(dir, "scores", tables.scores());
+    write(dir, "differences", tables.differences());
+    if (names.size() > 1) {
+      SeedTables.tooFewForTests(redTeams.get(names.get(0)).get(0).trials().size())
+          .ifPresent(warning -> System.err.println("warn: " + warning));
+    }
+    return 0;
+  }
+
+  private static void write(Path dir, String name, TextTable table) throws IOException {
+    TextTable shown = table.withoutEmpty(table.rows().isEmpty() ? List.of() : table.columns());
+    DurableFiles.write(dir.resolve(name + ".csv"), table.in(TextTable.Format.CSV));
+    DurableFiles.write(dir.resolve(name + ".tex"), shown.in(TextTable.Format.LATEX));
+    DurableFiles.write(dir.resolve(name + ".txt"), shown.in(TextTable.Format.TEXT));
+  }
+}

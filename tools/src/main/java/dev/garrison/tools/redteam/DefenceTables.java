@@ -1,0 +1,141 @@
+package dev.garrison.tools.redteam;
+
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.sweep.results.SeedTables;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Compares the red teams of several defences over their seeds. Immutable. */
+final class DefenceTables {
+  private static final String WORST = "worst";
+  private static final String SUCCESS = "attack-success";
+
+  /** What is measured of each defence: a score under an attack, or under its own worst one. */
+  private record Measure(String attack, String score) {
+    double of(Trial trial) {
+      return score.equals(SUCCESS) ? trial.detail().success() : trial.last();
+    }
+
+    List<Trial> trials(Row row) {
+      return row.trials().stream().filter(trial -> !Double.isNaN(of(trial))).toList();
+    }
+
+    double[] values(Row row) {
+      return trials(row).stream().mapToDouble(this::of).toArray();
+    }
+  }
+
+  private final List<String> defences;
+  private final Map<Measure, Map<String, Row>> measured = new LinkedHashMap<>();
+
+  /** Takes each defence's rows. The first defence is the one that is tested against the others. */
+  DefenceTables(Map<String, List<Row>> redTeams) {
+    defences = List.copyOf(redTeams.keySet());
+    redTeams.forEach(
+        (defence, rows) -> {
+          rows.forEach(row -> add(row.attack(), row.metric().label(), defence, row));
+          rows.stream()
+              .min(Comparator.comparingDouble(Row::merit))
+              .ifPresent(row -> add(WORST, row.metric().label(), defence, row));
+          rows.stream()
+              .filter(row -> row.rates(Detail::success).findAny().isPresent())
+              .forEach(row -> add(row.attack(), SUCCESS, defence, row));
+        });
+  }
+
+  private void add(String attack, String score, String defence, Row row) {
+    measured
+        .computeIfAbsent(new Measure(attack, score), absent -> new LinkedHashMap<>())
+        .put(defence, row);
+  }
+
+  /** A row for each defence and measure. */
+  TextTable scores() {
+    List<List<String>> lines = new ArrayList<>();
+    measured.forEach(
+        (measure, rows) ->
+            rows.forEach(
+                (defence, row) ->
+                    lines.add(
+                        joined(
+                            joined(
+                                List.of(defence, measure.attack(), measure.score()),
+                                SeedTables.estimate(measure.values(row))),
+                            List.of(remark(measure, row))))));
+    return new TextTable(
+        joined(
+            joined(List.of("defence", "attack", "score"), SeedTables.ESTIMATE), List.of("remark")),
+        lines);
+  }
+
+  /** A column for each defence. */
+  TextTable summary() {
+    List<List<String>> lines = new ArrayList<>();
+    measured.forEach(
+        (measure, rows) ->
+            lines.add(
+                joined(
+                    List.of(measure.attack(), measure.score()),
+                    defences.stream()
+                        .map(name -> rows.containsKey(name) ? brief(measure, rows.get(name)) : "")
+                        .toList())));
+    return new TextTable(joined(List.of("attack", "score"), defences), lines);
+  }
+
+  /** The first defence less each other one, over equal seeds. */
+  TextTable differences() {
+    String first = defences.get(0);
+    Map<List<String>, double[]> differences = new LinkedHashMap<>();
+    for (String other : defences.subList(1, defences.size())) {
+      measured.forEach(
+          (measure, rows) -> {
+            if (rows.containsKey(first) && rows.containsKey(other)) {
+              differences.put(
+                  List.of(first, other, measure.attack(), measure.score()),
+                  paired(measure, rows.get(first), rows.get(other)));
+            }
+          });
+    }
+    return SeedTables.paired(
+        List.of("defence", "minus", "attack", "score"), "difference", differences);
+  }
+
+  private static double[] paired(Measure measure, Row first, Row second) {
+    return measure.trials(first).stream()
+        .flatMapToDouble(
+            one ->
+                measure.trials(second).stream()
+                    .filter(other -> other.key().seed() == one.key().seed())
+                    .mapToDouble(other -> measure.of(one) - measure.of(other)))
+        .toArray();
+  }
+
+  private static String brief(Measure measure, Row row) {
+    String remark = remark(measure, row);
+    return SeedTables.brief(measure.values(row)) + (remark.isEmpty() ? "" : " (" + remark + ")");
+  }
+
+  private static String remark(Measure measure, Row row) {
+    List<String> remarks = new ArrayList<>();
+    if (!measure.attack().equals(row.attack())) {
+      remarks.add(row.attack());
+    }
+    if (row.diverged() > 0) {
+      remarks.add(row.diverged() + " diverged");
+    }
+    long skipping = row.trials().stream().filter(Trial::skippedMost).count();
+    if (skipping > 0) {
+      remarks.add(skipping + " skipped most steps");
+    }
+    return String.join("; ", joined(remarks, row.remarks()));
+  }
+
+  private static List<String> joined(Collection<String> first, Collection<String> rest) {
+    return Stream.concat(first.stream(), rest.stream()).toList();
+  }
+}

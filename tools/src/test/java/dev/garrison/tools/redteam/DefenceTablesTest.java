@@ -1,0 +1,41 @@
+package dev.garrison.tools.redteam;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DefenceTablesTest {
+  private final DefenceTables tables =
+      new DefenceTables(
+          ImmutableMap.of(
+              "ours", List.of(row("little", 0.5, 0.6, 0.7), row("empire", 0.9, 0.9, 0.9)),
+              "krum", List.of(row("little", 0.8, 0.8, 0.8), row("empire", 0.4, 0.4, 0.4))));
+
+  private static Row row(String attack, double... scores) {
+    return new Row(
+        attack,
+        IntStream.range(0, scores.length)
+            .mapToObj(seed -> Trials.of(attack, seed, scores[seed]))
+            .collect(ImmutableList.toImmutableList()));
+  }
+
+  /** Half the interval is t(2) = 4.3027 times 0.1 / √3. */
+  @Test
+  void eachDefenceHasItsOwnWorstAttack() {
+    assertEquals(
+        List.of("worst", "accuracy", "0.6000 ± 0.2484 (little)", "0.4000 ± 0.0000 (empire)"),
+        tables.summary().rows().get(2));
+  }
+
+  /** With t = √12 and two degrees of freedom, p = 1 − √(12/14). */
+  @Test
+  void differencesArePairedBySeedAndCorrectedTogether() {
+    assertEquals(
+        "ours krum worst accuracy 3 0.2000 -0.0484 0.4484 0.0742 0.2225 0.2500",
+        String.join(" ", tables.differences().rows().get(2)));
+  }
+}
