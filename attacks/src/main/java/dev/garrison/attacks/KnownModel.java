@@ -29,6 +29,21 @@ public interface KnownModel {
   /** The tensors in order, without gaps. */
   List<Tensor> layout();
 
+  /**
+   * The tensors of the last layer that has a matrix, or all if none has. In a PyTorch model, whose
+   * layout is by name, they need not come last.
+   */
+  default List<Tensor> outputLayer() {
+    List<Tensor> all = layout();
+    int from =
+        all.stream()
+            .filter(tensor -> tensor.shape().size() > 1)
+            .mapToInt(Tensor::from)
+            .max()
+            .orElse(0);
+    return all.stream().filter(tensor -> tensor.from() >= from).toList();
+  }
+
   /** The parameters that the workers received at this step, which must not be modified. */
   float[] parameters();
 

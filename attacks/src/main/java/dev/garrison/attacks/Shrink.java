@@ -6,8 +6,8 @@ import dev.garrison.core.Plugin;
 /**
  * Pulls the model's output layer toward zero for the whole run.
  *
- * <p>Formula: the goal of a {@link GoalSearch} is the current parameters from the model's last
- * matrix on, and zero before it. A model without a matrix is shrunk as a whole.
+ * <p>Formula: the goal of a {@link GoalSearch} is the current parameters of the {@link
+ * KnownModel#outputLayer}, and zero elsewhere.
  *
  * <p>Papers: the pull toward a fixed bad model is that of Cao and Gong 2022, MPAF. Hiding it in the
  * honest spread follows Choudhary et al. 2024, Attacking Byzantine Robust Aggregation in High
@@ -41,13 +41,9 @@ public final class Shrink implements ColludingAttack {
     if (goal.length != parameters.length) {
       goal = new float[parameters.length];
     }
-    int from =
-        model.layout().stream()
-            .filter(tensor -> tensor.shape().size() > 1)
-            .mapToInt(KnownModel.Tensor::from)
-            .max()
-            .orElse(0);
-    System.arraycopy(parameters, from, goal, from, goal.length - from);
+    for (KnownModel.Tensor tensor : model.outputLayer()) {
+      System.arraycopy(parameters, tensor.from(), goal, tensor.from(), tensor.to() - tensor.from());
+    }
     search.forge(view, goal, forged);
   }
 }
