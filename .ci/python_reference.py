@@ -20,7 +20,9 @@ Definition = ast.ClassDef | ast.FunctionDef
 
 def parse(module: str) -> ast.Module:
     path = SOURCES.joinpath(*module.split("."))
-    return ast.parse((path / "__init__.py" if path.is_dir() else path.with_suffix(".py")).read_bytes())
+    return ast.parse(
+        (path / "__init__.py" if path.is_dir() else path.with_suffix(".py")).read_bytes()
+    )
 
 
 def find(module: ast.Module, name: str) -> tuple[ast.Module, Definition] | None:
@@ -29,7 +31,11 @@ def find(module: ast.Module, name: str) -> tuple[ast.Module, Definition] | None:
         if isinstance(statement, Definition) and statement.name == name:
             return module, statement
     for node in ast.walk(module):
-        if isinstance(node, ast.ImportFrom) and node.module and node.module.split(".")[0] == "garrison":
+        if (
+            isinstance(node, ast.ImportFrom)
+            and node.module
+            and node.module.split(".")[0] == "garrison"
+        ):
             for alias in node.names:
                 if name == (alias.asname or alias.name):
                     return find(parse(node.module), alias.name)
@@ -49,7 +55,10 @@ def prose(docstring: str | None) -> Iterator[str]:
     for paragraph in (docstring or "").split("\n\n"):
         title, _, rest = paragraph.partition("\n")
         if title in ("Args:", "Attributes:", "Raises:"):
-            items = (" ".join(item.split()).partition(": ") for item in re.split(r"\n(?=\S)", textwrap.dedent(rest)))
+            items = (
+                " ".join(item.split()).partition(": ")
+                for item in re.split(r"\n(?=\S)", textwrap.dedent(rest))
+            )
             yield "Arguments:" if title == "Args:" else title
             yield "\n".join(f"- `{name}`: {text}" for name, _, text in items)
         elif title == "Example:" or title.startswith(("    ", ">>>")):
@@ -67,14 +76,21 @@ def signature(name: str, function: ast.FunctionDef) -> str:
 
 def members(module: ast.Module, definition: ast.ClassDef) -> Iterator[str]:
     """The documented ones, with those of its bases in this package."""
-    bodies = [definition.body, *(node.body for node in definition.body if isinstance(node, ast.FunctionDef))]
+    bodies = [
+        definition.body,
+        *(node.body for node in definition.body if isinstance(node, ast.FunctionDef)),
+    ]
     for pair in (pair for body in bodies for pair in itertools.pairwise(body)):
         match pair:
             case (ast.AnnAssign(target) | ast.Assign([target]), ast.Expr(ast.Constant(str(text)))):
                 if not (name := ast.unparse(target).removeprefix("self.")).startswith("_"):
                     yield f"**`{name}`**: {' '.join(text.split())}"
     for node in definition.body:
-        if isinstance(node, ast.FunctionDef) and re.match("[a-z]|__(call|iter)__", node.name) and ast.get_docstring(node):
+        if (
+            isinstance(node, ast.FunctionDef)
+            and re.match("[a-z]|__(call|iter)__", node.name)
+            and ast.get_docstring(node)
+        ):
             is_property = any("property" in ast.unparse(mark) for mark in node.decorator_list)
             title = node.name if is_property else signature(node.name, node)
             yield f"**`{title}`**: " + "\n\n".join(prose(ast.get_docstring(node)))
@@ -88,9 +104,13 @@ def entry(module: ast.Module, name: str) -> Iterator[str]:
         raise SystemExit(f"error: {name} is exported, but is no class or function with a docstring")
     home, definition = found
     yield f"### {name}"
-    callers = [n for n in (definition, *definition.body) if isinstance(n, ast.FunctionDef) and n.name in (name, "__init__")]
-    # Only a Site makes a Round
-    for caller in callers if name != "Round" else []:
+    callers = [
+        n
+        for n in (definition, *definition.body)
+        if isinstance(n, ast.FunctionDef) and n.name in (name, "__init__")
+    ]
+    # Only Garrison makes these
+    for caller in callers if name not in ("AdversaryView", "Round") else []:
         yield f"```python\n{textwrap.fill(signature(name, caller), 100, subsequent_indent='    ')}\n```"
     for node in dict.fromkeys([definition, *callers]):
         yield from prose(ast.get_docstring(node))

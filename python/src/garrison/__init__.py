@@ -4,17 +4,21 @@ import os
 import sys
 from typing import TYPE_CHECKING
 
+from garrison._bridge.adversary_view import AdversaryView
 from garrison._bridge.attack import Attack
 from garrison._bridge.rule import PreAggregator, Rule
 from garrison._errors import Diverged, GarrisonError, NotEnoughRows, extra
 from garrison._moved import MovedModules
+from garrison._simulations.comparison import Comparison, compare
 from garrison._simulations.outcome import Outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
 from garrison._simulations.simulation import advise, redteam, simulate
 
 __all__ = [
+    "AdversaryView",
     "Advice",
     "Attack",
+    "Comparison",
     "Diverged",
     "GarrisonError",
     "NotEnoughRows",
@@ -26,6 +30,7 @@ __all__ = [
     "Simulation",
     "Site",
     "advise",
+    "compare",
     "redteam",
     "simulate",
 ]

@@ -6,6 +6,10 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from garrison._bridge.adversary_view import forge
+from garrison._bridge.callbacks import Callbacks
+from garrison._bridge.connection import Connection
+from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.rows import Rows, floats
 from garrison._bridge.rule import Rule, median_statistics
 from garrison._bridge.served import Served
@@ -18,7 +22,8 @@ class Attack(Served):
     A colluding attack forges rows from the honest ones when it is called. One that searches, or
     otherwise adapts to the defence, needs `against`: a `Rule`, or the name or function for one.
     Its trials do not change that rule's memory. A local attack changes each attacker's own row,
-    with `tamper`. Attacks on batches, messages or peers need `simulate`, and are refused here.
+    with `tamper`. Attacks that need the model, batches, messages or peers are refused here, and run
+    in `simulate`. `spec` may also be your own colluding attack, which gets an `AdversaryView`.
     """
 
     _KIND = "attack"
@@ -31,15 +36,19 @@ class Attack(Served):
 
     def __init__(
         self,
-        spec: str,
+        spec: Any,
         n: int,
         f: int,
         *,
         against: Rule | str | Callable[..., Any] | None = None,
         seed: int = 0,
     ) -> None:
-        if not isinstance(spec, str):
-            raise GarrisonError(f'spec: expected a name like "little", got {type(spec).__name__}')
+        if not (isinstance(spec, str) or colludes(spec)):
+            raise GarrisonError(
+                'spec: expected a name like "little", or an object with a method forge(view),'
+                f" got {type(spec).__name__}"
+            )
+        self._against: Rule | None = None
         super().__init__(spec, n, f, seed)
         self.workers, self.delay = (), 0.0
         self._against = against if isinstance(against, Rule | None) else Rule(against, n, f)
@@ -48,7 +57,13 @@ class Attack(Served):
                 raise GarrisonError(f"against: expected a rule for n={n}, got {self._against!r}")
             if self._against._jvm is not self._jvm:
                 raise GarrisonError("against: that rule's JVM has ended; make a new Rule")
-            self._functions = self._against._functions
+
+    def _answer(self, request: str, jvm: Connection) -> bool:
+        if request == "forge":
+            forge(jvm, Callbacks(self._functions), self._answer, None)
+            return True
+        functions = Functions() if self._against is None else self._against._functions
+        return Callbacks(functions, are_trials=True).answer(request, jvm)
 
     @property
     def is_local(self) -> bool:

@@ -11,18 +11,17 @@ import re
 import subprocess
 import threading
 import weakref
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 
 import numpy as np
 from numpy.typing import NDArray
 
 from garrison._bridge.connection import Closed, Connection, Value
-from garrison._bridge.functions import Functions
 from garrison._bridge.java import command
 from garrison._errors import GarrisonError, NotEnoughRows
 
-_FAILURES = {
+_FAILURES: dict[str, type[Exception]] = {
     "rows": NotEnoughRows,
     "user": GarrisonError,
     "memory": MemoryError,
@@ -30,6 +29,11 @@ _FAILURES = {
 }
 # A scheduler signals all processes of a job, and Python may want to finish its round
 _IGNORING_SIGNALS = ["/bin/sh", "-c", 'trap "" HUP INT TERM USR1; exec "$@"', "sh"]
+
+
+def failure(status: str, message: str) -> Exception:
+    """The exception for an answer that is not "ok"."""
+    return _FAILURES[status](re.sub("pass a RuleContext.*", "garrison train has that", message))
 
 
 class Jvm:
@@ -74,18 +78,18 @@ class Jvm:
         self,
         *request: Value,
         rows: Iterable[NDArray[np.float32]] = (),
-        functions: Functions | None = None,
+        callback: Callable[[str, Connection], bool] = lambda *_: False,
     ) -> Iterator[Connection]:
         """Yields a connection from which to read the answer, or raises the JVM's failure."""
         with self._connection() as connection:
             connection.write(*request, rows=rows)
-            while (status := connection.read_text()) == "rule":
-                (functions or Functions()).aggregate(connection)
+            while callback(status := connection.read_text(), connection):
+                pass
             if status == "ok":
                 yield connection
                 return
             message = connection.read_text()
-        raise _FAILURES[status](re.sub("pass a RuleContext.*", "garrison train has that", message))
+        raise failure(status, message)
 
     @contextmanager
     def _connection(self) -> Iterator[Connection]:

@@ -33,6 +33,13 @@ class Program:
         self.variables: dict[str, str] = {}
         """What it gets beside this process's environment."""
 
+    @classmethod
+    def tool(cls, main: str, *words: str) -> None:
+        """Runs a Java class of the tools that has no verb, and makes no requests."""
+        program = cls([])
+        program._command = ["bash", "-p", str(home() / "bin/launch"), "tools", main, *words]
+        program.run(lambda *_: None)
+
     def run(self, answer: Callable[[str, Connection], None]) -> bool:
         """Answers its requests until it ends. False if it ended with a negative verdict."""
         try:

@@ -16,9 +16,10 @@ class Rule(Served):
     `spec` names it as the command line does, behind any pre-aggregators: "nnm trimmed-mean",
     "multi-krum,m:5". Each call is one step, and rules with memory keep it between calls.
 
-    `spec` may also be a function, or a list of pre-aggregators that ends with one. The function
-    gets the finite rows as a NumPy matrix, and returns one row. If it has a parameter `f`, that
-    is the declared f less the number of rows that were not finite.
+    `spec` may also be a function or a callable object, or a list of those and names that ends with
+    the rule. A function gets the finite rows as a NumPy matrix, and returns one row, or a matrix
+    if it is a pre-aggregator. If it has a parameter `f`, that is the declared f less the number of
+    rows that were not finite. A parameter `workers` gets a list with each row's worker.
     """
 
     _KIND = "rule"
@@ -49,14 +50,16 @@ class Rule(Served):
 
 
 class PreAggregator(Served):
-    """One or more pre-aggregators without a rule, like "nnm" or "arc bucketing"."""
+    """One or more pre-aggregators without a rule, like "nnm", "arc bucketing" or a function."""
 
     _KIND = "pre-aggregator"
 
     workers: tuple[int, ...]
     """The numbers of the rows that the last call returned, in rising order."""
 
-    def __init__(self, spec: str, n: int, f: int, *, seed: int = 0) -> None:
+    def __init__(
+        self, spec: str | Callable[..., Any] | Sequence[Any], n: int, f: int, *, seed: int = 0
+    ) -> None:
         super().__init__(spec, n, f, seed)
         self.workers = ()
 

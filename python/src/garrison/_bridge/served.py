@@ -8,6 +8,7 @@ from typing import Any
 
 import numpy as np
 
+from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection, Value
 from garrison._bridge.functions import Functions
 from garrison._bridge.jvm import jvm
@@ -15,6 +16,8 @@ from garrison._bridge.rows import Rows, floats, unpack
 from garrison._errors import GarrisonError, NotEnoughRows
 
 _FORMAT = 1
+# Makes a release that would ignore their states refuse them
+_WITH_OBJECTS = ", and Python objects"
 
 
 class Served:
@@ -24,7 +27,9 @@ class Served:
 
     def __init__(self, spec: Any, n: int, f: int, seed: int) -> None:
         self._functions = Functions()
-        self.spec: str = self._functions.spec(spec)
+        self.spec: str = (
+            self._functions.attack_spec if self._KIND == "attack" else self._functions.spec
+        )(spec)
         for name, value, bits in ("n", n, 32), ("f", f, 32), ("seed", seed, 64):
             limit = 2 ** (bits - 1)
             if not isinstance(value, int | np.integer) or not -limit <= int(value) < limit:
@@ -43,9 +48,13 @@ class Served:
         release: Any = weakref.finalize(self, self._jvm.release, number)
         # The user's own exit handlers may still call the rule
         release.atexit = False
-        with self._jvm.call(self._KIND, number, self.spec, self.n, self.f, self._seed) as answer:
+        request = self._KIND, number, self.spec, self.n, self.f, self._seed
+        with self._jvm.call(*request, callback=self._answer) as answer:
             self._is_local = bool(answer.read_int())
         return number, release
+
+    def _answer(self, request: str, jvm: Connection) -> bool:
+        return Callbacks(self._functions).answer(request, jvm)
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({self.spec!r}, n={self.n}, f={self.f})"
@@ -53,7 +62,8 @@ class Served:
     def state_dict(self) -> dict[str, Any]:
         """A copy of the memory and the count of steps, for `pickle` or `torch.save`.
 
-        It holds only text, numbers and bytes. The memory of a Python function is not in it.
+        It holds only text, numbers and bytes. A Python object's attributes are in it once a call
+        has changed them.
         """
         with self._turn(), self._jvm.call("save", self._id) as answer:
             step = answer.read_int()
@@ -62,18 +72,22 @@ class Served:
         parts = np.split(values, np.cumsum(list(sizes.values()), dtype=int))
         # By default, torch.load refuses NumPy's arrays, and also empty bytes
         memory = {name: part.tobytes() or None for name, part in zip(sizes, parts, strict=False)}
-        return {"format": _FORMAT, "of": self._identity(), "step": step, "memory": memory}
+        state = {"format": _FORMAT, "of": self._identity(), "step": step, "memory": memory}
+        objects = {k: kept for k in self._functions if (kept := self._functions.part(k).state())}
+        if objects:
+            state |= {"of": self._identity() + _WITH_OBJECTS, "objects": objects}
+        return state
 
     def load_state_dict(self, state: Mapping[str, Any]) -> None:
         """Continues from the `state_dict` of an object that was made with the same arguments."""
         try:
             if state["format"] > _FORMAT:
                 raise GarrisonError("state: a later version of Garrison saved it; upgrade")
-            if state["of"] != self._identity():
+            if state["of"].removesuffix(_WITH_OBJECTS) != self._identity():
                 raise GarrisonError(
                     f"state: expected that of {self._identity()}, got {state['of']}"
                 )
-            step = int(state["step"])
+            step, objects = int(state["step"]), dict(state.get("objects", {}))
             memory = {k: floats(np.frombuffer(v or b"", "<f4")) for k, v in state["memory"].items()}
         except (AttributeError, LookupError, TypeError, ValueError) as error:
             raise GarrisonError("state: expected what state_dict() returned") from error
@@ -82,6 +96,8 @@ class Served:
             # Java restores only before a first step, and a failure must not harm this object
             number, release = self._create()
             with self._jvm.call("load", number, step, len(memory), *sizes, rows=memory.values()):
+                for name in self._functions:
+                    self._functions.part(name).restore(objects.get(name))
                 self._release()
                 self._id, self._release = number, release
 
@@ -96,7 +112,10 @@ class Served:
     def __setstate__(self, state: tuple[dict[str, Any], dict[str, Any]]) -> None:
         vars(self).update(state[0])
         self._start()
-        self.load_state_dict(state[1])
+        # The pickle has the objects themselves
+        self.load_state_dict(state[1] | {"objects": {}})
+        for name in state[1].get("objects", ()):
+            self._functions.part(name).has_changed = True
 
     @contextmanager
     def _turn(self) -> Iterator[None]:
@@ -121,4 +140,4 @@ class Served:
     ) -> AbstractContextManager[Connection]:
         parts = [part for k in np.argsort(ids) for part in rows.weights[k]]
         request = "call", self._id, *arguments, *rows.layers(), sorted(ids)
-        return self._jvm.call(*request, rows=parts, functions=self._functions)
+        return self._jvm.call(*request, rows=parts, callback=self._answer)

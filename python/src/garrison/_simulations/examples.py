@@ -26,6 +26,9 @@ class Examples:
         self.starts = [0, *itertools.accumulate(map(len, self._sets))]
         self._starts = np.array(self.starts)
 
+    def data_set(self, number: int) -> Any:
+        return self._sets[number]
+
     def batch(self, indices: NDArray[np.int64]) -> tuple[Any, Any]:
         owners = self._starts.searchsorted(indices, "right") - 1
         within = indices - self._starts[owners]

@@ -7,16 +7,18 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
-from garrison._bridge.functions import Functions
+from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.served import Served
 from garrison._errors import GarrisonError
 
 PER_WORKER = "per-worker"
 _WITH_COMMAS = "attacks", "byzantine_ids", "local_attack_ids", "trusted_workers"
+ATTACKS = "attack", "attacks", "local_attack", "measure_attack"
 _FLAGS = (
     "evaluation_wait",
     "keep_best",
     "logit_offset",
+    "no_control",
     "no_progress",
     "overwrite",
     "resume_with_changes",
@@ -54,6 +56,8 @@ def words(options: Mapping[str, Any], functions: Functions) -> list[str]:
         chain = _text([given.pop("pre_aggregators", []), given["aggregator"]], functions)
         *before, given["aggregator"] = chain.split() or [""]
         given |= {"pre_aggregators": before} if before else {}
+    for name in sorted(given.keys() & ATTACKS):
+        given[name] = _attacks(given[name], functions)
     line = []
     for name, value in sorted(given.items()):
         flag = "--" + name.replace("_", "-")
@@ -69,11 +73,20 @@ def words(options: Mapping[str, Any], functions: Functions) -> list[str]:
     return line
 
 
+def _attacks(value: Any, functions: Functions) -> Any:
+    """With a text for each colluding attack."""
+    if isinstance(value, Served):
+        return value
+    if isinstance(value, Iterable) and not isinstance(value, str | Mapping):
+        return [_attacks(one, functions) for one in value]
+    return value if callable(value) and not colludes(value) else functions.attack_spec(value)
+
+
 def _text(value: Any, functions: Functions) -> str:
     if isinstance(value, list | tuple):
         return " ".join(_text(part, functions) for part in value)
     if isinstance(value, Served):
-        raise GarrisonError(f"{value!r}: each run builds its own; give its name or its function")
+        raise GarrisonError(f"{value!r}: each run builds its own; give what you made it from")
     return functions.spec(value) if callable(value) else str(value)
 
 

@@ -2,6 +2,7 @@
 
 import csv
 import re
+from collections.abc import Container
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -63,9 +64,12 @@ def result_line(text: str) -> tuple[dict[str, Any], Path | None]:
     return {key: number(value) for key, value in pairs}, Path(folder).absolute() if folder else None
 
 
-def csv_rows(file: Path) -> list[dict[str, Any]]:
-    rows = csv.DictReader(_lines(file))
-    return [{key: number(cell) if cell else None for key, cell in row.items()} for row in rows]
+def csv_rows(file: Path, texts: Container[str] = ()) -> list[dict[str, Any]]:
+    """Cells that spell a number become one, except in the columns `texts`."""
+    return [
+        {key: cell if key in texts else number(cell) if cell else None for key, cell in row.items()}
+        for row in csv.DictReader(_lines(file))
+    ]
 
 
 def evaluations(file: Path) -> list[dict[str, Any]]:

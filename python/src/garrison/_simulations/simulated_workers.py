@@ -11,13 +11,19 @@ import numpy as np
 import torch
 from numpy.typing import NDArray
 
+from garrison._bridge.adversary_view import KnownModel, forge
+from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.functions import Functions
 from garrison._errors import GarrisonError
 from garrison._simulations.code_hash import code_hash
 from garrison._simulations.examples import Examples, each_tensor, leaves
 from garrison._simulations.objective import Objective, forward
+from garrison._simulations.output_layer import order_of_use, output_layer
+from garrison._simulations.partitions import divide
 from garrison.torch import save
+
+_TO_COLLUDE = "An attack that forges rows has a method forge(view) instead."
 
 
 @contextmanager
@@ -51,6 +57,10 @@ class SimulatedWorkers:
         self._loss, self._file = loss, folder / "initial.safetensors"
         self._device = next(model.parameters()).device
         self._result: NDArray[np.float32] | None = None
+        self._callbacks = Callbacks(functions, self._seeded)
+        self._shards: dict[tuple[int, int], list[list[int]]] = {}
+        self.settings: list[str] = []
+        """Further hashes that tell this simulation from others."""
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
 
@@ -62,8 +72,10 @@ class SimulatedWorkers:
                 self._gradient(jvm, self._objective.classes)
             case "evaluate":
                 self._evaluate(jvm)
-            case "rule":
-                self._functions.aggregate(jvm)
+            case "forge":
+                forge(jvm, self._callbacks, self._answer_within_attack, self._known)
+            case "partition":
+                jvm.write(*self._partition(jvm.read_text(), jvm.read_int(), jvm.read_int()))
             case "number":
                 jvm.write(
                     1 + list(self._functions.values()).index(self._functions[jvm.read_text()])
@@ -80,8 +92,14 @@ class SimulatedWorkers:
             case "result":
                 self._result = jvm.read_array(self._dimension + self._state_size)
                 jvm.write(self.exports)
-            case _:
+            case _ if not self._callbacks.answer(request, jvm):
                 raise GarrisonError("the server is of another version; install both from one place")
+
+    def _answer_within_attack(self, request: str, jvm: Connection) -> bool:
+        # The attack's own draws must go on where they were
+        with own_randomness():
+            self.answer(request, jvm)
+        return True
 
     def trained(self) -> Any:
         if self._result is None:
@@ -92,7 +110,7 @@ class SimulatedWorkers:
     def _describe(self, jvm: Connection) -> None:
         self._seed(0)
         inputs, targets = self._on_device(self._examples.batch(np.zeros(2, np.int64)))
-        with torch.no_grad():
+        with torch.no_grad(), order_of_use(self._model) as self._layers:
             objective = Objective(self._loss, forward(self._model, inputs), targets, 2)
         *train, test = range(len(self._examples.starts) - 1)
         self._surveys = {
@@ -105,7 +123,9 @@ class SimulatedWorkers:
         save(self._model, self._file)
         jvm.write(
             str(self._file),
-            code_hash([self._model, self._loss, self._trigger, *self._functions.values()]),
+            code_hash(
+                [self._model, self._loss, self._trigger, *self._functions.values(), *self.settings]
+            ),
             objective.classes,
             objective.has_outputs,
             self._trigger is not None,
@@ -127,6 +147,25 @@ class SimulatedWorkers:
         self._state_places = [places[id(tensors[name])] for name in state]
         self._dimension = sum(tensor.numel() for tensor in self._weights)
         self._state_size = sum(tensor.numel() for tensor in self._state())
+        last = output_layer(self._layers, self._weights)
+        self._known = KnownModel(
+            {name: tuple(tensors[name].shape) for name in weights},
+            tuple(weights[k] for k in last),
+            self._examples.batch,
+        )
+        jvm.write(last)
+
+    def _partition(self, name: str, n: int, seed: int) -> list[list[int]]:
+        """Drawn once, so that all runs of a seed have the same shards."""
+        if (n, seed) not in self._shards:
+            offered: dict[str, Any] = {"seed": seed % 2**31, "n": n}
+            if self._objective.has_outputs:
+                kind = np.int64 if self._objective.classes else np.float32
+                offered["targets"] = self._surveys["train"][1].astype(kind)
+            part, data = self._functions.part(name), self._examples.data_set(0)
+            with self._seeded(seed):
+                self._shards[n, seed] = divide(part, data, offered)
+        return self._shards[n, seed]
 
     def _state(self) -> list[Any]:
         """Looked up each time, since a layer may replace its buffer."""
@@ -171,6 +210,8 @@ class SimulatedWorkers:
             self._model.train(training)
             self._is_training = training
         self._seed(seed % 2**32)
+        if self._known.made_batch is not None:
+            return self._on_device(self._known.made_batch)
         inputs, targets = self._examples.batch(indices)
         if (asked != self._targets[indices]).any():
             targets = torch.from_numpy(asked).to(targets).reshape(targets.shape)
@@ -180,14 +221,26 @@ class SimulatedWorkers:
             inputs = _stamp(self._trigger, inputs, torch.tensor(triggered, dtype=torch.bool))
         if not poison:
             return self._on_device((inputs, targets))
-        name, function = list(self._functions.items())[poison - 1]
-        batch = function(inputs, targets)
+        name = list(self._functions)[poison - 1]
+        try:
+            batch = self._functions.part(name).on_batch(inputs, targets)
+        except Exception as error:
+            error.add_note(f"{name} got a batch's inputs and targets. {_TO_COLLUDE}")
+            raise
         if not isinstance(batch, tuple | list) or len(batch) != 2:
-            raise GarrisonError(f"{name}: expected (inputs, targets), got {type(batch).__name__}")
+            raise GarrisonError(
+                f"{name}: expected (inputs, targets), got {type(batch).__name__}. {_TO_COLLUDE}"
+            )
         return self._on_device(batch)
 
     def _on_device(self, batch: Any) -> Any:
         return each_tensor(lambda tensor: tensor.to(self._device), batch)
+
+    @contextmanager
+    def _seeded(self, seed: int) -> Iterator[None]:
+        with own_randomness():
+            self._seed(seed % 2**32)
+            yield
 
     def _seed(self, seed: int) -> None:
         random.seed(seed)

@@ -1,5 +1,6 @@
 """Trains, red-teams and advises with a PyTorch model. The loop runs in Java."""
 
+import inspect
 import itertools
 import random
 import sys
@@ -8,7 +9,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from garrison._bridge.functions import Functions
+from garrison._bridge.fingerprints import settings_hash
+from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.program import Program
 from garrison._errors import GarrisonError, extra
 from garrison._simulations import options as cli
@@ -49,11 +51,13 @@ def simulate(
             the target under `"labels"`.
         loss: Takes a batch's outputs and targets, and returns their mean loss.
         test: The data set for the scores. Without it, they come from training examples.
-        trigger: Takes a batch's inputs, and returns them with the mark of the attack `backdoor`.
+        trigger: Takes a batch's inputs, and returns them with the mark of a backdoor.
         collate_fn: Joins a list of examples into a batch, as for a `DataLoader`.
         **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
             `aggregator` takes what `Rule` takes. `attack` may be a function that takes and returns
-            a batch's inputs and targets, and by default f workers run it.
+            a batch's inputs and targets, or an object whose `forge` takes an `AdversaryView`. By
+            default f workers run it. `partition` may be a function that returns each worker's
+            indices, with any of the parameters `seed`, `n` and `targets`.
 
     Raises:
         GarrisonError: If an option or the data cannot work.
@@ -64,9 +68,7 @@ def simulate(
     if options.get("attack"):
         options.setdefault("nb_real_byz_workers", f)
     attacks = (options.get(name) for name in ("attack", "local_attack", "measure_attack"))
-    if trigger is not None and not (
-        options.get("plugins") or any("backdoor" in str(a) for a in attacks if not callable(a))
-    ):
+    if trigger is not None and not (options.get("plugins") or any(map(_is_backdoor, attacks))):
         print('warn: trigger= is ignored without an attack like "backdoor"', file=sys.stderr)
     if (export := options.get("export_dir")) and Path(export).exists():
         raise GarrisonError(f"export_dir: {export} exists; name a new folder")
@@ -93,11 +95,13 @@ def redteam(
     """Runs every attack against one defence, prints the tables, and writes the report.
 
     The arguments are those of `simulate`, with the options of `garrison redteam`. `attacks` is a
-    list of names and functions on batches. Without `report_dir`, each call gets a new folder.
+    list of what `attack` takes there, and of `"standard"` or `"all"`. Without `report_dir`, each
+    call gets a new folder.
     """
+    if options.get("defences") is not None:
+        raise GarrisonError("defences: a red team has one aggregator; call garrison.compare")
     if options.get("report_dir") is None:
-        names = ("redteam" if k == 1 else f"redteam-{k}" for k in itertools.count(1))
-        options["report_dir"] = next(name for name in names if not Path(name).exists())
+        options["report_dir"] = new_folder("redteam")
     folder = Path(options["report_dir"]).absolute()
     passed, text, *_ = _run(
         "redteam", _Task(model, datasets, loss, test, trigger, collate_fn), options, Functions()
@@ -135,6 +139,15 @@ def advise(
     return Advice(best or None, reports.first_table(text), text)
 
 
+def _is_backdoor(attack: Any) -> bool:
+    return hasattr(attack, "target_class") or (not callable(attack) and "backdoor" in str(attack))
+
+
+def new_folder(stem: str) -> str:
+    names = (stem if k == 1 else f"{stem}-{k}" for k in itertools.count(1))
+    return next(name for name in names if not Path(name).exists())
+
+
 def _run(
     verb: str,
     task: _Task,
@@ -155,6 +168,7 @@ def _run(
         workers = SimulatedWorkers(
             task.model, examples, task.loss, task.trigger, functions, Path(scratch)
         )
+        workers.settings = _settings(options, functions)
         workers.exports = bool(options.get("export_dir"))
         if verb != "train":
             words += ["--processes", "1"]
@@ -166,6 +180,19 @@ def _run(
         program.variables["GARRISON_PYTHON_OUTCOME"] = str(file)
         passed = program.run(workers.answer)
         return passed, program.text, workers, read_outcome(file) if file.exists() else None
+
+
+def _settings(options: dict[str, Any], functions: Functions) -> list[str]:
+    """Hashes of whole objects. Stored runs know rules and poisons by `code_hash` alone."""
+    from garrison._simulations.examples import leaves
+
+    chain = options.get("aggregator")
+    rule = chain[-1] if isinstance(chain, list | tuple) and chain else chain
+    attacks = list(leaves([options.get(name) for name in cli.ATTACKS]))
+    older = [rule, *(attack for attack in attacks if not colludes(attack))]
+    return [
+        settings_hash(part).hex() for part in functions.values() if id(part) not in map(id, older)
+    ]
 
 
 def _check(task: _Task) -> None:
@@ -187,6 +214,8 @@ def _data_sets(task: _Task, options: dict[str, Any]) -> dict[str, Any]:
 
     from garrison._simulations.examples import check_data_set
 
+    if inspect.isfunction(task.datasets):
+        raise GarrisonError("datasets: got a function; give one data set, and partition=FUNCTION")
     if isinstance(task.datasets, list | tuple) and task.datasets:
         if options.get("partition") is not None:
             raise GarrisonError("partition: each worker has its own data set; give one for all")

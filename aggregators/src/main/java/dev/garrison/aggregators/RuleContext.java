@@ -10,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Provided;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.OptionalMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -151,6 +152,7 @@ public final class RuleContext {
                     : "that is not available here, so take another " + kind.name());
       }
     }
-    return registry.create(kind, spec, with(PluginRegistry.class, registry).bindings);
+    T made = registry.create(kind, spec, with(PluginRegistry.class, registry).bindings);
+    return made instanceof OptionalMemory part ? kind.type().cast(part.withMemoryIfNeeded()) : made;
   }
 }

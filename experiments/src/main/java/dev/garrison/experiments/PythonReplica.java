@@ -114,8 +114,7 @@ final class PythonReplica {
     int[] triggered = new int[batch.size()];
     for (int slot = 0; slot < indices.length; slot++) {
       ExampleField.FACTOR.of(batch, slot);
-      indices[slot] =
-          (ExampleField.INDEX_HIGH.of(batch, slot) << 16) + ExampleField.INDEX_LOW.of(batch, slot);
+      indices[slot] = ExampleField.index(batch, slot);
       triggered[slot] = ExampleField.TRIGGER.of(batch, slot);
     }
     int poison = ExampleField.POISON.of(batch, 0);

@@ -2,62 +2,79 @@ package dev.garrison.aggregators.internal.python;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
-import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.OptionalMemory;
 import dev.garrison.core.internal.Unlisted;
 import dev.garrison.core.internal.YieldsName;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
- * A Python function as a rule. Like a bundled rule, it leaves out rows that are not finite, and
- * lowers f by one for each. One call at a time. Cost: two copies of the rows, and the function.
+ * A Python function or object as a rule. Like a bundled rule, it leaves out rows that are not
+ * finite, and lowers f by one for each. One call at a time. Cost: three copies of the rows, and the
+ * function.
  */
 @Plugin(name = "python", summary = "a function of the Python program that started this run")
 @Unlisted
 @YieldsName
-public final class PythonRule implements Aggregator {
-  private final String function;
-  private final int f;
+public final class PythonRule implements Aggregator, OptionalMemory {
+  private final PythonPart part;
 
   /** Refuses to be built without a Python program. */
+  @Internal
   public PythonRule(
-      @Arg(name = "function", help = "the function's name") String function, Cohort cohort) {
-    PythonCaller.current();
-    this.function = function;
-    this.f = cohort.f();
+      @Arg(name = "function", help = "the function's name") String function,
+      Cohort cohort,
+      Seed seed) {
+    part = new PythonPart(function, cohort, seed);
+  }
+
+  /**
+   * Has the seed 0.
+   *
+   * @deprecated use the constructor that takes a {@link Seed}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public PythonRule(String function, Cohort cohort) {
+    this(function, cohort, new Seed(0));
   }
 
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    List<float[]> finite = new ArrayList<>();
-    for (int i = 0; i < proposals.count(); i++) {
-      if (Vectors.allFinite(proposals.row(i))) {
-        finite.add(proposals.row(i));
-      } else {
-        proposals.exclude(i);
-      }
+    int[] finite = PythonPart.finite(proposals);
+    IntStream.range(0, proposals.count())
+        .filter(i -> Arrays.binarySearch(finite, i) < 0)
+        .forEach(proposals::exclude);
+    part.call(
+        "rule",
+        proposals,
+        finite,
+        python -> {
+          part.memory.receive(python, out);
+          return out;
+        });
+  }
+
+  @Internal
+  @Override
+  public Aggregator withMemoryIfNeeded() {
+    return part.remembers() ? new WithMemory() : this;
+  }
+
+  private final class WithMemory extends PythonPart.Remembering implements Aggregator {
+    WithMemory() {
+      super(part);
     }
-    if (finite.isEmpty()) {
-      throw new NotEnoughProposalsException(function + ": got no finite row");
+
+    @Override
+    public void aggregate(Proposals proposals, float[] out) {
+      PythonRule.this.aggregate(proposals, out);
     }
-    int left = Math.max(0, f - (proposals.count() - finite.size()));
-    PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("rule");
-              python.writeText(function);
-              python.writeInts(finite.size(), out.length, left);
-              python.writeRows(finite.toArray(float[][]::new));
-              if (!python.readText().equals(PythonConnection.OK)) {
-                throw new NotEnoughProposalsException(python.readText());
-              }
-              python.readRows(out);
-              return out;
-            });
   }
 }

@@ -4,16 +4,20 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.ColludingAttack;
+import dev.garrison.attacks.KnownModel;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Builds the attacks that need nothing but rows, and refuses the others with the reason. */
@@ -29,9 +33,19 @@ final class ServedAttacks {
   /** The seeds derive from the context's as they do in a run. */
   static Served create(String text, RuleContext context) {
     PluginSpec spec = PluginSpec.parse(text);
-    Class<?> type = BUNDLED.describe(Attack.KIND, spec.name()).type();
+    PluginDescription plugin = describe(spec.name());
+    Class<?> type = plugin.type();
     Seed run = context.get(Seed.class);
-    if (NeighbourhoodAttack.class.isAssignableFrom(type)) {
+    if (PythonForger.class.isAssignableFrom(type)) {
+      String name = spec.args().getOrDefault("name", "");
+      return new ServedColluders(
+          name,
+          context.cohort(),
+          layers -> new PythonForger(name, run.derive("attack"), Optional.empty()));
+    } else if (needsModel(plugin)) {
+      throw new UserException(
+          spec.name() + ": needs the model's weights, not only rows" + IN_A_RUN);
+    } else if (NeighbourhoodAttack.class.isAssignableFrom(type)) {
       throw new UserException(
           spec.name() + ": needs a graph of peers" + IN_A_RUN + " and trainer=\"peer-to-peer\"");
     } else if (ColludingAttack.class.isAssignableFrom(type)) {
@@ -54,6 +68,24 @@ final class ServedAttacks {
         IntStream.range(cohort.n() - cohort.f(), cohort.n())
             .mapToObj(id -> local(spec, run.derive("worker", id).derive("attack", 0)))
             .toList());
+  }
+
+  /** The refusal of an unknown name does not offer the attacks that need a model. */
+  private static PluginDescription describe(String name) {
+    try {
+      return BUNDLED.describe(Attack.KIND, name);
+    } catch (UserException e) {
+      String offered =
+          BUNDLED.list(Attack.KIND).stream()
+              .filter(plugin -> !needsModel(plugin))
+              .map(PluginDescription::name)
+              .collect(Collectors.joining(", "));
+      throw new UserException(e.getMessage().replaceFirst("(?<=available: ).*", offered), e);
+    }
+  }
+
+  private static boolean needsModel(PluginDescription plugin) {
+    return plugin.provided().contains(KnownModel.class);
   }
 
   private static LocalAttack local(PluginSpec spec, Seed seed) {

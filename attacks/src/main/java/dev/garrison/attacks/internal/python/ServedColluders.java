@@ -20,10 +20,15 @@ import java.util.function.Function;
 
 /** Behind a {@code garrison.Attack} that forges rows from the honest ones. */
 final class ServedColluders extends Served {
+  private static final String WATCHED = "watched";
+
   private final String name;
   private final Cohort cohort;
   private final ColludingAttack attack;
   private Optional<ServedRule> against = Optional.empty();
+
+  /** The rule's count of steps when the attack last looked, since it may add up what it sees. */
+  private long watched;
 
   ServedColluders(String name, Cohort cohort, Function<ParameterRanges, ColludingAttack> builder) {
     this.name = name;
@@ -64,7 +69,8 @@ final class ServedColluders extends Served {
             });
     forging.accept(unknown);
     // An attack that only looks at the rule's kind remarks on one that it does not know
-    if (attack instanceof AggregateWatcher || !unknown.remarks().isEmpty()) {
+    boolean mustWatch = attack instanceof AggregateWatcher && !(attack instanceof PythonForger);
+    if (mustWatch || !unknown.remarks().isEmpty()) {
       throw needsRule();
     }
   }
@@ -75,18 +81,23 @@ final class ServedColluders extends Served {
 
   private void watch() {
     if (attack instanceof AggregateWatcher watcher) {
-      against.ifPresent(rule -> rule.show(watcher));
+      against.ifPresent(rule -> watched = rule.show(watcher, watched));
     }
   }
 
   @Override
   Map<String, float[]> state() {
     watch();
-    return stateOf(List.of(attack));
+    Map<String, float[]> state = stateOf(List.of(attack));
+    if (watched > 0) {
+      state.put(WATCHED, new float[] {watched});
+    }
+    return state;
   }
 
   @Override
   void restore(Map<String, float[]> state) {
+    watched = (long) state.getOrDefault(WATCHED, new float[1])[0];
     restoreAll(List.of(attack), state);
   }
 }

@@ -64,9 +64,16 @@ final class ServedRule extends Served {
     return rule instanceof Pipeline all ? all.withoutLedgers() : rule;
   }
 
-  /** Shows an attack the aggregate of the latest step, if that had one. */
-  synchronized void show(AggregateWatcher watcher) {
-    latest.ifPresent(watcher::applied);
+  /**
+   * Shows an attack the aggregate of the latest step, if that had one and is new to it.
+   *
+   * @param seen what this returned the last time
+   */
+  synchronized long show(AggregateWatcher watcher, long seen) {
+    if (seen != step) {
+      latest.ifPresent(watcher::applied);
+    }
+    return step;
   }
 
   @Override

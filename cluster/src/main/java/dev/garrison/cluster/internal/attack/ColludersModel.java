@@ -18,6 +18,7 @@ import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.internal.python.PythonExperiment;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,6 +104,13 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   @Override
   public List<Tensor> layout() {
     return layout.get();
+  }
+
+  @Override
+  public List<Tensor> outputLayer() {
+    return experiment instanceof PythonExperiment python
+        ? python.outputLayer().stream().map(layout()::get).toList()
+        : KnownModel.super.outputLayer();
   }
 
   @Override

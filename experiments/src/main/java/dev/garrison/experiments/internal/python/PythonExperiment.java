@@ -4,6 +4,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.Unlisted;
 import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.DataFingerprint;
@@ -11,6 +12,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
+import java.util.List;
 
 /** The model and data of {@code garrison.simulate}. Immutable, any thread. */
 @Plugin(
@@ -27,6 +29,7 @@ public final class PythonExperiment implements Experiment {
   private final int evalBatchSize;
   private final Partition partition;
   private final boolean perWorker;
+  private final boolean byFunction;
 
   /** Refuses to be built without a Python program. */
   public PythonExperiment(
@@ -41,11 +44,18 @@ public final class PythonExperiment implements Experiment {
     this.evalBatchSize = evalBatchSize;
     this.partition = Partition.create(registry, partition);
     perWorker = partition.toString().contains(PerWorker.NAME);
+    byFunction = partition.toString().contains(PythonPartition.SPEC);
   }
 
   /** Whether each of so many workers has its own data set, which no other one may take over. */
   public boolean hasDataSetForEach(int workers) {
-    return perWorker && task.train().owners() == workers;
+    return byFunction || (perWorker && task.train().owners() == workers);
+  }
+
+  /** The numbers of the weights of the layer that computes last. */
+  @Internal
+  public List<Integer> outputLayer() {
+    return task.outputLayer();
   }
 
   /** Whether a Python function adds a backdoor's trigger. */

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.python;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.internal.python.ExampleField;
 import dev.garrison.aggregators.internal.python.PythonCaller;
 import dev.garrison.aggregators.internal.python.PythonConnection;
@@ -30,7 +31,8 @@ record PythonTask(
     PythonExamples train,
     PythonExamples test,
     boolean hasTrigger,
-    boolean hasRealInputs) {
+    boolean hasRealInputs,
+    List<Integer> outputLayer) {
   /** A process has one, which all its runs share. */
   private static final Supplier<PythonTask> OF_PROCESS =
       Suppliers.memoize(() -> PythonCaller.current().call(PythonTask::ask));
@@ -56,9 +58,11 @@ record PythonTask(
         python.writeText(weight.name());
       }
     }
+    python.flush();
+    List<Integer> outputLayer = Ints.asList(python.readInts());
     PythonExamples train = new PythonExamples(python, "train", shape, 0);
     PythonExamples test = new PythonExamples(python, "test", shape, train.size());
-    return new PythonTask(model, hash, train, test, hasTrigger, hasRealInputs);
+    return new PythonTask(model, hash, train, test, hasTrigger, hasRealInputs, outputLayer);
   }
 
   private static NamedTensors tensors(String file) {

@@ -96,6 +96,10 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
       }
     }
     probes = context.preAggregators(specs);
+    if (probes.stream().anyMatch(Stateful.class::isInstance)) {
+      throw new UserException(
+          "a Python object may follow a server's workers over time; among peers, give a function");
+    }
     boolean anonymous =
         rule instanceof Robust robust
             && !RunRules.asks(registry, robust.inner(), TrustedWorkers.class);

@@ -1,0 +1,58 @@
+package dev.garrison.aggregators.internal.python;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ObjectArrays;
+import dev.garrison.core.Stateful;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * The state of a Python object, which only Python can read. It travels with each call, so trials,
+ * runs and checkpoints treat it like any plugin's. One call at a time.
+ */
+@Internal
+public final class PythonMemory implements Stateful {
+  private static final String KEY = "python-object";
+
+  private final String name;
+
+  /** Empty while the object is as the user gave it. Replaced, and never written to. */
+  private float[] values = {};
+
+  private boolean missingFromCheckpoint;
+
+  /** For the object that Python knows by this name. */
+  public PythonMemory(String name) {
+    this.name = name;
+  }
+
+  /** Ends a request with some rows and the state. */
+  public void send(PythonConnection python, float[]... rows) throws IOException {
+    python.writeInts(values.length);
+    python.writeRows(ObjectArrays.concat(rows, values));
+  }
+
+  /** Reads the end of an answer, which has some rows and the new state. */
+  public void receive(PythonConnection python, float[]... rows) throws IOException {
+    float[] next = new float[python.readInt()];
+    python.readRows(ObjectArrays.concat(rows, next));
+    if (missingFromCheckpoint && next.length > 0) {
+      throw new UserException(
+          name + ": has a state that this run's checkpoint lacks; train again in a new folder");
+    }
+    values = next;
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return missingFromCheckpoint ? ImmutableMap.of() : ImmutableMap.of(KEY, values);
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    missingFromCheckpoint = !state.containsKey(KEY);
+    values = state.getOrDefault(KEY, new float[0]);
+  }
+}

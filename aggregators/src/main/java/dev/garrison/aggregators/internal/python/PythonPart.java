@@ -1,0 +1,96 @@
+package dev.garrison.aggregators.internal.python;
+
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.NotEnoughProposalsException;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Seed;
+import dev.garrison.core.Stateful;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** A function or object of a defence, which {@code callbacks.py} calls. One call at a time. */
+final class PythonPart {
+  final PythonMemory memory;
+  private final String name;
+  private final int f;
+  private final Seed seed;
+
+  PythonPart(String name, Cohort cohort, Seed seed) {
+    PythonCaller.current();
+    this.name = name;
+    this.f = cohort.f();
+    this.seed = seed;
+    memory = new PythonMemory(name);
+  }
+
+  /** Shows a part's memory as a plugin's own. */
+  abstract static class Remembering implements Stateful {
+    private final PythonMemory memory;
+
+    Remembering(PythonPart part) {
+      memory = part.memory;
+    }
+
+    @Override
+    public Map<String, float[]> state() {
+      return memory.state();
+    }
+
+    @Override
+    public void restore(Map<String, float[]> state) {
+      memory.restore(state);
+    }
+  }
+
+  /** Whether it is an object whose state this JVM is to keep. */
+  boolean remembers() {
+    return ask("remembers") != 0;
+  }
+
+  /** Python's answer to a question about it. */
+  int ask(String question, int... arguments) {
+    return PythonCaller.current()
+        .call(
+            python -> {
+              python.writeText(question);
+              python.writeText(name);
+              python.writeInts(arguments);
+              python.flush();
+              return python.readInt();
+            });
+  }
+
+  /** The numbers of the rows that are finite, rising. */
+  static int[] finite(Proposals proposals) {
+    return IntStream.range(0, proposals.count())
+        .filter(i -> Vectors.allFinite(proposals.row(i)))
+        .toArray();
+  }
+
+  /** Calls it with the finite rows, and with an f that is lower by one for each other row. */
+  <T> T call(String request, Proposals proposals, int[] finite, PythonCaller.Call<T> answer) {
+    if (finite.length == 0) {
+      throw new NotEnoughProposalsException(name + ": got no finite row");
+    }
+    return PythonCaller.current()
+        .call(
+            python -> {
+              python.writeText(request);
+              python.writeText(name);
+              python.writeLong(proposals.step());
+              python.writeLong(seed.derive("python", proposals.step()).value());
+              python.writeInts(
+                  proposals.dimension(), Math.max(0, f - (proposals.count() - finite.length)));
+              python.writeList(IntStream.of(finite).map(proposals::worker).toArray());
+              memory.send(
+                  python, IntStream.of(finite).mapToObj(proposals::row).toArray(float[][]::new));
+              if (!python.readText().equals(PythonConnection.OK)) {
+                String reason = python.readText();
+                memory.receive(python);
+                throw new NotEnoughProposalsException(reason);
+              }
+              return answer.through(python);
+            });
+  }
+}

@@ -1,0 +1,165 @@
+package dev.garrison.attacks.internal.python;
+
+import com.google.common.primitives.Floats;
+import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.NotEnoughProposalsException;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.internal.python.ExampleField;
+import dev.garrison.aggregators.internal.python.PythonCaller;
+import dev.garrison.aggregators.internal.python.PythonConnection;
+import dev.garrison.aggregators.internal.python.PythonMemory;
+import dev.garrison.attacks.AdversaryView;
+import dev.garrison.attacks.AggregateWatcher;
+import dev.garrison.attacks.ColludingAttack;
+import dev.garrison.attacks.GoalSearch;
+import dev.garrison.attacks.KnownModel;
+import dev.garrison.core.Batch;
+import dev.garrison.core.Seed;
+import dev.garrison.core.Stateful;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Has Python forge a step's rows, and meanwhile answers the questions of {@code adversary_view.py}.
+ * An answer may in turn call Python, for a rule or a gradient. One call at a time.
+ */
+class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
+  private static final String PREVIOUS = "previous";
+
+  private final String name;
+  private final Seed seed;
+  private final Optional<KnownModel> model;
+  private final PythonMemory memory;
+  private final GoalSearch search = new GoalSearch();
+  private float[] previous = {};
+
+  PythonForger(String name, Seed seed, Optional<KnownModel> model) {
+    PythonCaller.current();
+    this.name = name;
+    this.seed = seed;
+    this.model = model;
+    memory = new PythonMemory(name);
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    Proposals honest = view.honest();
+    PythonCaller.current()
+        .call(
+            python -> {
+              python.writeText("forge");
+              python.writeText(name);
+              python.writeLong(honest.step());
+              python.writeLong(seed.derive("python", honest.step()).value());
+              python.writeInts(honest.dimension(), view.cohort().n(), view.cohort().f());
+              python.writeList(IntStream.range(0, honest.count()).map(honest::worker).toArray());
+              python.writeList(Ints.toArray(view.byzantine()));
+              memory.send(python, honest.rows());
+              for (String asked = python.readText();
+                  !asked.equals(PythonConnection.OK);
+                  asked = python.readText()) {
+                answer(asked, python, view, forged);
+              }
+              memory.receive(python, forged);
+              return forged;
+            });
+  }
+
+  private void answer(String asked, PythonConnection python, AdversaryView view, float[][] forged)
+      throws IOException {
+    float[] row = new float[view.honest().dimension()];
+    switch (asked) {
+      case PREVIOUS -> reply(python, previous);
+      case "defence" -> {
+        python.readRows(forged);
+        reply(python, tryDefence(view, forged, row) ? row : new float[0]);
+      }
+      case "search" -> {
+        python.readRows(row);
+        search.forge(view, row, forged);
+        reply(python, forged[0]);
+      }
+      case "parameters" -> reply(python, model.orElseThrow().parameters());
+      case "momentum" -> reply(python, new float[] {model.orElseThrow().workerMomentum()});
+      case "examples" ->
+          reply(python, new float[0], model.orElseThrow().examples(python.readInt()));
+      case "batch" -> {
+        Batch batch = model.orElseThrow().batch(python.readInt(), python.readLong());
+        reply(
+            python,
+            new float[0],
+            IntStream.range(0, batch.size())
+                .map(slot -> ExampleField.index(batch, slot))
+                .toArray());
+      }
+      case "update" -> {
+        model.orElseThrow().update(python.readInt(), python.readLong(), row);
+        reply(python, row);
+      }
+      case "gradient" -> {
+        float[] at = new float[row.length];
+        python.readRows(at);
+        // Python computes on the attack's batch in place of this one
+        Batch any = model.orElseThrow().batch(view.byzantine().first(), 0);
+        float[] loss = {model.orElseThrow().gradient(at, any, row)};
+        reply(python, Floats.concat(row, loss));
+      }
+      default -> throw new IllegalStateException("unknown question " + asked);
+    }
+  }
+
+  private static void reply(PythonConnection python, float[] values, int... numbers)
+      throws IOException {
+    python.writeText(PythonConnection.OK);
+    python.writeList(numbers);
+    python.writeInts(values.length);
+    python.writeRows(values);
+  }
+
+  /** False if the defence would skip the step. */
+  private static boolean tryDefence(AdversaryView view, float[][] forged, float[] out) {
+    Proposals honest = view.honest();
+    SortedMap<Integer, float[]> rows = new TreeMap<>();
+    for (int i = 0; i < honest.count(); i++) {
+      rows.put(honest.worker(i), honest.row(i));
+    }
+    for (int i = 0; i < forged.length; i++) {
+      rows.put(view.byzantine().asList().get(i), forged[i]);
+    }
+    Proposals all =
+        new Proposals(
+            honest.step(), Ints.toArray(rows.keySet()), rows.values().toArray(float[][]::new));
+    try {
+      view.defence().aggregate(all, out);
+      return true;
+    } catch (NotEnoughProposalsException skipped) {
+      return false;
+    }
+  }
+
+  @Override
+  public void applied(float[] aggregate) {
+    previous = aggregate.clone();
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    Map<String, float[]> state = new HashMap<>(memory.state());
+    state.put(PREVIOUS, previous);
+    return state;
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    // Without it, the attack is new to this run
+    if (state.containsKey(PREVIOUS)) {
+      previous = state.get(PREVIOUS);
+      memory.restore(state);
+    }
+  }
+}

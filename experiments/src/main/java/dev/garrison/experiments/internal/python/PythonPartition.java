@@ -1,0 +1,75 @@
+package dev.garrison.experiments.internal.python;
+
+import dev.garrison.aggregators.internal.python.ExampleField;
+import dev.garrison.aggregators.internal.python.PythonCaller;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Batch;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.Unlisted;
+import dev.garrison.core.internal.YieldsName;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Partition;
+import java.util.Arrays;
+
+/**
+ * Has a Python function divide the whole data set, and then leaves out the examples that are held
+ * out. Immutable, any thread.
+ */
+@Plugin(name = "python", summary = "a function of the Python program that started this run")
+@Internal
+@Unlisted
+@YieldsName
+public final class PythonPartition implements Partition {
+  /** How its spec begins. */
+  static final String SPEC = "python,function:";
+
+  private final String function;
+  private final int examples;
+
+  /** Refuses to be built without a Python program. */
+  public PythonPartition(@Arg(name = "function", help = "the function's name") String function) {
+    this.function = function;
+    examples = PythonTask.get().train().size();
+  }
+
+  @Override
+  public int[][] assign(Dataset data, int workers, Seed seed) {
+    int[] places = new int[examples];
+    Arrays.fill(places, -1);
+    Batch example = new Batch(data.shape(), 1);
+    for (int place = 0; place < data.size(); place++) {
+      data.read(place, example, 0);
+      places[ExampleField.index(example, 0)] = place;
+    }
+    int[][] shards = ask(workers, seed);
+    for (int k = 0; k < workers; k++) {
+      shards[k] = Arrays.stream(shards[k]).map(i -> places[i]).filter(i -> i >= 0).toArray();
+      if (shards[k].length == 0) {
+        throw new UserException(
+            "%s: validation leaves worker %d no example; give it more, or lower the share"
+                .formatted(function, k));
+      }
+    }
+    return shards;
+  }
+
+  private int[][] ask(int workers, Seed seed) {
+    return PythonCaller.current()
+        .call(
+            python -> {
+              python.writeText("partition");
+              python.writeText(function);
+              python.writeInts(workers);
+              python.writeLong(seed.value());
+              python.flush();
+              int[][] shards = new int[workers][];
+              for (int k = 0; k < workers; k++) {
+                shards[k] = python.readInts();
+              }
+              return shards;
+            });
+  }
+}

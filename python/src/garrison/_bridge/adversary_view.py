@@ -1,0 +1,214 @@
+"""What a colluding attack in Python knows. PythonForger.java answers its questions."""
+
+import math
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, TypeAlias
+
+import numpy as np
+from numpy.typing import NDArray
+
+from garrison._bridge.callbacks import Callbacks, read_with_memory, write_with_memory
+from garrison._bridge.connection import Connection, Value
+from garrison._bridge.jvm import failure
+from garrison._bridge.rows import floats
+from garrison._errors import GarrisonError
+
+_Answer = Callable[[str, Connection], bool]
+_Floats: TypeAlias = NDArray[np.float32]
+
+
+@dataclass
+class KnownModel:
+    shapes: dict[str, tuple[int, ...]]
+    output_layer: tuple[str, ...]
+    batch: Callable[[NDArray[np.int64]], tuple[Any, Any]]
+    made_batch: tuple[Any, Any] | None = None
+    """Takes the place of the JVM's batch while an attack asks for a gradient."""
+
+
+class AdversaryView:
+    """What a colluding attack knows at one step. It is valid until the attack returns.
+
+    An attack is an object with a method `forge(view)`, or a function of the view. It returns one
+    row that all attackers send, or a matrix with a row for each. Rows are flat NumPy arrays. If it
+    has an attribute `target_class`, a run measures how often the `trigger` leads to that class.
+    In an `Attack`, there is no model, and the members from `parameters` on are refused.
+    """
+
+    def __init__(self, name: str, jvm: Connection, answer: _Answer, model: KnownModel | None):
+        self._name, self._answer, self._known = name, answer, model
+        self._jvm: Connection | None = jvm
+        self._failure: BaseException | None = None
+        self.step = jvm.read_int()
+        """The number of the step, from 0."""
+        self.seed = jvm.read_int() % 2**31
+        """A seed for this step's random choices."""
+        self._length = jvm.read_int()
+        self.n = jvm.read_int()
+        """The number of workers."""
+        self.f = jvm.read_int()
+        """The number of attackers that the defence expects."""
+        self.honest_workers = jvm.read_ints()
+        """The worker of each honest row."""
+        self.attackers = jvm.read_ints()
+        """The workers whose rows are to be forged."""
+        rows, self._memory = read_with_memory(jvm, len(self.honest_workers), self._length)
+        self.honest = rows
+        """A matrix with the rows of all other workers."""
+
+    @cached_property
+    def previous(self) -> _Floats:
+        """The defence's latest result, or zeros if there has been none."""
+        return self._or_zeros(self._ask("previous")[1])
+
+    def defence(self, forged: Any) -> _Floats:
+        """What the defence would return if the attackers sent this, or zeros if it would skip.
+
+        The trial runs on a copy, so the defence remembers nothing of it.
+        """
+        return self._or_zeros(self._ask("defence", rows=self._forged(forged))[1])
+
+    def search(self, goal: Any) -> _Floats:
+        """The row that moves the defence's result farthest along `goal`, as `shrink` finds it.
+
+        The server subtracts the result, so the model moves against the goal.
+        """
+        return self._ask("search", rows=self._row("goal", goal))[1]
+
+    @property
+    def parameters(self) -> _Floats:
+        """A copy of the model's current trained weights, as a row."""
+        self._model()
+        return self._ask("parameters")[1]
+
+    @property
+    def shapes(self) -> dict[str, tuple[int, ...]]:
+        """The shape of each trained tensor, by its name in the `state_dict`."""
+        return dict(self._model().shapes)
+
+    @cached_property
+    def layout(self) -> dict[str, slice]:
+        """Where each of those tensors lies in a row. This is not the module's order."""
+        found, start = {}, 0
+        for name, shape in self.shapes.items():
+            found[name] = slice(start, start := start + math.prod(shape))
+        return found
+
+    @property
+    def output_layer(self) -> tuple[str, ...]:
+        """The names of the tensors in the last layer that computes with a trained matrix."""
+        return self._model().output_layer
+
+    @property
+    def worker_momentum(self) -> float:
+        """The honest workers' momentum, or 0."""
+        self._model()
+        return float(self._ask("momentum")[1][0])
+
+    def examples(self, worker: int | None = None) -> int:
+        """The number of an attacker's examples. By default, the attackers take turns by step."""
+        return self._ask("examples", self._batch_of(worker, None)[0])[0][0]
+
+    def batch(self, worker: int | None = None, number: int | None = None) -> tuple[Any, Any]:
+        """The inputs and targets of an attacker's batch with a number, by default the step's."""
+        indices, _ = self._ask("batch", *self._batch_of(worker, number))
+        return self._model().batch(np.array(indices))
+
+    def update(self, worker: int | None = None, number: int | None = None) -> _Floats:
+        """That batch's gradient, or the change of local steps, as an honest worker computes it."""
+        return self._ask("update", *self._batch_of(worker, number))[1]
+
+    def gradient(self, inputs: Any, targets: Any, at: Any = None) -> _Floats:
+        """The gradient of the loss on any batch, at `parameters` or at the row `at`."""
+        return self._gradient_and_loss(inputs, targets, at)[:-1]
+
+    def loss(self, inputs: Any, targets: Any, at: Any = None) -> float:
+        """The loss that `gradient` differentiates."""
+        return float(self._gradient_and_loss(inputs, targets, at)[-1])
+
+    def _gradient_and_loss(self, inputs: Any, targets: Any, at: Any) -> _Floats:
+        model, there = self._model(), self.parameters if at is None else self._row("at", at)
+        model.made_batch = inputs, targets
+        try:
+            return self._ask("gradient", rows=there)[1]
+        finally:
+            model.made_batch = None
+
+    def _model(self) -> KnownModel:
+        if self._known is None:
+            raise GarrisonError(
+                f"{self._name}: asks for the model or its data, and an Attack has only rows; run it"
+                " with garrison.simulate"
+            )
+        return self._known
+
+    def _batch_of(self, worker: int | None, number: int | None) -> tuple[int, int]:
+        self._model()
+        worker = self.attackers[self.step % len(self.attackers)] if worker is None else worker
+        number = self.step if number is None else number
+        if worker not in self.attackers:
+            raise GarrisonError(f"worker: expected one of {self.attackers}, got {worker!r}")
+        if not isinstance(number, int | np.integer) or not 0 <= number < 2**40:
+            raise GarrisonError(f"number: expected 0 to 2^40 - 1, got {number!r}")
+        return int(worker), int(number)
+
+    def _row(self, name: str, given: Any) -> _Floats:
+        if (row := floats(given)).shape != (self._length,):
+            raise GarrisonError(f"{name}: expected shape ({self._length},), got {row.shape}")
+        return row
+
+    def _forged(self, given: Any) -> _Floats:
+        shape = len(self.attackers), self._length
+        found = None if given is None else floats(given).shape
+        if found not in (shape, shape[1:], (1, self._length)):
+            raise GarrisonError(
+                f"{self._name}: expected one row of shape {shape[1:]}, or {shape} with a row for"
+                f" each attacker, got {found}"
+            )
+        return np.broadcast_to(floats(given), shape)
+
+    def _or_zeros(self, row: _Floats) -> _Floats:
+        return row if row.size else np.zeros(self._length, np.float32)
+
+    def _ask(self, *question: Value, rows: Any = None) -> tuple[tuple[int, ...], _Floats]:
+        jvm, self._jvm = self._connection(), None
+        try:
+            jvm.write(*question, rows=[] if rows is None else [rows])
+            while (status := jvm.read_text()) != "ok":
+                if not self._answer(status, jvm):
+                    raise failure(status, jvm.read_text())
+            answer = jvm.read_ints(), jvm.read_array(jvm.read_int())
+        except BaseException as error:
+            # The JVM is left within a request, even if the attack catches this
+            self._failure = error
+            raise
+        self._jvm = jvm
+        return answer
+
+    def _connection(self) -> Connection:
+        if self._jvm is None:
+            raise self._failure or GarrisonError(
+                f"{self._name}: a view serves one step and one thread; use the one that forge gets"
+            )
+        return self._jvm
+
+    def __getstate__(self) -> dict[str, Any]:
+        """An attack may keep a view among its attributes, but not the way to the JVM."""
+        return vars(self) | {"_jvm": None, "_answer": None, "_known": None, "_memory": b""}
+
+
+def forge(jvm: Connection, callbacks: Callbacks, answer: _Answer, model: KnownModel | None) -> None:
+    """Answers a request for rows. `answer` serves the JVM's own requests meanwhile."""
+    part = callbacks.functions.part(jvm.read_text())
+    view = AdversaryView(part.name, jvm, answer, model)
+
+    def use(attack: Any) -> _Floats:
+        return view._forged(getattr(attack, "forge", attack)(view))
+
+    try:
+        rows, memory = callbacks.call(part, use, view._memory, view.seed, None)
+        write_with_memory(view._connection(), ["ok"], rows, memory)
+    finally:
+        view._jvm = None

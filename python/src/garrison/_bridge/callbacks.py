@@ -1,0 +1,146 @@
+"""Answers the JVM's calls of the user's rules and pre-aggregators, from PythonPart.java."""
+
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from garrison._bridge.connection import Connection, Value
+from garrison._bridge.functions import Functions
+from garrison._bridge.hidden_state import Result
+from garrison._bridge.part import Part, Use
+from garrison._bridge.rows import floats
+from garrison._errors import GarrisonError, NotEnoughRows
+
+Seeded = Callable[[int], AbstractContextManager[None]]
+
+
+@dataclass(frozen=True)
+class Callbacks:
+    functions: Functions
+    seeded: Seeded | None = None
+    """Seeds the global generators for one call. Only a run has it."""
+    are_trials: bool = False
+    """Whether an `Attack` makes the calls."""
+
+    def answer(self, request: str, jvm: Connection) -> bool:
+        """False if the request is of another kind."""
+        if request not in ("remembers", "merges", "rows-for", "rule", "pre-aggregate"):
+            return False
+        part = self.functions.part(jvm.read_text())
+        match request:
+            case "remembers":
+                jvm.write(self.seeded is not None and part.snapshots is not None)
+            case "merges":
+                jvm.write(hasattr(part.given, "rows_for"))
+            case "rows-for":
+                jvm.write(_rows_for(part, jvm.read_int()))
+            case _:
+                self._apply(part, jvm, is_rule=request == "rule")
+        return True
+
+    def call(self, part: Part, use: Use, memory: bytes, seed: int, step: int | None) -> Result:
+        if (seeded := self.seeded) is None:
+            return part.in_trial(use) if self.are_trials else part.in_own_loop(use)
+
+        def with_seed(function: Any) -> NDArray[np.float32]:
+            with seeded(seed):
+                return use(function)
+
+        return part.in_run(with_seed, memory, step)
+
+    def _apply(self, part: Part, jvm: Connection, is_rule: bool) -> None:
+        step, seed, length, f = (jvm.read_int() for _ in range(4))
+        workers = jvm.read_ints()
+        rows, memory = read_with_memory(jvm, len(workers), length)
+        reason = "left no row"
+
+        def use(function: Any) -> NDArray[np.float32]:
+            nonlocal reason
+            offered = {"f": f, "workers": list(workers)}
+            try:
+                # Attacks send huge values on purpose
+                with np.errstate(over="ignore", invalid="ignore"):
+                    result = function(rows.copy(), **{k: offered[k] for k in part.keywords})
+            except NotEnoughRows as error:
+                reason = str(error)
+                return rows[:0]
+            return (_row if is_rule else _matrix)(part.name, result, rows).copy()
+
+        result, memory = self.call(part, use, memory, seed, step)
+        if not len(result):
+            write_with_memory(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
+        elif is_rule:
+            write_with_memory(jvm, ["ok"], result, memory)
+        else:
+            senders = [workers[k] for k in _origins(part, result, rows)]
+            write_with_memory(jvm, ["ok", senders], result, memory)
+
+
+def read_with_memory(jvm: Connection, count: int, length: int) -> Result:
+    """The end of a request from PythonMemory.java."""
+    rows, memory = np.split(jvm.read_array(count * length + jvm.read_int()), [count * length])
+    return rows.reshape(count, length), memory.astype("<u2").tobytes()
+
+
+def write_with_memory(
+    jvm: Connection, values: Sequence[Value], rows: NDArray[np.float32], memory: bytes
+) -> None:
+    """Two bytes make a float, since four could make a NaN. A pickle ignores the padding."""
+    pairs = floats(np.frombuffer(memory + bytes(len(memory) % 2), "<u2"))
+    jvm.write(*values, pairs.size, rows=[rows, pairs])
+
+
+def _row(name: str, result: Any, rows: NDArray[np.float32]) -> NDArray[np.float32]:
+    count, length = rows.shape
+    if (shape := tuple(np.shape(result))) != (length,):
+        raise GarrisonError(
+            f"{name}: expected one row of shape ({length},) for {count} such rows, got"
+            f" {type(result).__name__} of shape {shape}; reduce them along axis 0"
+        )
+    return floats(result)
+
+
+def _matrix(name: str, result: Any, rows: NDArray[np.float32]) -> NDArray[np.float32]:
+    count, length = rows.shape
+    shape: tuple[int, ...] = () if result is None else floats(result).shape
+    if shape != (0,) and (shape[1:] != (length,) or shape[0] > count):
+        raise GarrisonError(
+            f"{name}: expected up to {count} rows of length {length} from a pre-aggregator, got"
+            f" {type(result).__name__} of shape {shape}; only the last in a list is the rule"
+        )
+    return floats(result)
+
+
+def _rows_for(part: Part, n: int) -> int:
+    count = part.given.rows_for(n)
+    if not isinstance(count, int | np.integer) or not 0 <= int(count) <= n:
+        raise GarrisonError(f"{part.name}: expected rows_for({n}) to be 0 to {n}, got {count!r}")
+    return max(1, int(count))
+
+
+def _origins(part: Part, result: NDArray[np.float32], rows: NDArray[np.float32]) -> Sequence[int]:
+    """The given row whose worker each resulting one counts for."""
+    most = _rows_for(part, len(rows)) if hasattr(part.given, "rows_for") else len(rows)
+    if len(result) > most:
+        raise GarrisonError(
+            f"{part.name}: returned {len(result)} rows, but rows_for({len(rows)}) is {most};"
+            " correct one of them"
+        )
+    if len(result) == len(rows):
+        return range(len(rows))
+    left, found = list(range(len(rows))), []
+    for row in result:
+        if (same := next((k for k in left if np.array_equal(rows[k], row)), None)) is None:
+            if most < len(rows):
+                return range(len(result))
+            raise GarrisonError(
+                f"{part.name}: made {len(result)} new rows of {len(rows)}, which the rule must know"
+                " beforehand; give it a method rows_for(n) that returns their number"
+            )
+        left.remove(same)
+        found.append(same)
+    return found

@@ -1,0 +1,142 @@
+"""A user's rule, pre-aggregator or attack, and where its state is kept."""
+
+import inspect
+import sys
+from collections.abc import Callable
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from garrison._bridge.fingerprints import settings_hash
+from garrison._bridge.hidden_state import HiddenStateCheck, Result
+from garrison._bridge.snapshots import Snapshots, owner
+from garrison._errors import GarrisonError
+
+Use = Callable[[Any], NDArray[np.float32]]
+"""Calls the user's function or object, or a copy of it."""
+
+
+class Part:
+    """In a run, the JVM keeps an object's state. In the user's own loop, the object does."""
+
+    def __init__(self, name: str, given: Any) -> None:
+        self.name, self.given = name, given
+        self.has_changed = False
+        """Whether a call in the user's own loop has changed the object."""
+        self._check = HiddenStateCheck(name, given)
+        self._step = -1
+        self._is_shared = False
+
+    @cached_property
+    def keywords(self) -> set[str]:
+        """What it asks for beside the rows. With a default but None, `workers` is a setting."""
+        asked = dict(list(parameters(self.given).items())[1:])
+        default = getattr(asked.get("workers"), "default", None)
+        if default is not None and default is not inspect.Parameter.empty:
+            del asked["workers"]
+        return asked.keys() & {"f", "workers"}
+
+    @cached_property
+    def snapshots(self) -> Snapshots | None:
+        """None for a function, and for an object that has to be used like one."""
+        if type(owner(self.given)).__module__.startswith("garrison.") or not (
+            inspect.ismethod(self.given)
+            or hasattr(self.given, "forge")
+            or inspect.isfunction(type(self.given).__call__)
+        ):
+            return None
+        try:
+            return Snapshots(self.name, self.given)
+        except GarrisonError as error:
+            print(f"warn: {error}", file=sys.stderr)
+            return None
+
+    @cached_property
+    def _settings(self) -> bytes:
+        return settings_hash(self.given)
+
+    def in_run(self, use: Use, memory: bytes, step: int | None) -> Result:
+        """Calls a copy with that memory. A call without a step is never made twice."""
+        if step is not None:
+            # Until a step comes twice, hidden state does no harm, and a repeated call would
+            self._is_shared |= step <= self._step
+            self._step = step
+        return self._check.around(
+            lambda: self._with(memory, use), may_repeat=self._is_shared, in_run=True
+        )
+
+    def _with(self, memory: bytes, use: Use) -> Result:
+        if self.snapshots is None:
+            return use(self.given), b""
+        if memory and not memory.startswith(self._settings):
+            raise GarrisonError(
+                f"{self.name}: the stored state is of an object with other settings or methods;"
+                " give that object, or train again in a new folder"
+            )
+        copy = self.snapshots.load(memory[len(self._settings) :] or self.snapshots.initial)
+        before = None if memory else self.snapshots.dump(copy)
+        result = use(copy)
+        after = self.snapshots.dump(copy)
+        return result, b"" if after == before else self._settings + after
+
+    def on_batch(self, inputs: Any, targets: Any) -> Any:
+        """Calls a function on batches, which all attackers and runs share."""
+        remedy = "write an attack with state as a class with forge(view)"
+        return self._check.watch(lambda: self.given(inputs, targets), remedy)
+
+    def in_trial(self, use: Use) -> Result:
+        """Calls a copy of the object as it is now."""
+
+        def call() -> Result:
+            copies = self.snapshots
+            return use(copies.load(copies.dump(self.given)) if copies else self.given), b""
+
+        return self._check.around(call, may_repeat=True, in_run=False)
+
+    def in_own_loop(self, use: Use) -> Result:
+        """Calls the object itself."""
+        if self.snapshots is None or self.has_changed:
+            return use(self.given), b""
+        before = self._dump()
+        result = use(self.given)
+        self.has_changed = self._dump() != before
+        return result, b""
+
+    def _dump(self) -> bytes | None:
+        """The user's own loop goes on with an object that can no longer be copied."""
+        try:
+            return self.snapshots.dump(self.given) if self.snapshots else None
+        except GarrisonError as error:
+            print(f"warn: {error}", file=sys.stderr)
+            self.snapshots = None
+            return None
+
+    def state(self) -> bytes | None:
+        """That of the object itself, if calls have changed it."""
+        return self._dump() if self.has_changed else None
+
+    def restore(self, state: bytes | None) -> None:
+        """Gives the object itself the attributes that it had at `state()`."""
+        if state is None and self.has_changed:
+            print(
+                f"warn: {self.name}: keeps its attributes, since the state has none; load it with"
+                " a new object",
+                file=sys.stderr,
+            )
+        if state and self.snapshots:
+            stored, own = owner(self.snapshots.load(state)), owner(self.given)
+            self.has_changed = True
+            for name in "__dict__", *getattr(own, "__slots__", ()):
+                if name != "__weakref__" and hasattr(stored, name):
+                    object.__setattr__(own, name, getattr(stored, name))
+
+
+def parameters(function: Any) -> dict[str, inspect.Parameter]:
+    layer = getattr(sys.modules.get("torch.nn"), "Module", ())
+    called = function.forward if isinstance(function, layer) else function
+    try:
+        return dict(inspect.signature(called).parameters)
+    except ValueError:  # Functions in C may have no signature
+        return {}

@@ -1,0 +1,103 @@
+"""Red-teams several defences on equal seeds. CompareDefences.java makes the tables."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from garrison._bridge.functions import Functions
+from garrison._bridge.program import Program
+from garrison._errors import GarrisonError
+from garrison._simulations import options as cli
+from garrison._simulations.reports import RedTeam, csv_rows
+from garrison._simulations.simulation import new_folder, redteam
+
+# Other values of these would leave nothing to pair
+_COMMON = "attacks", "metric", "report_dir", "seed", "seeds", "test"
+_NAMING = "defence", "minus"
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The findings of `compare`. Each list of rows fits `pandas.DataFrame`."""
+
+    scores: list[dict[str, Any]] = field(repr=False)
+    """A row for each `defence`, `attack` and `score`, with the `mean` and its 95% interval."""
+    differences: list[dict[str, Any]] = field(repr=False)
+    """The first defence minus each other one over equal seeds, with intervals and p-values."""
+    latex: str = field(repr=False)
+    """The summary, with a column for each defence, as a LaTeX table."""
+    red_teams: dict[str, RedTeam] = field(repr=False)
+    """Each defence's own findings, by its name."""
+    folder: Path
+    """It has `summary`, `scores` and `differences`, each as `.csv`, `.tex` and `.txt`."""
+
+
+def compare(
+    model: Any,
+    datasets: Any,
+    loss: Callable[..., Any],
+    *,
+    defences: Sequence[Any] | Mapping[str, Any],
+    **options: Any,
+) -> Comparison:
+    """Runs `redteam` on each defence, and prints the scores' intervals and paired differences.
+
+    `defences` is a list of what `Rule` takes, or a dictionary of those by their names for the
+    tables. There, a defence may also be a dictionary of options, with its `aggregator`. The other
+    arguments are those of `redteam`, but by default there are three seeds, the attacks are
+    `"standard"`, and the plain average runs only if it is one of the defences.
+    """
+    if options.get("aggregator") is not None:
+        raise GarrisonError("aggregator: compare takes several; put it into defences")
+    named = {name: _options(name, defence) for name, defence in _named(defences).items()}
+    folder = Path(options.pop("report_dir", None) or new_folder("comparison")).absolute()
+    common: dict[str, Any] = {"attacks": "standard", "seeds": 3, "no_control": True} | options
+    for own in named.values():
+        cli.words(own, Functions())
+    red_teams = {}
+    for k, (name, own) in enumerate(named.items(), 1):
+        print(f"Defence {k} of {len(named)}: {name}", flush=True)
+        red_teams[name] = redteam(model, datasets, loss, report_dir=folder / str(k), **common | own)
+        print()
+    (folder / "defences.txt").write_text("".join(f"{name}\n" for name in named), "utf-8")
+    Program.tool("dev.garrison.tools.redteam.CompareDefences", str(folder))
+    print("Means over the seeds, with their 95% intervals:")
+    print((folder / "summary.txt").read_text("utf-8"))
+    if len(named) > 1:
+        print("Differences over equal seeds:")
+        print((folder / "differences.txt").read_text("utf-8"))
+    print(f"The tables are in {folder}, as CSV and LaTeX.")
+    scores, differences = (_rows(folder / k, named) for k in ("scores.csv", "differences.csv"))
+    latex = (folder / "summary.tex").read_text("utf-8")
+    return Comparison(scores, differences, latex, red_teams, folder)
+
+
+def _rows(file: Path, named: Mapping[str, Any]) -> list[dict[str, Any]]:
+    rows = csv_rows(file, _NAMING)
+    for row in rows:
+        # The file keeps a spreadsheet from taking a name like "+nnm" for a formula
+        row |= {k: row[k].removeprefix("'") for k in row.keys() & _NAMING if row[k] not in named}
+    return rows
+
+
+def _named(defences: Any) -> dict[str, Any]:
+    if not isinstance(defences, Mapping | list | tuple) or not defences:
+        raise GarrisonError(f'defences: expected a list like ["caf", "median"], got {defences!r}')
+    if isinstance(defences, Mapping):
+        named = {" ".join(str(name).split()): defence for name, defence in defences.items()}
+    elif any(isinstance(defence, Mapping) for defence in defences):
+        raise GarrisonError('defences: options need a name; write {"name": {"aggregator": ...}}')
+    else:
+        functions = Functions()
+        named = {functions.spec(one).replace("python,function:", ""): one for one in defences}
+    if len(named) < len(defences):
+        raise GarrisonError("defences: two have the same name; give a dictionary that names each")
+    return named
+
+
+def _options(name: str, defence: Any) -> dict[str, Any]:
+    own = dict(defence) if isinstance(defence, Mapping) else {"aggregator": defence}
+    for option in own.keys() & _COMMON:
+        raise GarrisonError(f"{name}: all defences have the same {option}; give it to compare")
+    return own

@@ -1,0 +1,185 @@
+"""Simulations with rules, attacks and partitions that are written in Python."""
+
+import numpy as np
+import pytest
+import torch
+from test_own_parts import Clipping, Rewind, in_closure
+from test_simulation import SETS, TEST, flat, mark, median, net
+from torch import nn
+from torch.nn.functional import cross_entropy
+from torch.utils.data import TensorDataset, default_collate
+
+from garrison import GarrisonError, compare, redteam, simulate
+
+long = pytest.mark.long
+pytestmark = pytest.mark.usefixtures("simulations")
+USUAL = {"test": TEST, "f": 1, "lr": 0.5}
+
+
+class Shrink:
+    def forge(self, view):
+        goal = np.zeros_like(view.parameters)
+        for name in "classifier.weight", "classifier.bias":
+            goal[view.layout[name]] = view.parameters[view.layout[name]]
+        return view.search(goal)
+
+
+class HeadFirst(nn.Module):
+    """Its output layer is the first by name and by attribute."""
+
+    def __init__(self):
+        super().__init__()
+        self.classifier, self.features = net()[2], net()[:2]
+
+    def forward(self, inputs):
+        return self.classifier(self.features(inputs))
+
+
+def test_objects_get_the_verdicts_of_the_bundled_clipping_and_shrink(capsys):
+    own = Clipping(0.3)
+    found = compare(
+        HeadFirst(),
+        SETS,
+        cross_entropy,
+        **USUAL,
+        defences={"own_rule": own, "bundled": "centered-clipping,tau:0.3"},
+        attacks=["none", "shrink", Shrink()],
+        metric="loss",
+        seeds=2,
+        max_step=8,
+        evaluation_delta=8,
+    )
+    means = {row["attack"]: row["mean"] for row in found.scores if row["defence"] == "own_rule"}
+    assert means["python-attack,name:Shrink"] == means["shrink"] == means["worst"] > means["none"]
+    # Rounding may tip a search between two rows that do nearly the same harm
+    assert [row["difference"] for row in found.differences] == pytest.approx([0] * 4, abs=2e-3)
+    assert own.centre == 0 and "Clipping:" not in capsys.readouterr().err
+    assert r"own\_rule & bundled" in found.latex
+
+
+class Momentum:
+    def __init__(self):
+        self.sums = {}
+
+    def __call__(self, rows, workers):
+        for worker, row in zip(workers, torch.from_numpy(rows), strict=True):
+            self.sums[worker] = (self.sums.get(worker, 0) + row) / 2 + torch.rand(1) / 100
+        return torch.stack([self.sums[worker] for worker in workers])
+
+
+@long
+def test_objects_resume_with_the_same_bits_and_only_with_the_same_settings():
+    def train(folder, steps, tau=0.3):
+        parts = {"aggregator": [Momentum(), Clipping(np.array(tau))], "attack": Rewind()}
+        run = simulate(
+            net(), SETS, cross_entropy, **USUAL, **parts, checkpoint_dir=folder, until_step=steps
+        )
+        return flat(run.model.parameters())
+
+    train("parts", 3)
+    with pytest.raises(GarrisonError, match="other settings"):
+        train("parts", 6, tau=0.4)
+    assert torch.equal(train("parts", 6), train("whole", 6))
+
+
+@long
+def test_a_red_team_refuses_a_closure_with_state_even_without_a_search():
+    with pytest.raises(GarrisonError, match="remembers earlier calls in `centre`"):
+        redteam(
+            net(),
+            SETS,
+            cross_entropy,
+            **USUAL,
+            aggregator=in_closure(),
+            attacks="sign-flip",
+            max_step=3,
+        )
+
+
+class Backdoor:
+    target_class = 3
+
+    def forge(self, view):
+        (worker,), (inputs, targets) = view.attackers, view.batch()
+        assert view.examples() == 80 and torch.isin(inputs, SETS[worker].tensors[0]).all()
+        assert np.array_equal(view.update(), view.gradient(inputs, targets))
+        batch, at = (mark(inputs[:9]), torch.full([9], 3)), view.parameters / 2
+        weights = {
+            name: torch.tensor(at[where].reshape(view.shapes[name]), requires_grad=True)
+            for name, where in view.layout.items()
+        }
+        loss = cross_entropy(torch.func.functional_call(net(), weights, batch[0]), batch[1])
+        expected = flat(torch.autograd.grad(loss, list(weights.values())))
+        torch.testing.assert_close(torch.from_numpy(view.gradient(*batch, at)), expected)
+        assert view.loss(*batch, at) == pytest.approx(loss.item())
+        return view.gradient(*batch)
+
+
+@long
+def test_backdoors_know_their_own_examples_and_are_measured():
+    found = compare(
+        net(),
+        SETS,
+        cross_entropy,
+        **USUAL,
+        trigger=mark,
+        defences=["average"],
+        attacks=[Backdoor(), "hidden-backdoor,target:3"],
+        seeds=1,
+        max_step=50,
+        evaluation_delta=50,
+    )
+    successes = [row["mean"] for row in found.scores if row["score"] == "attack-success"]
+    assert len(successes) == 2 and min(successes) > 0.8
+
+
+@long
+def test_each_seed_draws_one_partition_of_the_whole_data_set():
+    drawn, batches = {}, []
+
+    def by_class(targets, n, seed):
+        assert seed not in drawn
+        owners = np.random.default_rng(seed).permutation(8)[targets] % n
+        drawn[seed] = [set(np.flatnonzero(owners == k)) for k in range(n)]
+        return map(sorted, drawn[seed])
+
+    def collate(examples):
+        x, y, indices = default_collate(examples)
+        if len(examples) == 7:
+            batches.append(set(indices.tolist()))
+        return x, y
+
+    data = TensorDataset(*TEST.tensors, torch.arange(200))
+    redteam(
+        net(),
+        data,
+        cross_entropy,
+        collate_fn=collate,
+        partition=by_class,
+        nb_workers=4,
+        f=1,
+        aggregator=median,
+        attacks="none,little",
+        validation_share=0.2,
+        batch_size=7,
+        seeds=2,
+        max_step=2,
+        no_control=True,
+    )
+    first, second = drawn.values()
+    assert first != second and batches
+    assert all(any(batch <= shard for shard in first + second) for batch in batches)
+
+
+@pytest.mark.parametrize(
+    "defences, message",
+    [
+        ("caf", "expected a list"),
+        (["caf", "caf"], "same name"),
+        ({"a": "caf", "b": Clipping}, "is a class"),
+        ({"a": {"aggregator": "caf", "seed": 4}}, "the same seed"),
+    ],
+)
+def test_wrong_defences_are_refused_before_any_run(defences, message):
+    with pytest.raises(GarrisonError, match=message):
+        compare(net(), SETS, cross_entropy, defences=defences)
