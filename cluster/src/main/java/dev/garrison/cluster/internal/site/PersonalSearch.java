@@ -1,6 +1,8 @@
 package dev.garrison.cluster.internal.site;
 
+import com.google.common.math.Stats;
 import com.google.common.primitives.Floats;
+import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
@@ -13,6 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * Chooses among the joint model, that model fine-tuned, and one trained alone. Cross-validation on
@@ -31,7 +35,12 @@ final class PersonalSearch {
   /** A search ends at this multiple of the best number of steps. */
   private static final int PATIENCE = 4;
 
-  private record Trial(double rate, long steps, double error) {}
+  private record Trial(double rate, long steps, ImmutableDoubleArray errors) {
+    double error() {
+      double sum = errors.stream().sum();
+      return Double.isNaN(sum) ? Double.POSITIVE_INFINITY : sum;
+    }
+  }
 
   private final Replica replica;
   private final LocalTraining training;
@@ -58,17 +67,18 @@ final class PersonalSearch {
     }
     ModelValues untrained = training.untrained();
     // An untrained model is no candidate
-    Trial alone = search(folds.get(), untrained, Double.POSITIVE_INFINITY);
+    Trial alone = search(folds.get(), untrained, ImmutableDoubleArray.of(Double.POSITIVE_INFINITY));
     Trial tuned =
-        search(folds.get(), joint, error(folds.get(), Collections.nCopies(Folds.COUNT, joint)));
-    boolean own = alone.error() < tuned.error();
+        search(folds.get(), joint, errors(folds.get(), Collections.nCopies(Folds.COUNT, joint)));
+    // Among few examples, a narrow lead is mostly chance, and no reason to discard the others' data
+    boolean own = isClearlyBetter(alone, tuned);
     Trial best = own ? alone : tuned;
     if (best.steps() == 0) {
       return unchanged(joint, "");
     }
     ModelValues values =
         training.descend(train, own ? untrained : joint, 0, best.steps(), best.rate(), stopped);
-    if (!Double.isFinite(error(train, values))) {
+    if (!errors(train, values).allMatch(Double::isFinite)) {
       return unchanged(joint, ", since local training diverged");
     }
     return new PersonalModel(
@@ -86,7 +96,7 @@ final class PersonalSearch {
   }
 
   /** Doubles the steps, and lowers the rate, while that helps. */
-  private Trial search(Folds folds, ModelValues start, double toBeat) {
+  private Trial search(Folds folds, ModelValues start, ImmutableDoubleArray toBeat) {
     Trial best = new Trial(0, 0, toBeat);
     for (double rate : LocalTraining.RATES) {
       List<ModelValues> models = new ArrayList<>(Collections.nCopies(Folds.COUNT, start));
@@ -98,9 +108,9 @@ final class PersonalSearch {
               k, training.descend(folds.training(k), models.get(k), made, steps, rate, stopped));
         }
         made = steps;
-        double error = error(folds, models);
-        if (error < best.error()) {
-          best = new Trial(rate, steps, error);
+        Trial trial = new Trial(rate, steps, errors(folds, models));
+        if (trial.error() < best.error()) {
+          best = trial;
         }
       }
       if (best.rate() > rate) {
@@ -110,17 +120,29 @@ final class PersonalSearch {
     return best;
   }
 
-  private double error(Folds folds, List<ModelValues> models) {
-    double sum = 0;
-    for (int k = 0; k < Folds.COUNT; k++) {
-      sum += error(folds.validation(k), models.get(k));
+  /** Whether the errors are lower by more than the standard error of their paired differences. */
+  private static boolean isClearlyBetter(Trial one, Trial other) {
+    if (Double.isInfinite(one.error()) || Double.isInfinite(other.error())) {
+      return one.error() < other.error();
     }
-    return Double.isNaN(sum) ? Double.POSITIVE_INFINITY : sum;
+    Stats gains =
+        Stats.of(
+            IntStream.range(0, one.errors().length())
+                .mapToDouble(i -> other.errors().get(i) - one.errors().get(i)));
+    return gains.mean() > Math.sqrt(gains.sampleVariance() / gains.count());
   }
 
-  private double error(Dataset data, ModelValues model) {
+  private ImmutableDoubleArray errors(Folds folds, List<ModelValues> models) {
+    ImmutableDoubleArray.Builder all = ImmutableDoubleArray.builder();
+    for (int k = 0; k < Folds.COUNT; k++) {
+      all.addAll(errors(folds.validation(k), models.get(k)));
+    }
+    return all.build();
+  }
+
+  private DoubleStream errors(Dataset data, ModelValues model) {
     int classes = data.shape().classes();
-    double[] sum = new double[1];
+    DoubleStream.Builder all = DoubleStream.builder();
     try (Parameters tensors = model.tensors()) {
       replica.evaluate(
           tensors,
@@ -129,16 +151,16 @@ final class PersonalSearch {
           (batch, outputs) -> {
             for (int i = 0; i < batch.size(); i++) {
               double target = batch.targets()[i];
-              sum[0] +=
+              all.add(
                   classes == 0
                       ? square(outputs[i] - target)
                       : brier(
                           Arrays.copyOfRange(outputs, i * classes, (i + 1) * classes),
-                          (int) target);
+                          (int) target));
             }
           });
     }
-    return sum[0];
+    return all.build();
   }
 
   private static double brier(float[] logits, int target) {
