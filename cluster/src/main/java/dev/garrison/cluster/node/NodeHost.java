@@ -12,15 +12,18 @@ import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.datasets.CacheFolder;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,6 +42,7 @@ public final class NodeHost implements AutoCloseable {
   private final ImmutableMap<String, String> plugins;
   private final Limits limits;
   private final Custody custody;
+  private final Optional<Path> cache;
   private final ExperimentCache workshops;
   private final ExecutorService helpers =
       Executors.newCachedThreadPool(
@@ -52,7 +56,17 @@ public final class NodeHost implements AutoCloseable {
    * @param registry of this installation
    */
   public NodeHost(PluginRegistry registry, Limits limits) {
-    this(registry, limits, new ExperimentCache(registry.foundOnly()), Custody.SIMULATED);
+    this(registry, limits, CacheFolder.ofThisMachine().resolve("received"));
+  }
+
+  /** The same with the folder for the files that servers send. */
+  NodeHost(PluginRegistry registry, Limits limits, Path cache) {
+    this(
+        registry,
+        limits,
+        new ExperimentCache(registry.foundOnly()),
+        Custody.SIMULATED,
+        Optional.of(cache));
   }
 
   /** A host that computes on one experiment, and builds none that a run names. */
@@ -62,11 +76,16 @@ public final class NodeHost implements AutoCloseable {
 
   /** The same for a site, which keeps secrets from the server. */
   public NodeHost(PluginRegistry registry, Experiment only, Custody custody) {
-    this(registry, Limits.DEFAULT, new ExperimentCache(only), custody);
+    this(registry, Limits.DEFAULT, new ExperimentCache(only), custody, Optional.empty());
   }
 
   private NodeHost(
-      PluginRegistry registry, Limits limits, ExperimentCache workshops, Custody custody) {
+      PluginRegistry registry,
+      Limits limits,
+      ExperimentCache workshops,
+      Custody custody,
+      Optional<Path> cache) {
+    this.cache = cache;
     this.custody = custody;
     this.registry = registry.foundOnly();
     this.plugins = SharedSetup.plugins(registry);
@@ -91,6 +110,10 @@ public final class NodeHost implements AutoCloseable {
     synchronized (runs) {
       return !runs.isEmpty();
     }
+  }
+
+  NodeFiles newFiles() {
+    return new NodeFiles(registry, cache);
   }
 
   Limits limits() {

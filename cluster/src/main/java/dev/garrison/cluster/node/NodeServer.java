@@ -35,8 +35,8 @@ public final class NodeServer implements AutoCloseable {
   private final Server server;
   private final int port;
 
-  private NodeServer(PluginRegistry registry, NodeOptions options) throws IOException {
-    this.host = new NodeHost(registry, options.limits());
+  NodeServer(NodeHost host, NodeOptions options) throws IOException {
+    this.host = host;
     this.listener = new Listener("node", options.limits().connections());
     NettyServerBuilder builder =
         listener
@@ -73,7 +73,7 @@ public final class NodeServer implements AutoCloseable {
     if (options.credentials().isEmpty()) {
       LoopbackPolicy.check(options.listen());
     }
-    return new NodeServer(registry, options);
+    return new NodeServer(new NodeHost(registry, options.limits()), options);
   }
 
   /** The port that the node listens on. */

@@ -11,6 +11,7 @@ import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.RunningAverages;
 import dev.garrison.cluster.wire.proto.Changed;
+import dev.garrison.cluster.wire.proto.DataWanted;
 import dev.garrison.cluster.wire.proto.Drifted;
 import dev.garrison.cluster.wire.proto.EvaluationAsked;
 import dev.garrison.cluster.wire.proto.Open;
@@ -59,6 +60,11 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
   private Optional<SignRow> voteRow = Optional.empty();
   private final KeptParameters kept = new KeptParameters();
   private Optional<IncomingFile> modelFile = Optional.empty();
+  private final NodeFiles files;
+
+  /** The run, while files that it needs are coming. */
+  private volatile Optional<OpenedRun> awaitingFiles = Optional.empty();
+
   private boolean opened;
   private boolean ended;
 
@@ -68,6 +74,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
   NodeStream(ServerCall<Frame<ToNode>, Frame<ToServer>> call, NodeHost host) {
     this.call = call;
     this.host = host;
+    this.files = host.newFiles();
     this.outbox = new Outbox<>(new Line());
   }
 
@@ -109,6 +116,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
       throw new ViolationException("a run is opened first, and once");
     }
     check(message.hasFilePart() || modelFile.isEmpty(), "a message before the model's file");
+    check(message.hasFilePart() || awaitingFiles.isEmpty(), "a message before the wanted files");
     switch (message.getMessageCase()) {
       case OPEN -> open(message.getOpen());
       case STEP -> step(message.getStep());
@@ -149,6 +157,10 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
   }
 
   private void filePart(ByteString part) throws ViolationException {
+    if (awaitingFiles.isPresent()) {
+      prepare(() -> store(part));
+      return;
+    }
     check(modelFile.isPresent() && modelFile.get().add(part), "a part of a file out of turn");
     if (modelFile.get().isWhole()) {
       open(modelFile.get());
@@ -159,14 +171,42 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
   }
 
   private void open(IncomingFile file) {
+    prepare(
+        () -> {
+          OpenedRun asked = OpenedRun.of(file.run(), file.contents());
+          host.admit(this, asked);
+          OpenedRun run = asked.with(files.locate(asked.experiment(), file.run()));
+          if (files.wanted().isEmpty()) {
+            ready(host.session(run, outbox, server()));
+          } else {
+            awaitingFiles = Optional.of(run);
+            outbox.send(
+                ToServer.newBuilder()
+                    .setDataWanted(DataWanted.newBuilder().addAllArguments(files.wanted()))
+                    .build());
+            call.request(1);
+          }
+        });
+  }
+
+  private void store(ByteString part) {
+    if (files.add(part)) {
+      OpenedRun run = awaitingFiles.orElseThrow();
+      awaitingFiles = Optional.empty();
+      ready(host.session(run, outbox, server()));
+    } else {
+      call.request(1);
+    }
+  }
+
+  /** Makes a step towards opening the run in the background, and refuses the run if that fails. */
+  private void prepare(Runnable step) {
     host.execute(
         () -> {
           try {
-            OpenedRun run = OpenedRun.of(file.run(), file.contents());
-            host.admit(this, run);
-            ready(host.session(run, outbox, server()));
+            step.run();
           } catch (UserException e) {
-            refuse(e.getMessage());
+            refuse(files.explain(e.getMessage()));
           } catch (RuntimeException | Error e) {
             refuse("cannot take part: " + Reason.of(e));
             LOG.error("a run could not be opened", e);
@@ -417,6 +457,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
 
   private void ended() {
     outbox.close(() -> {});
+    files.close();
     synchronized (this) {
       if (!ended) {
         ended = true;

@@ -167,6 +167,25 @@ record OpenedRun(
     }
   }
 
+  /** The same run, whose experiment has this node's paths. */
+  OpenedRun with(PluginSpec located) {
+    return new OpenedRun(
+        session,
+        generation,
+        located,
+        replica,
+        oneDnn,
+        probe,
+        workers,
+        hosted,
+        dimension,
+        stateSize,
+        update,
+        keeps,
+        setup,
+        datagrams);
+  }
+
   private static ImmutableSet<Integer> ids(String what, List<Integer> ids, Open open) {
     for (int id : ids) {
       if (id < 0 || id >= open.getWorkerCount()) {

@@ -23,6 +23,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +43,7 @@ final class Connection {
   private static final int AHEAD = 1 << 20;
 
   /** Bytes of a file in one message, so that it is no longer than a frame may be. */
-  private static final int PART = 1 << 17;
+  static final int PART = 1 << 17;
 
   private static final int END_SECONDS = 5;
 
@@ -127,6 +128,11 @@ final class Connection {
   /** Sends a message after everything queued before. */
   void send(ToNode message) {
     outbox.send(message);
+  }
+
+  /** Sends messages after everything queued before, each when the stream is ready for it. */
+  void send(Iterator<ToNode> messages) {
+    outbox.send(messages);
   }
 
   /**

@@ -23,6 +23,7 @@ import dev.garrison.core.Version;
 import dev.garrison.experiments.Parameters;
 import io.grpc.ClientCall;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private final Route node;
   private final Open open;
   private final ByteSource modelFile;
+  private final DataOffer data;
   private final Codec codec;
   private final ImmutableMap<Integer, ProposalReceiver> receptions;
   private final WorkerTallies tallies;
@@ -117,6 +119,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     this.node = node;
     this.open = opening.open();
     this.modelFile = opening.modelFile();
+    this.data = opening.data();
     this.codec = codec;
     this.receptions = receptions;
     this.tallies = tallies;
@@ -490,6 +493,13 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
       if (fallback) {
         reports.fellBack();
       }
+    }
+
+    @Override
+    public boolean wants(List<String> arguments) {
+      Optional<Iterator<ToNode>> parts = data.answer(node, arguments);
+      parts.ifPresent(with::send);
+      return parts.isPresent();
     }
 
     @Override

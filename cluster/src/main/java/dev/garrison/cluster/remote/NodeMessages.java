@@ -12,6 +12,7 @@ import dev.garrison.cluster.wire.proto.Averages;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.cluster.wire.proto.Ready;
 import dev.garrison.cluster.wire.proto.ToServer;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +37,11 @@ final class NodeMessages {
 
     /** How the node says that it computes; called just before {@link #ready}. */
     default void kernels(OptionalLong probeHash, boolean fallback) {}
+
+    /** The node asks for the files that these arguments name; returns whether they are offered. */
+    default boolean wants(List<String> arguments) {
+      return false;
+    }
 
     /** The node refuses to take part, or to continue. */
     void refused(String reason);
@@ -66,6 +72,7 @@ final class NodeMessages {
   private final AtomicLong allowance = new AtomicLong(SLACK);
   private volatile Optional<StateReceiver> memory = Optional.empty();
   private boolean ready;
+  private boolean askedForData;
 
   /** Whether the connection is about to end; further frames are ignored. */
   private boolean over;
@@ -135,6 +142,12 @@ final class NodeMessages {
       case REFUSED -> {
         over = true;
         listener.refused(PeerText.clean(message.getRefused().getReason()));
+      }
+      case DATA_WANTED -> {
+        if (ready || askedForData || !listener.wants(message.getDataWanted().getArgumentsList())) {
+          blameAll("a request for files that are not offered");
+        }
+        askedForData = true;
       }
       case ANSWERED -> answered(message.getAnswered());
       case AVERAGES -> averages(message.getAverages());

@@ -18,8 +18,9 @@ import java.util.Collection;
  * @param open the message, without its generation
  * @param modelFile contents of the file that the model comes from, sent after it; of length 0 if
  *     there is none
+ * @param data what the node may ask for
  */
-record OpenMessage(Open open, ByteSource modelFile) {
+record OpenMessage(Open open, ByteSource modelFile, DataOffer data) {
   /**
    * Builds it.
    *
@@ -31,7 +32,8 @@ record OpenMessage(Open open, ByteSource modelFile) {
       UpdateSpec update,
       ByteString session,
       Collection<Integer> hosted,
-      OneDnn oneDnn) {
+      OneDnn oneDnn,
+      DataOffer data) {
     WorkerSettings workers = run.workers();
     ByteSource modelFile = run.setup().modelFile().orElse(ByteSource.empty());
     Open.Builder open =
@@ -56,14 +58,16 @@ record OpenMessage(Open open, ByteSource modelFile) {
             .setKeeps(run.codec().codec().packsSigns())
             .setData(run.setup().data().toJson().toString())
             .putAllPlugins(run.setup().plugins())
+            .putAllOffered(data.lists())
+            .setServerFolder(System.getProperty("user.dir"))
             .setModelFile(modelFile.sizeIfKnown().or(0L));
     StageMessages.write(update, open);
     workers.localAttack().ifPresent(attack -> open.setLocalAttack(PluginMessages.of(attack)));
-    return new OpenMessage(open.buildPartial(), modelFile);
+    return new OpenMessage(open.buildPartial(), modelFile, data);
   }
 
   /** The same, with or without the request for the hash of a fixed gradient. */
   OpenMessage probing(boolean probe) {
-    return new OpenMessage(open.toBuilder().setProbe(probe).buildPartial(), modelFile);
+    return new OpenMessage(open.toBuilder().setProbe(probe).buildPartial(), modelFile, data);
   }
 }

@@ -12,6 +12,7 @@ import dev.garrison.cluster.internal.RunUpdates;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.Evaluated;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
@@ -55,11 +56,22 @@ public final class RemoteEvaluator implements AutoCloseable {
 
   /** Dials the node in the background. */
   public RemoteEvaluator(Route node, RunSetup run) {
+    this(node, run, DataOffer.none());
+  }
+
+  /** The same with the files that the node may get. */
+  @Internal
+  public RemoteEvaluator(Route node, RunSetup run, DataOffer data) {
     this.link =
         new NodeLink(
             node,
             OpenMessage.of(
-                run, RunUpdates.of(run), Sessions.random(), ImmutableSet.of(), OneDnn.byDefault()),
+                run,
+                RunUpdates.of(run),
+                Sessions.random(),
+                ImmutableSet.of(),
+                OneDnn.byDefault(),
+                data),
             run.codec().codec(),
             ImmutableMap.of(),
             new WorkerTallies(run.workers().count()),

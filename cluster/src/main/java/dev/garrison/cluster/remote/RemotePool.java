@@ -186,10 +186,11 @@ public final class RemotePool implements WorkerPool {
         window,
         oneDnn,
         probe,
-        0);
+        0,
+        DataOffer.none());
   }
 
-  /** The same with the port for datagrams, 0 for a free one. */
+  /** The same with the port for datagrams, 0 for a free one, and the files that nodes may get. */
   @Internal
   public RemotePool(
       ImmutableList<Route> nodes,
@@ -204,7 +205,8 @@ public final class RemotePool implements WorkerPool {
       Optional<ArrivalWindow> window,
       OneDnn oneDnn,
       boolean probe,
-      int udpPort) {
+      int udpPort,
+      DataOffer data) {
     this.longestWait = longestWait;
     this.codec = run.codec().codec();
     this.resync = resync;
@@ -217,7 +219,7 @@ public final class RemotePool implements WorkerPool {
         new RemoteWorkers(
             nodes,
             run,
-            hosted -> OpenMessage.of(run, update, session, hosted, oneDnn).probing(probe),
+            hosted -> OpenMessage.of(run, update, session, hosted, oneDnn, data).probing(probe),
             datagrams,
             board,
             timer);

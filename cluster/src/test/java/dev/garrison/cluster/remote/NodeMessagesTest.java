@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.wire.FrameMarshaller;
+import dev.garrison.cluster.wire.proto.DataWanted;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.cluster.wire.proto.Refused;
 import dev.garrison.cluster.wire.proto.StateSent;
@@ -33,6 +34,11 @@ class NodeMessagesTest {
     @Override
     public void refused(String reason) {
       log.add("refused: " + reason);
+    }
+
+    @Override
+    public boolean wants(List<String> arguments) {
+      return log.add("wants " + arguments);
     }
 
     @Override
@@ -103,5 +109,17 @@ class NodeMessagesTest {
       receive(refusal);
     }
     assertEquals(List.of("refused: no"), log);
+  }
+
+  @Test
+  void filesAreAskedForOnlyOnce() {
+    byte[] request =
+        control(
+            ToServer.newBuilder()
+                .setDataWanted(DataWanted.newBuilder().addArguments("file"))
+                .build());
+    receive(request);
+    receive(request);
+    assertEquals(List.of("wants [file]"), log);
   }
 }

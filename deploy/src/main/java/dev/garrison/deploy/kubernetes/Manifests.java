@@ -98,6 +98,7 @@ public record Manifests(
         HostFlags.WK_JOB_NAME,
         HostFlags.EV_JOB_NAME,
         HostFlags.RESYNC,
+        HostFlags.NO_SEND_DATA,
         HostFlags.NO_WAIT);
     // The manifests set the folder and the last step
     List.of(HostFlags.CHECKPOINT_DIR, HostFlags.OVERWRITE, Flags.MAX_EPOCH)

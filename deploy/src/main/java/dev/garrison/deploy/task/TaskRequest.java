@@ -91,6 +91,7 @@ record TaskRequest(
           HostFlags.CREDENTIALS,
           HostFlags.INSECURE,
           HostFlags.RESYNC,
+          HostFlags.NO_SEND_DATA,
           HostFlags.UDP,
           HostFlags.UDP_RATE,
           HostFlags.UDP_FILL,

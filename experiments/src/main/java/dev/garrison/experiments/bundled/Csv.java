@@ -4,11 +4,14 @@ import com.google.common.base.Suppliers;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
+import dev.garrison.experiments.internal.SendsFiles;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.schema.Schema;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Any table in a file, with a class or a real value to tell. Immutable, any thread. */
@@ -17,7 +20,7 @@ import java.util.function.Supplier;
     summary =
         "the user's own table (CSV, Excel or Parquet), for classification or regression; default model"
             + " logistic, for values linregnet")
-public final class Csv extends DatasetExperiment {
+public final class Csv extends DatasetExperiment implements SendsFiles {
   private final Schema schema;
 
   /**
@@ -71,5 +74,11 @@ public final class Csv extends DatasetExperiment {
   @Override
   public Schema schema() {
     return schema;
+  }
+
+  @Internal
+  @Override
+  public Set<String> sentArguments() {
+    return Set.of("file", "test-file", "schema", "mapping");
   }
 }

@@ -1,12 +1,20 @@
 package dev.garrison.experiments.datasets;
 
+import dev.garrison.core.internal.Internal;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 
 /** Where downloads are kept, as each operating system wants it. */
-final class CacheFolder {
+@Internal
+public final class CacheFolder {
   private CacheFolder() {}
+
+  /** That of this machine's user; it need not exist. */
+  public static Path ofThisMachine() {
+    return of(
+        System.getenv(), System.getProperty("os.name"), Path.of(System.getProperty("user.home")));
+  }
 
   /**
    * The folder; it need not exist.

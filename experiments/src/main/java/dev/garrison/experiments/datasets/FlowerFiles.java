@@ -49,14 +49,7 @@ public final class FlowerFiles {
 
   /** Places of this machine's user. */
   public FlowerFiles() {
-    this(
-        System.getenv(),
-        CacheFolder.of(
-            System.getenv(),
-            System.getProperty("os.name"),
-            Path.of(System.getProperty("user.home"))),
-        SOURCE,
-        SHA256);
+    this(System.getenv(), CacheFolder.ofThisMachine(), SOURCE, SHA256);
   }
 
   @VisibleForTesting

@@ -17,12 +17,7 @@ record UserFolders(Optional<Path> common, Path cache) {
 
   /** Those of this machine's user. */
   static UserFolders ofThisMachine() {
-    return of(
-        System.getenv(),
-        CacheFolder.of(
-            System.getenv(),
-            System.getProperty("os.name"),
-            Path.of(System.getProperty("user.home"))));
+    return of(System.getenv(), CacheFolder.ofThisMachine());
   }
 
   /** With variables of another process than this. */

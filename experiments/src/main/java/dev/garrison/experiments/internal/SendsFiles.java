@@ -8,7 +8,7 @@ import java.util.Set;
 public interface SendsFiles {
   /**
    * The arguments that name such a file or folder. A node builds the experiment with the paths of
-   * its copies, which keep their names but lie in separate folders.
+   * its copies, which keep only their extensions and the names inside a folder.
    */
   Set<String> sentArguments();
 }

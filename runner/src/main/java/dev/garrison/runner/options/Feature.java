@@ -48,7 +48,9 @@ public enum Feature {
   /** Sites with their own data dial the server. */
   SITES(Of.BOTH),
   /** Workers release nothing but differentially private gradients, at most one per local step. */
-  PRIVACY(Of.BOTH);
+  PRIVACY(Of.BOTH),
+  /** Nodes can read their own copy of the data, so that the server need not send any. */
+  NODE_DATA(Of.TRANSPORT);
 
   private enum Of {
     TRAINER,

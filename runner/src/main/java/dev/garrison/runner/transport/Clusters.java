@@ -1,15 +1,21 @@
 package dev.garrison.runner.transport;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import dev.garrison.cluster.ArrivalWindow;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.internal.RunUpdates;
+import dev.garrison.cluster.remote.DataOffer;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.SendsFiles;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.OneDnnSetting;
+import dev.garrison.runner.internal.RunNotes;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -38,13 +44,30 @@ final class Clusters {
     }
   }
 
+  /** The files that the run's nodes may get. */
+  static DataOffer offer(RunConfig config, TransportRun run, RunNotes notes) {
+    if (HostFlags.NO_SEND_DATA.isGiven(config.options())
+        || !(run.experiment() instanceof SendsFiles files)) {
+      return DataOffer.none();
+    }
+    return DataOffer.of(
+        Maps.filterKeys(
+            run.registry().spelled(Experiment.KIND, run.setup().experiment()).args(),
+            files.sentArguments()::contains),
+        line -> notes.put("data sent", line));
+  }
+
   /**
    * The pool of Garrison's own nodes.
    *
    * @param longest wait for enough of them, unless the user says another; empty for no limit
    */
   static WorkerPool pool(
-      RunConfig config, TransportRun run, ImmutableList<Route> nodes, Optional<Duration> longest) {
+      RunConfig config,
+      TransportRun run,
+      ImmutableList<Route> nodes,
+      Optional<Duration> longest,
+      DataOffer data) {
     ClusterConfig cluster = of(config);
     return new RemotePool(
         nodes,
@@ -63,6 +86,7 @@ final class Clusters {
         config.audit().isOn()
             || !run.setup().workers().batches().isEmpty()
             || !run.setup().workers().code().isEmpty(),
-        cluster.spec().job(cluster.serverJob()).get(0).getPort());
+        cluster.spec().job(cluster.serverJob()).get(0).getPort(),
+        data);
   }
 }

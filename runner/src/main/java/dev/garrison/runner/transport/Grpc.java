@@ -12,6 +12,7 @@ import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.listen.ListenProblem;
 import dev.garrison.cluster.peers.PeerNode;
 import dev.garrison.cluster.peers.PeerSetup;
+import dev.garrison.cluster.remote.DataOffer;
 import dev.garrison.cluster.remote.RemoteEvaluator;
 import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.cluster.tls.Credentials;
@@ -20,9 +21,11 @@ import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.PeerConfig;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -43,11 +46,14 @@ import java.util.Optional;
   Feature.RESYNC,
   Feature.CREDENTIALS,
   Feature.ADDRESS_BOOK,
-  Feature.PRIVACY
+  Feature.PRIVACY,
+  Feature.NODE_DATA
 })
 public final class Grpc implements Transport {
   private final RunConfig config;
   private final Optional<Credentials> credentials;
+  private RunNotes notes = new RunNotes();
+  private DataOffer data = DataOffer.none();
 
   /**
    * Reads this process's credentials, from their folder or from standard input.
@@ -98,13 +104,21 @@ public final class Grpc implements Transport {
     }
   }
 
+  @Internal
+  @Override
+  public void reportTo(RunNotes ofRun) {
+    notes = ofRun;
+  }
+
   @Override
   public WorkerPool open(TransportRun run) {
+    data = Clusters.offer(config, run, notes);
     return Clusters.pool(
         config,
         run,
         cluster().workers().stream().map(this::route).collect(ImmutableList.toImmutableList()),
-        Optional.empty());
+        Optional.empty(),
+        data);
   }
 
   private Route route(NodeAddress node) {
@@ -157,7 +171,7 @@ public final class Grpc implements Transport {
         .<Evaluator>map(
             node ->
                 new NodeEvaluator(
-                    new RemoteEvaluator(route(node), run.setup()), here, run.stopAsked()))
+                    new RemoteEvaluator(route(node), run.setup(), data), here, run.stopAsked()))
         .orElse(here);
   }
 }

@@ -5,7 +5,9 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.mpi.MpiWorld;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -16,7 +18,13 @@ import org.apache.logging.log4j.Logger;
 
 /** Runs the workers on the other ranks of an MPI job, of which this process is rank 0. */
 @Plugin(name = "mpi", summary = "workers on the other ranks of an MPI job, point to point")
-@Supports({Feature.BUFFERING, Feature.DATAGRAMS, Feature.RESYNC, Feature.PRIVACY})
+@Supports({
+  Feature.BUFFERING,
+  Feature.DATAGRAMS,
+  Feature.RESYNC,
+  Feature.PRIVACY,
+  Feature.NODE_DATA
+})
 public final class Mpi implements Transport {
   private static final Logger LOG = LogManager.getLogger();
 
@@ -32,6 +40,7 @@ public final class Mpi implements Transport {
 
   private final RunConfig config;
   private final MpiWorld world;
+  private RunNotes notes = new RunNotes();
 
   /**
    * Joins the other ranks.
@@ -62,8 +71,15 @@ public final class Mpi implements Transport {
             : "a rank that dies ends the whole job, unless Open MPI runs with --enable-recovery or ULFM");
   }
 
+  @Internal
+  @Override
+  public void reportTo(RunNotes ofRun) {
+    notes = ofRun;
+  }
+
   @Override
   public WorkerPool open(TransportRun run) {
-    return Clusters.pool(config, run, world.routes(), Optional.of(LONGEST_WAIT));
+    return Clusters.pool(
+        config, run, world.routes(), Optional.of(LONGEST_WAIT), Clusters.offer(config, run, notes));
   }
 }

@@ -56,6 +56,7 @@ class RunnerOptionsTest {
             --credentials here | CLUSTER
             --insecure | CLUSTER
             --resync 5 | CLUSTER
+            --no-send-data | CLUSTER
             --udp 2 | CLUSTER
             --udp-rate 9 | CLUSTER --udp 2
             --udp-fill zero | CLUSTER --udp 2

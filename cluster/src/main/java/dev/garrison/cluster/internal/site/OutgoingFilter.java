@@ -91,7 +91,7 @@ final class OutgoingFilter {
       }
       case STATE_VECTOR, STATE_SENT, DRIFTED, PENDING, REFUSED, LEAVING, FINAL_MODEL_RECEIVED ->
           message;
-      case HELLO, READY, MESSAGE_NOT_SET ->
+      case HELLO, READY, DATA_WANTED, MESSAGE_NOT_SET ->
           throw new IllegalArgumentException("not an answer: " + message.getMessageCase());
     };
   }

@@ -219,6 +219,10 @@ public final class HostFlags {
       CLUSTER
           .flag("insecure", "plain text and no credentials; for nodes on this machine only")
           .insteadOf(CREDENTIALS);
+  public static final RunOption<Boolean> NO_SEND_DATA =
+      CLUSTER
+          .flag("no-send-data", "with --server: do not send a table to the nodes that lack it")
+          .needs(Feature.NODE_DATA);
   public static final RunOption<Integer> RESYNC =
       CLUSTER
           .integer(
