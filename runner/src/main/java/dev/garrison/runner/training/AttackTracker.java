@@ -117,6 +117,13 @@ final class AttackTracker {
     if (measured.isPresent() && successes.isEmpty()) {
       remarks.add("success is undefined: the attack aims at no test example here");
     }
+    if (acting.isPresent()
+        && !successes.isEmpty()
+        && !remarks.contains(AttackNotes.NEVER_ACTED)
+        && continuesAfter(successes.lastKey())
+        && SuccessTrend.isRising(successes)) {
+      remarks.add(SuccessTrend.RISING);
+    }
     return new AttackNotes(
         remarks,
         attacked.asRanges().stream()

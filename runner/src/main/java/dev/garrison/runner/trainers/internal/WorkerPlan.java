@@ -8,6 +8,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.AttackTarget;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.LocalAttack;
@@ -328,6 +329,10 @@ public final class WorkerPlan implements StepsPerEpoch {
     long made = settings.attacked().stream().mapToLong(steps::applyAsLong).max().orElse(0);
     if (local.orElse(null) instanceof TargetedAttack attack
         && LongStream.range(0, made).noneMatch(attack::actsAt)) {
+      remarks.add(AttackNotes.NEVER_ACTED);
+    }
+    if (forging.orElse(null) instanceof AttackTarget attack
+        && LongStream.range(0, steps.applyAsLong(0)).noneMatch(attack::actsAt)) {
       remarks.add(AttackNotes.NEVER_ACTED);
     }
     return remarks;
