@@ -33,10 +33,15 @@ public record ComputeSlot(
   /** Creates a slot around a lane, which is closed with it. */
   public static ComputeSlot of(
       GradientComputer lane, int dimension, Experiment experiment, Codec codec) {
+    return of(lane, dimension, experiment, codec, experiment.batchSize());
+  }
+
+  static ComputeSlot of(
+      GradientComputer lane, int dimension, Experiment experiment, Codec codec, int batchSize) {
     boolean floats = !codec.packsSigns() && !(codec instanceof SparseCodec);
     return new ComputeSlot(
         lane,
-        new Batch(experiment.train().shape(), experiment.batchSize()),
+        new Batch(experiment.train().shape(), batchSize),
         new float[floats ? 0 : dimension],
         new LocalModel(dimension),
         new WeightedRow());

@@ -25,10 +25,16 @@ public final class ComputeSlots implements Computing {
    * @param codec of the proposals
    */
   public ComputeSlots(int count, Replica replica, Experiment experiment, Codec codec) {
+    this(count, replica, experiment, codec, experiment.batchSize());
+  }
+
+  ComputeSlots(int count, Replica replica, Experiment experiment, Codec codec, int batchSize) {
     this.codec = codec;
     this.free = new ArrayBlockingQueue<>(count);
     for (int i = 0; i < count; i++) {
-      free.add(ComputeSlot.of(replica, experiment, codec));
+      free.add(
+          ComputeSlot.of(
+              replica.lane(batchSize), replica.dimension(), experiment, codec, batchSize));
     }
   }
 

@@ -76,7 +76,7 @@ public final class InProcessPool implements WorkerPool {
         codec,
         parallelism,
         timeout,
-        () -> new ComputeSlots(parallelism, replica, experiment, codec));
+        () -> UnequalComputing.of(registry, experiment, replica, settings, codec, parallelism));
   }
 
   /**

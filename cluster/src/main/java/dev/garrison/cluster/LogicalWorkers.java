@@ -7,6 +7,7 @@ import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.cluster.internal.update.Custody;
 import dev.garrison.cluster.internal.update.GradientSource;
+import dev.garrison.cluster.internal.update.SiteTraining;
 import dev.garrison.cluster.internal.update.Transforms;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.PluginRegistry;
@@ -83,10 +84,12 @@ public final class LogicalWorkers {
     if (update.privacy().isPresent() && !settings.code().isEmpty()) {
       throw new UserException("private gradients do not go with coded rows");
     }
+    List<SiteTraining> sites = SiteTraining.in(registry);
+    IntFunction<UpdateSpec> updates = id -> sites.isEmpty() ? update : sites.get(id).adjust(update);
     IntFunction<ImmutableList<LogicalWorker.Part>> sources =
         worker ->
             assignments.parts(worker).stream()
-                .map(part -> open(update, custody, experiment, part))
+                .map(part -> open(updates.apply(worker), custody, experiment, part))
                 .collect(ImmutableList.toImmutableList());
     for (int id = 0; id < settings.count(); id++) {
       if (here.test(id) && !settings.silent().contains(id)) {

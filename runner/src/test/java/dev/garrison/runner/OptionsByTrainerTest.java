@@ -106,7 +106,8 @@ class OptionsByTrainerTest {
           Flags.SCHEMA,
           Flags.TEST_DATA,
           Flags.PERSONAL,
-          Flags.SITE_DATA);
+          Flags.SITE_DATA,
+          Flags.SITE_TRAINING);
 
   private final Map<OptionValues, Double> losses = new HashMap<>();
 

@@ -39,6 +39,7 @@ class RunnerOptionsTest {
             --test-data digits | --schema s.json
             --site-data digits | --schema s.json
             --personal | --schema s.json --site-data digits
+            --site-training batch-size:4 | --schema s.json --site-data digits
             --sites fed | --schema s.json
             --listen a:1 | --schema s.json --sites fed
             --min-sites 2 | --schema s.json --sites fed

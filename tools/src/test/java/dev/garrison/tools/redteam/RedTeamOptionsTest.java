@@ -43,6 +43,7 @@ class RedTeamOptionsTest {
                 --test-data digits | --schema s.json
                 --site-data digits | --schema s.json
                 --personal | --schema s.json --site-data digits
+                --site-training batch-size:4 | --schema s.json --site-data digits
                 --transport mine
                 --transport-args a:1
                 --trainer mine

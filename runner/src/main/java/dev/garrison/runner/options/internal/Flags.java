@@ -133,6 +133,20 @@ public final class Flags {
           .refusedWith(
               Circumstance.REAL_SITES, "each member decides that; give it to garrison site join");
 
+  @Internal
+  public static final RunOption<List<String>> SITE_TRAINING =
+      METHOD
+          .many(
+              "site-training",
+              "SETTINGS",
+              "with --site-data: how all sites or each one train, like epochs:1,batch-size:16 or noise-factor:2")
+          .goesWith(SITE_DATA)
+          .needs(Feature.ONE_SERVER)
+          .recorded(Recorded.IF_GIVEN)
+          .refusedWith(
+              Circumstance.REMOTE_WORKERS,
+              "only a rehearsal in one process simulates it; leave it out");
+
   public static final RunOption<PluginSpec> AGGREGATOR =
       METHOD
           .plugin("aggregator", "gradient aggregation rule (GAR)")

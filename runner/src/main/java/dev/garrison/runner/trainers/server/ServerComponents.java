@@ -12,6 +12,7 @@ import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.cluster.internal.update.SiteTraining;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
@@ -25,6 +26,7 @@ import dev.garrison.runner.internal.ExactComparisons;
 import dev.garrison.runner.optimizers.ServerGraph;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.SiteTrainingOption;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.Adversary;
 import dev.garrison.runner.trainers.internal.ModelState;
@@ -157,7 +159,9 @@ final class ServerComponents implements AutoCloseable {
                 experiment.fingerprint(), SharedSetup.plugins(registry), experiment.modelFile()));
     run =
         new TransportRun(
-            plan.update().providedBy(registry),
+            SiteTraining.provide(
+                SiteTrainingOption.read(config.options(), settings.count()),
+                plan.update().providedBy(registry)),
             experiment,
             replica,
             setup,
