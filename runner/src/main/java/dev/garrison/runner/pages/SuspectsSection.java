@@ -43,6 +43,10 @@ final class SuspectsSection {
   void findings(Html page) {
     page.lead(suspects.headline());
     lines().forEach(line -> page.paragraph(Html.text(line)));
+    List<String> influence = suspects.influenceLines();
+    if (!influence.isEmpty()) {
+      page.paragraph(Html.text(String.join(" ", influence)));
+    }
     if (roster.hasRealSites()) {
       suspects.worstSite().ifPresent(line -> page.paragraph(Html.text(line)));
     }

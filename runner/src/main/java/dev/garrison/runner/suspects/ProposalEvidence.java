@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  * <p>Once a model fits the majority, their gradients shrink. An honest worker with other data then
  * sends the longest proposals, and points against the rest. That is only called unusual. To be
  * called oversized or opposed, a worker must also stand out against the time when everyone had much
- * to learn.
+ * to learn. {@link SizeEvidence} decides what a worker's size may explain.
  */
 final class ProposalEvidence {
   /** Fewer measured proposals show neither a direction nor a habit. */
   static final int LEAST_PROPOSALS = 8;
 
   /** Just below an order of magnitude, so that a factor of ten counts despite noise. */
-  private static final double TIMES_LONGER = 8;
+  static final double TIMES_LONGER = 8;
 
   /**
    * A confidently wrong model has about twice the gradient of an ignorant one; the rest is margin.
@@ -37,13 +37,13 @@ final class ProposalEvidence {
   private static final double FAR_ABOVE_THE_PEAK = 10 * TIMES_THE_PEAK;
 
   /** Noise and learning change a norm by less from one window to the next. */
-  private static final double JUMP = 4;
+  static final double JUMP = 4;
 
   /** While the median norm has this share of its peak, the majority is still learning. */
-  private static final double LEARNING = 0.6;
+  static final double LEARNING = 0.6;
 
   /** With a lower median cosine, there is no common direction to oppose. */
-  private static final double AGREEMENT = 0.4;
+  static final double AGREEMENT = 0.4;
 
   /** Three standard deviations of a normal distribution, in median absolute deviations. */
   private static final double OUTLYING = 4.5;
@@ -52,17 +52,23 @@ final class ProposalEvidence {
   private static final double GROWTH = 1.25;
 
   private static final double TIMES_FARTHER = 3;
+  private static final double SUPPRESSED = 0.25;
   private static final double AGAINST = -0.25;
   private static final double STANDARD_ERRORS = 4;
 
   /** Worker momentum makes chance last for tens of steps, so a change must last longer. */
   private static final int LASTING = 50;
 
+  /** Proposals with this cosine to the aggregate differ from it only in length. */
+  private static final double PARALLEL = 0.99;
+
+  private final Inequality inequality;
   private final Map<StepWindow, MedianWorker> medians;
   private final double greatestInfluence;
 
   /** Takes all rows of a run. */
-  ProposalEvidence(List<ProposalStats> all) {
+  ProposalEvidence(List<ProposalStats> all, Inequality inequality) {
+    this.inequality = inequality;
     medians = MedianWorker.byWindow(all);
     greatestInfluence =
         all.stream()
@@ -80,13 +86,69 @@ final class ProposalEvidence {
   /** The findings in the finite proposals of one worker, whose rows are in order. */
   List<Finding> about(List<ProposalStats> rows) {
     List<ProposalStats> compared = comparable(rows);
-    return Stream.of(
-            oversized(rows),
+    SizeEvidence size = new SizeEvidence(compared, this::usual, inequality);
+    // A step without a finite aggregate shows no direction, so size explains no length there
+    Optional<Finding> oversized = oversized(rows);
+    boolean explained =
+        size.explainsLength()
+            && oversized.stream()
+                .flatMap(found -> found.rows().stream())
+                .allMatch(row -> row.compared() == row.measured());
+    if (size.explainsDistance() || isParallel(compared)) {
+      return present(
+          Stream.of(
+              oversized.filter(found -> !explained),
+              opposed(compared),
+              lately(compared, this::against)));
+    }
+    return present(
+        Stream.of(
+            oversized.map(found -> explained ? merelyLong(found, size) : found),
             opposed(compared),
             lately(compared, this::sidelined),
-            lately(compared, this::unlike))
-        .flatMap(Optional::stream)
-        .toList();
+            lately(compared, this::unlike)));
+  }
+
+  private static List<Finding> present(Stream<Optional<Finding>> findings) {
+    return findings.flatMap(Optional::stream).toList();
+  }
+
+  private static Finding merelyLong(Finding oversized, SizeEvidence size) {
+    return new Finding(
+        Concern.UNUSUAL,
+        oversized.evidence()
+            + ", which its size or noise may explain"
+            + (size.dominates() ? ", but which may decide the aggregate" : ""),
+        oversized.rows());
+  }
+
+  /**
+   * Once a model fits, momentum only repeats the first batches, and with them their chance lengths.
+   */
+  private boolean isParallel(List<ProposalStats> rows) {
+    return rows.stream()
+        .allMatch(
+            row ->
+                row.cosine() >= PARALLEL
+                    && relativeNorm(row) < SizeRemark.LONG
+                    && relativeNorm(row) > 1 / TIMES_LONGER);
+  }
+
+  /** What is left to say of a worker whose size may explain its length or its little influence. */
+  Optional<SizeRemark> remark(List<ProposalStats> rows) {
+    List<ProposalStats> compared = comparable(rows);
+    SizeEvidence size = new SizeEvidence(compared, this::usual, inequality);
+    if (!size.explainsDistance()) {
+      return Optional.empty();
+    }
+    Optional<List<ProposalStats>> sidelined = lately(compared, this::sidelined).map(Finding::rows);
+    double influence = mean(sidelined.orElse(compared), ProposalStats::influence);
+    // A rule that shortens a long proposal gives it a small weight, and yet the usual effect
+    boolean isLong = size.scale() >= SizeRemark.LONG;
+    boolean suppressed = isLong ? size.contribution() <= SUPPRESSED : sidelined.isPresent();
+    return suppressed || (isLong && (sidelined.isPresent() || size.scale() >= TIMES_FARTHER))
+        ? Optional.of(new SizeRemark(size.scale(), influence, suppressed))
+        : Optional.empty();
   }
 
   /** Whether a worker was compared with others often enough for every test. */
@@ -213,22 +275,29 @@ final class ProposalEvidence {
     double norm = mean(rows, ProposalStats::norm) / mean(rows, row -> usual(row).norm());
     double distance =
         mean(rows, ProposalStats::distance) / mean(rows, row -> usual(row).distance());
-    double cosine = mean(rows, ProposalStats::cosine);
-    double others = mean(rows, row -> usual(row).cosine());
     if (norm <= 1 / TIMES_LONGER) {
       return finding(
           Concern.UNUSUAL,
           rows,
           "proposals %s times as long as the median worker's".formatted(number(norm)));
     }
-    if (cosine <= AGAINST && others > 0) {
-      return finding(Concern.UNUSUAL, rows, direction(cosine, others));
+    Optional<Finding> against = against(rows);
+    if (against.isPresent()) {
+      return against;
     }
     return distance >= TIMES_FARTHER && Double.isFinite(distance)
         ? finding(
             Concern.UNUSUAL,
             rows,
             "%s times as far from the aggregate as the median worker".formatted(number(distance)))
+        : Optional.empty();
+  }
+
+  private Optional<Finding> against(List<ProposalStats> rows) {
+    double cosine = mean(rows, ProposalStats::cosine);
+    double others = mean(rows, row -> usual(row).cosine());
+    return cosine <= AGAINST && others > 0
+        ? finding(Concern.UNUSUAL, rows, direction(cosine, others))
         : Optional.empty();
   }
 
@@ -255,11 +324,11 @@ final class ProposalEvidence {
             rows));
   }
 
-  private static long count(List<ProposalStats> rows) {
+  static long count(List<ProposalStats> rows) {
     return rows.stream().mapToLong(ProposalStats::compared).sum();
   }
 
-  private static double mean(List<ProposalStats> rows, ToDoubleFunction<ProposalStats> value) {
+  static double mean(List<ProposalStats> rows, ToDoubleFunction<ProposalStats> value) {
     return rows.stream().mapToDouble(row -> row.compared() * value.applyAsDouble(row)).sum()
         / count(rows);
   }

@@ -49,10 +49,12 @@ public final class Roster {
   private final Optional<UserJson> sites;
   private final boolean rehearsed;
   private final List<Participant> participants;
+  private final List<Scorecard.Site> scored;
   private int steps;
 
   /** Reads a folder that has {@code workers.csv}. */
   Roster(Path dir, JsonObject identity, List<Scorecard.Site> scored) throws IOException {
+    this.scored = scored;
     MetricsFile.read(dir.resolve("metrics.csv"), this::add);
     seats = WorkerRow.read(dir.resolve("workers.csv"));
     stats = ProposalStatsFile.read(dir);
@@ -69,7 +71,7 @@ public final class Roster {
             .map(JsonElement::getAsString)
             .filter(text -> !text.equals("unset"));
     rehearsed = data.isPresent();
-    participants = sites.isPresent() ? sites(Tenure.all(sites.get())) : workers(data, scored);
+    participants = sites.isPresent() ? sites(Tenure.all(sites.get())) : workers(data);
   }
 
   private void add(StepMetrics row) {
@@ -92,7 +94,7 @@ public final class Roster {
     return during;
   }
 
-  private List<Participant> workers(Optional<String> siteData, List<Scorecard.Site> scored) {
+  private List<Participant> workers(Optional<String> siteData) {
     List<String> names =
         siteData
             .map(
@@ -156,6 +158,17 @@ public final class Roster {
   /** The number of steps for which a site has held its seat. */
   public long stepsHeld(Tenure tenure) {
     return Math.max(0, Math.min(steps, tenure.until().orElse(steps)) - tenure.from());
+  }
+
+  /**
+   * The number of examples behind a site's scores; 0 if unknown. A real site, whose scores are only
+   * claims too, is assumed to test on the usual fifth of its rows.
+   */
+  long testExamples(Participant site) {
+    int id = site.counts().id();
+    return id < scored.size()
+        ? scored.get(id).scores().examples()
+        : site.tenure().map(held -> held.examples() / 4).orElse(0L);
   }
 
   public List<Participant> participants() {

@@ -10,6 +10,7 @@ final class ScoreEvidence {
   /** About three standard errors of an accuracy on 50 examples. */
   private static final double ACCURACY_GAP = 0.2;
 
+  private static final double STANDARD_ERRORS = 3;
   private static final double TIMES_THE_LOSS = 10;
 
   private final List<Participant> current;
@@ -30,11 +31,14 @@ final class ScoreEvidence {
     return sites.stream().mapToLong(ScoreEvidence::step).max().orElse(0);
   }
 
-  Optional<Finding> about(Participant site) {
+  /** Allows for chance among few test examples; their number is 0 if it is unknown. */
+  Optional<Finding> about(Participant site, long examples) {
     if (!current.contains(site)) {
       return Optional.empty();
     }
-    if (accuracy(site) <= accuracy - ACCURACY_GAP) {
+    double between = (accuracy + accuracy(site)) / 2;
+    double error = examples > 0 ? Math.sqrt(between * (1 - between) / (double) examples) : 0;
+    if (accuracy(site) <= accuracy - Math.max(ACCURACY_GAP, STANDARD_ERRORS * error)) {
       return finding("accuracy", accuracy(site), accuracy);
     }
     return loss(site) > TIMES_THE_LOSS * loss

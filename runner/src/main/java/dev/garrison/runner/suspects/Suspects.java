@@ -45,13 +45,14 @@ public final class Suspects {
   public static Optional<Suspects> read(
       Path dir, JsonObject identity, List<Scorecard.Site> rehearsed) throws IOException {
     return Files.exists(dir.resolve("workers.csv")) && Files.exists(dir.resolve("metrics.csv"))
-        ? Optional.of(new Suspects(new Roster(dir, identity, rehearsed), dir))
+        ? Optional.of(
+            new Suspects(new Roster(dir, identity, rehearsed), dir, Inequality.of(identity)))
         : Optional.empty();
   }
 
-  private Suspects(Roster roster, Path dir) throws IOException {
+  private Suspects(Roster roster, Path dir, Inequality inequality) throws IOException {
     this.roster = roster;
-    this.proposals = new ProposalEvidence(roster.stats());
+    this.proposals = new ProposalEvidence(roster.stats(), inequality);
     List<Participant> all = roster.participants();
     CountEvidence counts =
         new CountEvidence(
@@ -65,7 +66,7 @@ public final class Suspects {
         proposals.nonFinite(one.stats()).ifPresent(found::add);
       }
       found.addAll(counts.about(one.counts()));
-      scores.about(one).ifPresent(found::add);
+      scores.about(one, roster.testExamples(one)).ifPresent(found::add);
       away(one, heard).ifPresent(text -> found.add(new Finding(Concern.ABSENT, text)));
       if (found.stream().anyMatch(finding -> finding.concern().isFault())) {
         // A faulty worker is bound to be far away, and to have little influence
@@ -172,8 +173,34 @@ public final class Suspects {
     return names.keySet().stream().map(what -> subject(names.get(what)) + what + ".").toList();
   }
 
+  /** Sentences on those whom the defence limits or leaves out, although they look honest. */
+  public List<String> influenceLines() {
+    List<String> lines = new ArrayList<>();
+    boolean suppressed = false;
+    for (Participant one : roster.participants()) {
+      Optional<SizeRemark> remark = proposals.remark(one.stats());
+      if (remark.isPresent() && about(one).stream().noneMatch(found -> found.concern().isFault())) {
+        lines.add("%s %s %s".formatted(capitalNoun(), one.name(), remark.get().text()));
+        suppressed |= remark.get().suppressed();
+      }
+    }
+    if (lines.size() > MOST_LINES) {
+      int more = lines.size() - MOST_LINES;
+      lines.subList(MOST_LINES, lines.size()).clear();
+      lines.add("The defence limits %s more; see the report's table.".formatted(more));
+    }
+    if (!lines.isEmpty()) {
+      lines.add(SizeRemark.CAUSES + (suppressed ? " " + SizeRemark.REMEDIES : ""));
+    }
+    return lines;
+  }
+
+  private String capitalNoun() {
+    return CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, roster.noun());
+  }
+
   private String subject(List<String> names) {
-    String noun = CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, roster.noun());
+    String noun = capitalNoun();
     return names.size() == 1
         ? "%s %s is ".formatted(noun, names.get(0))
         : "%ss %s%s are "

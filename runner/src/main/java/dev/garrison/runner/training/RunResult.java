@@ -93,6 +93,9 @@ public record RunResult(
   String report(Map<String, Double> scores, RunOutcome outcome) {
     return timing
         + faults()
+        + outcome.findings().map(Suspects::influenceLines).orElse(List.of()).stream()
+            .map(line -> "influence: " + Escape.oneLine(line) + "\n")
+            .collect(Collectors.joining())
         + pageLine(dir, folder -> outcome.findings().map(Suspects::lines).orElse(List.of()))
         + line(scores, outcome.degraded())
         + "\n";

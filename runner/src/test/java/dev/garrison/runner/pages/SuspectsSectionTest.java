@@ -38,7 +38,7 @@ class SuspectsSectionTest {
         from,
         OptionalLong.empty(),
         true,
-        50,
+        500,
         Optional.of(new Tenure.Scores(40, new Evaluation(0.5, OptionalDouble.of(accuracy)))));
   }
 

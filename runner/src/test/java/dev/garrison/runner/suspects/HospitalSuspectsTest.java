@@ -41,7 +41,8 @@ class HospitalSuspectsTest {
     String command =
         "--site-data %s --schema %s --model logistic --lr 0.1 --f 1 --nb-workers %s %s"
             .formatted(data, folder.resolve("schema.json"), sites, options);
-    return MeasuredRun.findings(MeasuredRun.record(folder, command, 500).rows());
+    return MeasuredRun.findings(
+        MeasuredRun.record(folder, command, 500).rows(), new Inequality(true, false, false));
   }
 
   @ParameterizedTest

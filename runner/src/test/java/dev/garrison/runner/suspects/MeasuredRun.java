@@ -30,11 +30,14 @@ final class MeasuredRun {
 
   private MeasuredRun() {}
 
+  static RunConfig config(String command) {
+    return ((Request.Run) Request.parse((command + " --checkpoint-dir -").split(" +", -1)).action())
+        .config();
+  }
+
   /** The rows that a run would record. Nothing is written to the folder. */
   static ProposalStatsFile record(Path folder, String command, int steps) throws IOException {
-    RunConfig config =
-        ((Request.Run) Request.parse((command + " --checkpoint-dir -").split(" +", -1)).action())
-            .config();
+    RunConfig config = config(command);
     ProposalStatsFile file = new ProposalStatsFile(folder, 0);
     try (TrainerParts parts =
             new TrainerParts(REGISTRY, config, new InProcess(config), new StopSignal());
@@ -62,7 +65,11 @@ final class MeasuredRun {
 
   /** The findings in a run's rows, by worker. */
   static ListMultimap<Integer, Finding> findings(List<ProposalStats> rows) {
-    ProposalEvidence evidence = new ProposalEvidence(rows);
+    return findings(rows, new Inequality(false, false, false));
+  }
+
+  static ListMultimap<Integer, Finding> findings(List<ProposalStats> rows, Inequality inequality) {
+    ProposalEvidence evidence = new ProposalEvidence(rows, inequality);
     ListMultimap<Integer, Finding> found = LinkedListMultimap.create();
     rows.stream()
         .collect(Collectors.groupingBy(ProposalStats::worker))

@@ -1,0 +1,49 @@
+package dev.garrison.runner.suspects;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.RunOption;
+import java.util.stream.Stream;
+
+/**
+ * How honest participants of a run can differ by their size. It follows from the operator's
+ * settings alone, so that no site's claim changes how its proposals are judged.
+ *
+ * @param inSpread whether some may have few rows, and so lie far from the rest
+ * @param inLength whether more rows, epochs or noise make a proposal longer
+ * @param bounded whether the defence keeps each coordinate within the others' values, so that
+ *     length adds nothing to influence
+ */
+record Inequality(boolean inSpread, boolean inLength, boolean bounded) {
+  private static final ImmutableSet<String> BOUNDING =
+      ImmutableSet.of("winsorize", "trimmed-mean", "median");
+
+  static Inequality of(JsonObject identity) {
+    String experiment = names(identity, Flags.EXPERIMENT).findAny().orElse("");
+    boolean sites = experiment.equals("sites") || experiment.equals("tensors");
+    // A private gradient is a sum over a share of the rows, and other gradients are means
+    boolean inLength =
+        experiment.equals("tensors")
+            || identity.has(Flags.PRIVACY.key())
+            || identity.has(Flags.SITE_TRAINING.key());
+    boolean bounded =
+        Stream.concat(names(identity, Flags.PRE_AGGREGATORS), names(identity, Flags.AGGREGATOR))
+                .anyMatch(BOUNDING::contains)
+            && identity.get(Flags.NB_DECL_BYZ_WORKERS.key()) instanceof JsonPrimitive f
+            && f.getAsInt() > 0;
+    return new Inequality(sites || inLength, inLength, bounded);
+  }
+
+  private static Stream<String> names(JsonObject identity, RunOption<?> option) {
+    JsonElement value = identity.get(option.key());
+    return (value instanceof JsonArray several
+            ? several.asList().stream()
+            : Stream.ofNullable(value))
+        .filter(JsonElement::isJsonObject)
+        .map(plugin -> plugin.getAsJsonObject().get("name").getAsString());
+  }
+}
