@@ -184,6 +184,7 @@ class RunnerOptionsTest {
             + Flags.PRIVACY.find(run.config().options())
             + OneDnnSetting.of(run.config().options())
             + Flags.MEASURE_ATTACK.find(run.config().options())
+            + Flags.SITE_TRAINING.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.DELIVER_TO.find(run.config().options())
             + HostFlags.MIN_SITES.find(run.config().options())
