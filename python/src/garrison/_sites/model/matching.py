@@ -62,6 +62,7 @@ class Matching:
         compare(
             {name: shape for name, shape in site.shapes.items() if name not in ignored},
             {self.names.get(n, n): shape for n, shape in task.shapes.items() if self._is_needed(n)},
+            of_transformers=bool(site.marks.prefix),
         )
         if site.module is not None:
             self._check_roles()

@@ -1,5 +1,6 @@
 """Finds a site's names for the server's tensors, or explains why the two models differ."""
 
+import math
 import re
 from collections.abc import Collection, Iterable, Mapping
 from typing import TypeAlias
@@ -57,7 +58,7 @@ def listed(names: Collection[str]) -> str:
     return ", ".join(repr(name[:200]) for name in list(names)[:_SHOWN]) + more
 
 
-def compare(ours: Shapes, theirs: Shapes) -> None:
+def compare(ours: Shapes, theirs: Shapes, of_transformers: bool = False) -> None:
     """Raises GarrisonError with the differing names and their likely cause."""
     differing = [name for name in {**theirs, **ours} if ours.get(name) != theirs.get(name)]
     if not differing:
@@ -71,10 +72,12 @@ def compare(ours: Shapes, theirs: Shapes) -> None:
     if len(differing) > 1:
         kinds = {"only at the server": missing, "only at the site": extra, "other shapes": resized}
         parts += [f"{kind}: {listed(names)}" for kind, names in kinds.items() if names]
-    raise GarrisonError("; ".join([*parts, _cause(missing, extra, resized)]))
+    surplus = sum(math.prod(ours[n]) for n in extra) - sum(math.prod(theirs[n]) for n in missing)
+    renamed = of_transformers and not (resized or surplus)
+    raise GarrisonError("; ".join([*parts, _cause(missing, extra, resized, renamed)]))
 
 
-def _cause(missing: list[str], extra: list[str], resized: list[str]) -> str:
+def _cause(missing: list[str], extra: list[str], resized: list[str], renamed: bool) -> str:
     if resized and all("lora_" in name for name in resized):
         return "the LoRA ranks probably differ, so use the operator's LoraConfig"
     for side, longer, shorter in ("site", extra, missing), ("server", missing, extra):
@@ -83,6 +86,11 @@ def _cause(missing: list[str], extra: list[str], resized: list[str]) -> str:
                 return f"the {side}'s names have the prefix {prefix[:200]!r}, so unwrap its model"
     if any("lora_" in name for name in missing + extra):
         return "the adapters probably differ, so apply the same LoraConfig at both ends"
+    if renamed:
+        return (
+            "Transformers probably renames these tensors when it loads them, so have the server's"
+            " file written with garrison.torch.save instead of save_pretrained"
+        )
     if extra and not resized:
         cause = "the site probably has a new head or other layers"
     elif resized and not missing and not extra:
