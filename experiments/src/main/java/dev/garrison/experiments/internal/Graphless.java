@@ -19,6 +19,18 @@ public interface Graphless {
    */
   void write(Path dir, float[] values) throws IOException;
 
+  /** The classes' names in the order of its outputs; empty if they are unknown. */
+  @Internal
+  default ImmutableList<String> labels() {
+    return ImmutableList.of();
+  }
+
+  /** Whether a site with any other {@link #labels} is refused. */
+  @Internal
+  default boolean requiresLabels() {
+    return false;
+  }
+
   /** Its tensors that do not travel. */
   default ImmutableList<KeptTensor> kept() {
     return ImmutableList.of();

@@ -165,6 +165,18 @@ public final class NamedTensors implements Model, Graphless {
     return all.build();
   }
 
+  @Internal
+  @Override
+  public ImmutableList<String> labels() {
+    return export.labels().names();
+  }
+
+  @Internal
+  @Override
+  public boolean requiresLabels() {
+    return export.labels().required();
+  }
+
   /** The first call reads all frozen values, to hash them. */
   @Override
   public ImmutableList<KeptTensor> kept() {

@@ -17,19 +17,28 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Writes a trained model for its library's loader: all tensors but the local ones, with the names
- * and types of the initial files; the library's configuration; and a PEFT model's adapter.
- * Immutable, any thread.
+ * and types of the initial files; the library's configuration; the labels; and a PEFT model's
+ * adapter. Immutable, any thread.
  */
 final class TensorExport {
   private static final Gson GSON = new Gson();
 
+  /** What DataParallel, Opacus and torch.compile add to a name. */
+  private static final Pattern WRAPPERS =
+      Pattern.compile("^((module|_module|_orig_mod)\\.)+|(?<=\\.)_orig_mod\\.");
+
   private final TensorFiles files;
   private final TensorRoles roles;
+  private final LabelNames labels;
   private final Map<String, ByteSource> configuration = new TreeMap<>();
   private final Map<String, StoredTensor> adapter = new TreeMap<>();
 
@@ -54,24 +63,60 @@ final class TensorExport {
         .mark("garrison.adapter")
         .ifPresent(names -> adapter.putAll(Maps.transformValues(names.members(), files::named)));
     adapter.values().removeIf(this::isLocal);
+    labels = LabelNames.of(files, Optional.ofNullable(configuration.get(TensorFiles.MODEL_CONFIG)));
+  }
+
+  LabelNames labels() {
+    return labels;
   }
 
   /** Writes into an empty folder. Tensors without trained values are copied. */
   void write(Path dir, Map<String, FloatBuffer> trained) throws IOException {
     Map<String, StoredTensor> shared =
         Maps.filterValues(files.tensors(), tensor -> !isLocal(tensor));
-    if (files.shards().size() == 1 && shared.size() == files.tensors().size()) {
+    Map<String, StoredTensor> completed = completedAdapter(trained);
+    if (files.shards().size() == 1
+        && completed.size() == adapter.size()
+        && shared.size() == files.tensors().size()) {
       Safetensors file = files.shards().get(0);
       writeFile(dir.resolve(TensorFiles.MODEL), file.header(), file.tensors(), trained);
     } else {
-      writeAnew(dir.resolve(TensorFiles.MODEL), shared, metadata(), trained);
+      writeAnew(dir.resolve(TensorFiles.MODEL), shared, metadata(completed), trained);
     }
     if (!adapter.isEmpty()) {
-      writeAnew(dir.resolve(TensorFiles.ADAPTER), adapter, Map.of("format", "pt"), trained);
+      writeAnew(dir.resolve(TensorFiles.ADAPTER), completed, Map.of("format", "pt"), trained);
     }
     for (Map.Entry<String, ByteSource> file : configuration.entrySet()) {
       Files.write(dir.resolve(file.getKey()), file.getValue().read());
     }
+    if (!labels.names().isEmpty()) {
+      Files.writeString(dir.resolve("labels.json"), GSON.toJson(labels.names()) + "\n");
+    }
+  }
+
+  /** The adapter with all that the run changed in its base model, which PEFT loads by name. */
+  private Map<String, StoredTensor> completedAdapter(Map<String, FloatBuffer> trained) {
+    Map<String, StoredTensor> completed = new TreeMap<>(adapter);
+    if (!adapter.isEmpty()) {
+      Set<String> held =
+          adapter.values().stream()
+              .map(tensor -> roles.source(tensor.name()))
+              .collect(Collectors.toSet());
+      trained.forEach(
+          (name, values) -> {
+            StoredTensor tensor = files.tensors().get(name);
+            if (!held.contains(name) && hasChanged(tensor, values)) {
+              completed.put(WRAPPERS.matcher(name).replaceAll(""), tensor);
+            }
+          });
+    }
+    return completed;
+  }
+
+  private static boolean hasChanged(StoredTensor tensor, FloatBuffer values) {
+    float[] initial = new float[values.remaining()];
+    tensor.copyTo(initial, 0);
+    return !FloatBuffer.wrap(initial).equals(values);
   }
 
   private boolean isLocal(StoredTensor tensor) {
@@ -79,7 +124,7 @@ final class TensorExport {
   }
 
   /** The initial metadata, with marks that name no absent tensor, so that a run can start here. */
-  private Map<String, Object> metadata() {
+  private Map<String, Object> metadata(Map<String, StoredTensor> completed) {
     Map<String, Object> all =
         new TreeMap<>(Maps.transformValues(files.metadata(), value -> value.tree()));
     List<String> state =
@@ -88,7 +133,7 @@ final class TensorExport {
     all.put(TensorRoles.FROZEN, GSON.toJson(roles.names(Role.FROZEN)));
     all.put(TensorRoles.LOCAL, GSON.toJson(roles.names(Role.LOCAL)));
     all.put(TensorRoles.TIED, GSON.toJson(Maps.toMap(roles.names(Role.TIED), roles::source)));
-    all.put("garrison.adapter", GSON.toJson(Maps.transformValues(adapter, StoredTensor::name)));
+    all.put("garrison.adapter", GSON.toJson(Maps.transformValues(completed, StoredTensor::name)));
     return all;
   }
 
