@@ -76,6 +76,29 @@ def test_old_and_new_sites_of_both_languages_share_a_federation(
 
 
 @pytest.mark.long
+def test_0_3_0_refuses_stated_labels_and_fetches_a_model_without(federation, start, tmp_path):
+    def old_site(status=0):
+        return finish(start(sys.executable, "-c", OLD_SITE, old / "python/src", *member), status)
+
+    def save_in_format(version):
+        marks = {"garrison.format": version, "garrison.labels": '["a", "b"]'}
+        save_file({"w": np.zeros(1, "f4")}, tmp_path / "initial.safetensors", marks)
+
+    old, member = build("b80da6d9"), federation.invite("old")
+    run = "--aggregator average --nb-workers 1 --until-step 1"
+    save_in_format("2")
+    for more in "", "--deliver-to old":
+        server = federation.listen(f"{run} --checkpoint-dir run {more}")
+        assert "final 12" in old_site()
+        finish(server)
+    save_in_format("3")
+    federation.listen(run)
+    assert "needs the feature labels" in old_site(1)
+    federation.release = old
+    assert "has format 3" in finish(federation.train(run), 2)
+
+
+@pytest.mark.long
 def test_a_released_run_of_tensors_resumes_with_its_momentum(built, federation, tmp_path):
     initial = {"w": np.zeros(3, "f4"), "frozen": np.ones(2, "f8"), "count": np.array(0)}
     metadata = {"format": "pt", "garrison.state": '["frozen", "count"]'}

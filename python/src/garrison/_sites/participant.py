@@ -11,6 +11,7 @@ from typing import Any
 
 from garrison._errors import GarrisonError
 from garrison._sites.loop import Loop, check_task
+from garrison._sites.model.labels import Labels
 from garrison._sites.model.layout import Description
 from garrison._sites.model.loading import load_into
 from garrison._sites.network import wire
@@ -46,6 +47,7 @@ class Contribution:
     scores: bool
     local_attack: str | None = None
     max_wait: float = math.inf
+    labels: Labels = Labels()
 
 
 class Participant:
@@ -144,6 +146,7 @@ class Participant:
             if task.identity() != self._offered:
                 self._offered = task.identity()
                 home.log.add(run, "task", text="; ".join(self._describe(task)))
+            self._offer.labels.check(message)
             check_task(self._loop, home, task)
         except GarrisonError as error:
             if self._refusal != str(error):
@@ -203,7 +206,8 @@ class Participant:
             )
 
     def _remark(self, task: Task) -> str:
-        return "; ".join(filter(None, [self._loop.remark(task), task.layout.remark]))
+        of_labels = self._offer.labels.remark(task.message)
+        return "; ".join(filter(None, [self._loop.remark(task), task.layout.remark, of_labels]))
 
     def _disclosed(self, task: Task) -> tuple[int, bool]:
         """The number of examples that the server is told, and whether it gets scores."""

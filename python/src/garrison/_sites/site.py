@@ -3,7 +3,7 @@
 import math
 import os
 import time
-from collections.abc import Generator, Iterator, Mapping
+from collections.abc import Generator, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +14,7 @@ from garrison._errors import GarrisonError
 from garrison._sites import drill
 from garrison._sites.loop import Loop, check_home
 from garrison._sites.model.description import Module
+from garrison._sites.model.labels import labels_of
 from garrison._sites.model.layout import Tensors, describe
 from garrison._sites.network.dialler import Dialler
 from garrison._sites.network.identity import Identity
@@ -61,6 +62,8 @@ class Site:
         budget_per_run: The most that one run may spend of the privacy budget, in percent.
         answer_time: Under a privacy budget, the seconds that each gradient takes, so that the
             server cannot time it.
+        labels: The classes' names in the order of the model's outputs. The site is refused if the
+            server has others. By default, they are a Transformers model's `config.id2label`.
         require_final_model: Whether a run that ends without its final model raises an error, or
             only logs one. None raises if the site does not stay, and its module got no weights.
 
@@ -88,6 +91,7 @@ class Site:
         privacy_budget: str | None = None,
         budget_per_run: int | None = None,
         answer_time: float | None = None,
+        labels: Iterable[str] | None = None,
         require_final_model: bool | None = None,
     ) -> None:
         if dtype not in ("float32", "float64", np.float32, np.float64, float):
@@ -99,7 +103,8 @@ class Site:
         invited = Invitation(Path(invitation).expanduser())
         described = None if tensors is None else describe(tensors)
         scores = send_scores and evaluate is not None
-        self._offer = Contribution(described, examples, scores, local_attack, max_wait)
+        named = labels_of(tensors, labels)
+        self._offer = Contribution(described, examples, scores, local_attack, max_wait, named)
         self._home = Home(Path(home).expanduser().absolute(), invited.token_hash)
         of_budget = {"budget_per_run": budget_per_run, "answer_time": answer_time}
         for name, value in of_budget.items():

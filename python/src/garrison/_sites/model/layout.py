@@ -33,7 +33,7 @@ __all__ = ["FEATURES", "Description", "Layout", "Tensors", "describe"]
 LOG = logging.getLogger("garrison")
 Tensors: TypeAlias = dict[str, NDArray[np.float32]]
 
-FEATURES: tuple[str, ...] = ("held-tensors",)
+FEATURES: tuple[str, ...] = ("held-tensors", "labels")
 """The features of the protocol that this module implements."""
 
 # For a site that does not say which tensors it expects

@@ -13,6 +13,9 @@ public final class SiteFeatures {
   /** The site checks frozen, tied and local tensors, none of which travel. */
   public static final String HELD_TENSORS = "held-tensors";
 
+  /** The site compares the classes' names with its own. */
+  @Internal public static final String LABELS = "labels";
+
   /** The site scores models, takes no seat, and is asked for no step. */
   public static final String EVALUATE_ONLY = "evaluate-only";
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 record Negotiation(Hello hello, Task task) {
   private static final ImmutableSet<String> FEATURES =
       ImmutableSet.of(
+          SiteFeatures.LABELS,
           SiteFeatures.SAME_MODEL,
           SiteFeatures.HELD_TENSORS,
           SiteFeatures.EVALUATE_ONLY,
@@ -60,6 +61,9 @@ record Negotiation(Hello hello, Task task) {
               .formatted(PeerText.clean(String.join(", ", unknown))));
     }
     List<String> lacking = evaluatesOnly() ? new ArrayList<>() : lackingForUpdates();
+    if (task.getFeaturesList().contains(SiteFeatures.LABELS) && !has(SiteFeatures.LABELS)) {
+      lacking.add("the feature labels (the initial file names the classes)");
+    }
     if (task.getHeldTensorsCount() > 0 && !has(SiteFeatures.HELD_TENSORS)) {
       lacking.add("the feature held-tensors (frozen, tied or local tensors)");
     }
@@ -98,6 +102,9 @@ record Negotiation(Hello hello, Task task) {
   /** The task in the site's version. */
   Task.Builder agreed() {
     Task.Builder agreed = task.toBuilder();
+    if (!has(SiteFeatures.LABELS)) {
+      agreed.clearLabels();
+    }
     if (!isVersion2()) {
       return agreed
           .setProtocol(SiteMethods.PROTOCOL)

@@ -7,6 +7,7 @@ import com.google.common.io.ByteSource;
 import com.google.common.io.Closeables;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.proto.HeldTensor;
 import dev.garrison.cluster.internal.proto.Task;
@@ -99,10 +100,28 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
       throw new UserException(
           "the tensors' names and shapes exceed the limit of 252 KiB; shorten the names");
     }
+    if (model instanceof Graphless tensors && task.getLabelsCount() == 0) {
+      addLabels(task, tensors);
+    }
     return new TaskOffer(
         task.build(),
         ByteString.EMPTY,
         ByteSource.concat(Lists.transform(kept, KeptTensor::values)));
+  }
+
+  private static void addLabels(Task.Builder task, Graphless model) {
+    task.addAllLabels(model.labels());
+    boolean fit = task.build().getSerializedSize() <= FrameMarshaller.LONGEST - RESERVE;
+    String problem = "the names of the labels and tensors exceed the limit of 252 KiB";
+    if (model.requiresLabels()) {
+      if (!fit) {
+        throw new UserException(problem + "; shorten the labels, or save the model without them");
+      }
+      task.addFeatures(SiteFeatures.LABELS);
+    } else if (!fit) {
+      LogManager.getLogger().warn("{}, so sites cannot compare their labels", problem);
+      task.clearLabels();
+    }
   }
 
   private static HeldTensor.Builder held(KeptTensor tensor) {
