@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from garrison._errors import GarrisonError, extra
 from garrison._origins import remember
 from garrison._sites.model.description import arrays_of, state_of
-from garrison._sites.model.hugging_face import export_marks
+from garrison._sites.model.labels import labels_of
 from garrison._sites.model.loading import load_into, note_shared
 from garrison._sites.model.names import in_layers, unwrapped
 
@@ -22,6 +22,8 @@ with extra("torch"):
     import torch
     from safetensors.numpy import save_file
 
+    from garrison._exports.at_server import export_marks
+    from garrison._exports.at_site import write_export
     from garrison._sites.classes import balanced_sampler, logit_offset, refusing_offsets
 
 if TYPE_CHECKING:
@@ -29,6 +31,7 @@ if TYPE_CHECKING:
 
 __all__ = [
     "balanced_sampler",
+    "export",
     "freeze_lora_a",
     "get_tensors",
     "logit_offset",
@@ -80,6 +83,8 @@ def save(
     *,
     local: str | Iterable[str] = (),
     frozen: str | Iterable[str] = (),
+    labels: Iterable[str] | None = None,
+    verify: bool = True,
 ) -> None:
     """Writes the initial file for `--experiment tensors`.
 
@@ -92,6 +97,10 @@ def save(
         file: Where to write it, in the safetensors format.
         local: Layers that each site trains for itself. They are left out of the file.
         frozen: Further layers or buffers that never change, such as a mask.
+        labels: The classes' names in the order of the outputs. The export holds them, and a site
+            with others is refused. By default, they are a Transformers model's `config.id2label`.
+        verify: Whether to try the export of a PEFT or Transformers model now, as `export` does.
+            This loads a second copy of the model.
 
     Raises:
         GarrisonError: If a layer does not exist, or the server could not hold a value.
@@ -104,22 +113,46 @@ def save(
 
     own = with_ties(in_layers("local", local, tensors))
     constant = with_ties(in_layers("frozen", frozen, tensors) | marks.frozen)
+    named = labels_of(model, labels)
+    exported = export_marks(model, named, own, constant, verify)
+    if named.are_stated or (named.names and "config.json" not in exported.get("files", ())):
+        exported["labels"] = named.names
     arrays = arrays_of(tensors, (name for name in tensors if name not in own))
     for name in arrays:
         arrays[name] = _readable(name, arrays[name], name in constant)
     metadata = {
-        "format": 2,
+        # A server that would not compare stated labels refuses the file
+        "format": 3 if named.are_stated else 2,
         # A server that knows only this key takes frozen weights for state
         "state": [name for name in arrays if name in constant or name not in marks.trained],
         "frozen": [name for name in arrays if name in constant],
         "tied": {name: source for name, source in marks.tied.items() if name in arrays},
         "local": sorted(own),
-        **export_marks(model, own),
+        **exported,
     }
     texts = {f"garrison.{key}": json.dumps(value) for key, value in metadata.items()}
     save_file(arrays, os.fspath(file), {"format": "pt", **texts})
     _sort_header(Path(file))
     note_shared(arrays)
+
+
+def export(
+    model: torch.nn.Module, folder: str | os.PathLike[str], *, labels: Iterable[str] | None = None
+) -> None:
+    """Writes a folder for `from_pretrained`, and verifies that it gives this model back.
+
+    It loads the folder into a second model with other random weights, and compares all tensors.
+    An adapter gains whatever differs from the base model's files, such as a new head or statistics.
+
+    Args:
+        model: A model of PEFT or Transformers, which may be wrapped.
+        folder: Where to write it. An earlier export there is replaced.
+        labels: The classes' names for `labels.json`; by default, those of `config.id2label`.
+
+    Raises:
+        GarrisonError: If the loader would not restore a tensor, or the folder cannot be written.
+    """
+    write_export(model, Path(folder).expanduser(), labels_of(model, labels))
 
 
 def _sort_header(file: Path) -> None:

@@ -1,0 +1,48 @@
+"""Writes a module's own export."""
+
+import json
+import tempfile
+from pathlib import Path
+from typing import Any
+
+from safetensors import SafetensorError
+
+from garrison._errors import GarrisonError
+from garrison._exports.export import Export, has_loader
+from garrison._exports.loaders import LoadFailed
+from garrison._sites.model.labels import Labels
+from garrison._sites.storage.files import accessing, sync, sync_folder
+
+_LABELS = "labels.json"
+
+
+def write_export(module: Any, folder: Path, labels: Labels) -> None:
+    """The folder's files stay as they are until the new ones are verified."""
+    remedy = "write it with garrison.torch.save, and load that with set_tensors"
+    if not has_loader(module):
+        raise GarrisonError(f"expected a PeftModel or a plain model of Transformers; {remedy}")
+    with accessing(folder):
+        folder.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(prefix=".new-", dir=folder) as draft:
+            try:
+                export = Export(module, labels)
+                export.write_verified(Path(draft), export.tensors)
+            except (GarrisonError, LoadFailed) as error:
+                raise GarrisonError(f"the model cannot be exported: {error}; {remedy}") from error
+            except SafetensorError as error:
+                raise GarrisonError(f"{folder}: cannot be written: {error}") from None
+            if not export.is_adapter and (folder / "adapter_config.json").exists():
+                raise GarrisonError(f"{folder}: has an adapter, which would load too; name another")
+            _publish(Path(draft), folder, labels)
+
+
+def _publish(draft: Path, folder: Path, labels: Labels) -> None:
+    if labels.names:
+        (draft / _LABELS).write_text(json.dumps(labels.names, ensure_ascii=False) + "\n", "utf-8")
+    else:
+        (folder / _LABELS).unlink(missing_ok=True)
+    for file in sorted(draft.iterdir()):
+        with file.open("r+b") as stream:
+            sync(stream.fileno())
+        file.replace(folder / file.name)
+    sync_folder(folder)
