@@ -1,20 +1,27 @@
-"""Fine-tunes a text classifier with LoRA across sites. docs/fine-tuning.md has the commands."""
+"""Fine-tunes a classifier of texts or images with LoRA across sites. See docs/fine-tuning.md."""
 
 import argparse
 import csv
+import json
 import logging
 import sys
 from pathlib import Path
 from typing import Any
 
+import garrison.home
 import garrison.torch
 import peft
 import torch
+import transformers
 from garrison import GarrisonError, Site
 from torch.nn.functional import cross_entropy
-from transformers import AutoModelForSequenceClassification, AutoTokenizer
+from torch import nn
+from peft.utils import TRANSFORMERS_MODELS_TO_LORA_TARGET_MODULES_MAPPING as USUAL_TARGETS
+from transformers.pytorch_utils import Conv1D
 
 Example = tuple[str, int]
+"""A text or an image's path, and the index of its label."""
+MODEL, LABELS = "sentence-transformers/all-MiniLM-L6-v2", Path("labels.txt")
 BATCH, LOCAL_STEPS, LEARNING_RATE = 8, 4, 5e-3
 
 
@@ -45,37 +52,148 @@ def read_examples(file: Path, labels: list[str], options: argparse.Namespace) ->
     return examples
 
 
+def read_images(folder: Path, labels: list[str], options: argparse.Namespace) -> list[Example]:
+    from PIL import Image
+
+    suffixes = {end for end, kind in Image.registered_extensions().items() if kind in Image.OPEN}
+    examples = []
+    for file in sorted(folder.glob("*/**/*")):
+        parts = file.relative_to(folder).parts
+        if file.suffix.lower() in suffixes and not any(part.startswith(".") for part in parts):
+            if parts[0] not in labels:
+                raise GarrisonError(f"{folder}: {parts[0]!r} is not in {options.labels}; rename it")
+            # A damaged file shows now, and not in the middle of a run
+            read_image(str(file))
+            examples.append((str(file), labels.index(parts[0])))
+    if not examples:
+        raise GarrisonError(f"{folder}: expected a folder with a subfolder of images per label")
+    return examples
+
+
+def read_image(file: str) -> Any:
+    from PIL import Image, ImageOps
+
+    try:
+        with Image.open(file) as image:
+            if image.mode.startswith(("I", "F")):
+                raise GarrisonError(f"{file}: has more than 8 bits per pixel; scale it to 8 bits")
+            return ImageOps.exif_transpose(image).convert("RGB")
+    except OSError as error:
+        raise GarrisonError(f"{file}: cannot be read as an image: {error}") from None
+
+
+def head_of(model: Any, loading: dict[str, Any]) -> list[str]:
+    """The layers around the pretrained body, and any others that its files lack."""
+    new = {*loading["missing_keys"], *(name for name, *_ in loading["mismatched_keys"])}
+    body = set(model.base_model.parameters())
+    head: list[str] = []
+    for name, layer in model.named_modules():
+        weights = dict(layer.named_parameters(name))
+        is_new = weights and all(n in new or w not in body for n, w in weights.items())
+        is_container = isinstance(layer, nn.ModuleList | nn.ModuleDict | nn.ParameterList)
+        if is_new and name and not (is_container or is_within(name, head)):
+            head.append(name)
+    return head or [n for n, layer in model.named_modules() if isinstance(layer, nn.Linear)][-1:]
+
+
+def is_within(name: str, layers: list[str]) -> bool:
+    return any(f"{name}.".startswith(f"{layer}.") for layer in layers)
+
+
+def adapters_for(model: Any, head: list[str]) -> list[dict[str, Any]]:
+    """Arguments of LoraConfig, the best first. The last adapts only the head."""
+    layers = dict(model.named_modules())
+    linear = [name for name, layer in layers.items() if type(layer) in (nn.Linear, Conv1D)]
+    convolutions = [
+        name
+        for name, layer in layers.items()
+        if type(layer) in (nn.Conv1d, nn.Conv2d) and layer.groups == max(layer.dilation) == 1
+    ]
+    choices = []
+    if model.config.model_type in USUAL_TARGETS:
+        choices.append({"lora_alpha": 16, "modules_to_save": [*head]})
+    for names in linear + convolutions, linear:
+        if targets := [name for name in names if not is_within(name, head)]:
+            # Many more layers change than with PEFT's choice, so each changes less
+            choices.append({"lora_alpha": 2, "target_modules": targets, "modules_to_save": [*head]})
+    return [*choices, {"target_modules": [name for name in linear if is_within(name, head)]}]
+
+
 class Classifier:
-    """The pretrained model with a new head, and its tokenizer."""
+    """The pretrained model with a new head, and its tokenizer or image processor."""
 
     def __init__(self, labels: list[str], options: argparse.Namespace) -> None:
-        self.tokenizer, self.max_tokens = (
-            AutoTokenizer.from_pretrained(options.model),
-            options.max_tokens,
-        )
-        self.tokenizer.pad_token = self.tokenizer.pad_token or self.tokenizer.eos_token
-        # Layers that the pretrained file lacks start at random, and must be the same everywhere
+        self.labels, self.options = labels, options
+        self.config = transformers.AutoConfig.from_pretrained(options.model)
+        self.config.id2label = dict(enumerate(labels))
+        self.config.label2id = {label: k for k, label in enumerate(labels)}
+        kind = type(self.config)
+        self.takes_texts = kind in transformers.MODEL_FOR_SEQUENCE_CLASSIFICATION_MAPPING
+        if self.takes_texts:
+            self.loader = transformers.AutoModelForSequenceClassification
+            self.tokenizer = transformers.AutoTokenizer.from_pretrained(options.model)
+            self.tokenizer.pad_token = self.tokenizer.pad_token or self.tokenizer.eos_token
+            self.config.get_text_config().pad_token_id = self.tokenizer.pad_token_id
+        elif kind in transformers.MODEL_FOR_IMAGE_CLASSIFICATION_MAPPING:
+            self.loader = transformers.AutoModelForImageClassification
+            self.processor = transformers.AutoImageProcessor.from_pretrained(options.model)
+        else:
+            raise GarrisonError(f"{options.model}: classifies no texts or images; take another")
+        self.load()
+
+    def load(self) -> None:
+        # The same command then writes the same initial file, with which a run can resume
         torch.manual_seed(0)
-        self.model = AutoModelForSequenceClassification.from_pretrained(
-            options.model,
-            num_labels=len(labels),
-            pad_token_id=self.tokenizer.pad_token_id,
+        self.model, loading = self.loader.from_pretrained(
+            self.options.model,
+            config=self.config,
             ignore_mismatched_sizes=True,
             dtype=torch.float32,
+            output_loading_info=True,
         )
+        self.head = head_of(self.model, loading)
 
     def add_adapter(self, options: argparse.Namespace) -> None:
-        config = peft.LoraConfig(task_type="SEQ_CLS", r=8, lora_alpha=16)
-        self.model = peft.get_peft_model(self.model, config)
+        for arguments in adapters_for(self.model, self.head):
+            try:
+                self.try_adapter(arguments)
+                break
+            except (AttributeError, RuntimeError, TypeError, ValueError) as error:
+                # Some models use their layers in ways that PEFT's replacements do not allow
+                print(f"warning: a choice of layers for LoRA failed: {error}", file=sys.stderr)
+                self.load()
+        else:
+            raise GarrisonError(f"{options.model}: does not run with LoRA; take another model")
         if options.frozen_a or options.head_only:
             garrison.torch.freeze_lora_a(self.model)
         for name, weight in self.model.named_parameters():
             if options.head_only and ".lora_B." in name:
                 weight.requires_grad_(False)
 
-    def encode(self, texts: list[str]) -> dict[str, torch.Tensor]:
-        limit = {"truncation": True, "max_length": self.max_tokens}
-        return dict(self.tokenizer(texts, padding=True, return_tensors="pt", **limit))
+    def try_adapter(self, arguments: dict[str, Any]) -> None:
+        adapts_body = "modules_to_save" in arguments
+        task = "SEQ_CLS" if self.takes_texts and adapts_body else None
+        config = peft.LoraConfig(task_type=task, r=8, **arguments)
+        self.model = peft.get_peft_model(self.model, config)
+        blank = torch.zeros(3, 64, 64, dtype=torch.uint8)
+        with torch.no_grad():
+            self.model.eval()(**self.prepare(["This is a trial." if self.takes_texts else blank]))
+        if not adapts_body:
+            print("warning: only the head trains", file=sys.stderr)
+            for name in self.head:
+                self.model.get_base_model().get_submodule(name).requires_grad_()
+
+    def read(self, path: Path) -> list[Example]:
+        return (read_examples if self.takes_texts else read_images)(path, self.labels, self.options)
+
+    def encode(self, inputs: list[str]) -> dict[str, torch.Tensor]:
+        return self.prepare(inputs if self.takes_texts else list(map(read_image, inputs)))
+
+    def prepare(self, inputs: list[Any]) -> dict[str, torch.Tensor]:
+        if not self.takes_texts:
+            return dict(self.processor(inputs, return_tensors="pt"))
+        limit = {"truncation": True, "max_length": self.options.max_tokens}
+        return dict(self.tokenizer(inputs, padding=True, return_tensors="pt", **limit))
 
     def collate(self, examples: list[Example]) -> Any:
         texts, targets = zip(*examples, strict=True)
@@ -95,6 +213,10 @@ class Classifier:
 
     def train(self, examples: list[Example], steps: int, rate: float) -> float:
         self.model.train()
+        for layer in self.model.modules():
+            # Batches this small would spoil the pretrained statistics of batch normalization
+            if getattr(layer, "track_running_stats", False):
+                layer.eval()
         optimizer = torch.optim.Adam([p for p in self.model.parameters() if p.requires_grad], rate)
         for _ in range(steps):
             batch = self.collate([examples[k] for k in torch.randperm(len(examples))[:BATCH]])
@@ -114,14 +236,16 @@ def init(labels: list[str], options: argparse.Namespace) -> None:
     """Writes the initial file for the server."""
     classifier = Classifier(labels, options)
     classifier.add_adapter(options)
-    garrison.torch.save(classifier.model, options.file)
+    model = classifier.model
+    buffers = model.state_dict().keys() & dict(model.named_buffers())
+    garrison.torch.save(model, options.file, frozen=buffers, labels=labels)
 
 
 def join(labels: list[str], options: argparse.Namespace) -> None:
     """Trains at a site, and writes the joint adapter to HOME/adapter."""
-    examples = read_examples(options.train, labels, options)
-    held_out = read_examples(options.test, labels, options) if options.test else []
     classifier = Classifier(labels, options)
+    examples = classifier.read(options.train)
+    held_out = classifier.read(options.test) if options.test else []
     classifier.add_adapter(options)
     model = classifier.model
     torch.manual_seed(options.seed)
@@ -137,6 +261,8 @@ def join(labels: list[str], options: argparse.Namespace) -> None:
         evaluate=evaluate if held_out else None,
         local_attack=options.local_attack,
         privacy_budget=options.privacy_budget,
+        labels=labels,
+        require_final_model=True,
     )
     if options.privacy_budget:
         garrison.torch.train_privately(site, model, examples, losses, collate=classifier.collate)
@@ -146,19 +272,46 @@ def join(labels: list[str], options: argparse.Namespace) -> None:
             steps, rate = round.local_steps or LOCAL_STEPS, round.learning_rate or LEARNING_RATE
             loss = classifier.train(examples, steps, rate)
             round.send(model, loss)
-    model.save_pretrained(options.home / "adapter", save_embedding_layers=False)
+    garrison.torch.export(model, options.home / "adapter")
+    (options.home / "adapter/origin.txt").write_text(garrison.home.model_origin(options.home))
     print(f"the adapter is in {options.home / 'adapter'}")
 
 
 def predict(labels: list[str], options: argparse.Namespace) -> None:
-    """Loads an adapter with PEFT alone, and labels texts or scores a CSV file."""
+    """Loads an adapter with PEFT alone, and labels or scores examples."""
+    tell_origin(Path(options.adapter).resolve())
     classifier = Classifier(labels, options)
     classifier.model = peft.PeftModel.from_pretrained(classifier.model, options.adapter)
     for text in options.texts:
         print(f"{labels[int(classifier.logits([text]).argmax())]}\t{text}")
     if options.test:
-        scores = classifier.test(read_examples(options.test, labels, options))
+        scores = classifier.test(classifier.read(options.test))
         print(*(f"{name}={value:.4f}" for name, value in scores.items()))
+
+
+def tell_origin(adapter: Path) -> None:
+    """Names the run of a site's adapter, and warns if its home has gone on."""
+    note, home = adapter / "origin.txt", adapter.parent
+    if origin := note.read_text() if note.exists() else "":
+        print(f"the adapter is of {origin}", file=sys.stderr)
+    is_in_home = adapter.name == "adapter" and (home / "log.jsonl").exists()
+    if is_in_home and (latest := garrison.home.model_origin(home)) != origin:
+        print(f"warning: the adapter may be older than the model of {latest}", file=sys.stderr)
+
+
+def resolve(options: argparse.Namespace) -> list[str]:
+    """Fills in --model and --labels, which an adapter knows itself, and returns the labels."""
+    if options.action is predict:
+        config = peft.PeftConfig.from_pretrained(options.adapter)
+        options.model = options.model or config.base_model_name_or_path
+        if (stored := Path(options.adapter, "labels.json")).exists():
+            labels: list[str] = json.loads(stored.read_text("utf-8"))
+            if options.labels and read_labels(options.labels) != labels:
+                raise GarrisonError(f"{options.labels}: differs from {stored}; leave out --labels")
+            options.labels = stored
+            return labels
+    options.model, options.labels = options.model or MODEL, options.labels or LABELS
+    return read_labels(options.labels)
 
 
 def parser() -> argparse.ArgumentParser:
@@ -168,25 +321,25 @@ def parser() -> argparse.ArgumentParser:
         command = commands.add_parser(action.__name__, help=action.__doc__)
         command.set_defaults(action=action, max_tokens=128)
         add = command.add_argument
-        add("--model", default="sentence-transformers/all-MiniLM-L6-v2", help="name or folder")
-        add("--labels", type=Path, default="labels.txt", help="one per line, the same everywhere")
+        add("--model", help=f"name or folder; default: the adapter's, or {MODEL}")
+        add("--labels", type=Path, help=f"one per line; default: the adapter's, or {LABELS}")
         if action is not predict:
             add("--frozen-a", action="store_true", help="train only LoRA's B and the head")
             add("--head-only", action="store_true", help="train neither of LoRA's factors")
         if action is init:
             add("file", type=Path)
             continue
-        add("--test", type=Path, help="CSV file to score")
+        add("--test", type=Path, help="CSV file or folder of images to score")
         add("--text-column", default="text")
         add("--label-column", default="label")
         add("--max-tokens", type=int, help="longer texts are cut; default %(default)s")
         if action is predict:
             add("adapter", help="the server's export, or HOME/adapter")
-            add("texts", nargs="*")
+            add("texts", nargs="*", help="texts, or files of images")
             continue
         add("invitation", type=Path)
         add("--home", type=Path, required=True, help="the site's private folder")
-        add("--train", type=Path, required=True, help="CSV file to train on")
+        add("--train", type=Path, required=True, help="CSV file or folder of images to train on")
         add("--seed", type=int, default=1, help="of batches and dropout, except under privacy")
         add("--local-attack", help="lie for a drill, as in blind-inversion,factor:10")
         add("--privacy-budget", help="as in epsilon:8,delta:1e-5")
@@ -196,9 +349,9 @@ def parser() -> argparse.ArgumentParser:
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     try:
-        options.action(read_labels(options.labels), options)
-    except (GarrisonError, OSError, UnicodeError, csv.Error) as error:
-        print(f"error: {error}", file=sys.stderr)
+        options.action(resolve(options), options)
+    except (GarrisonError, ImportError, OSError, ValueError, csv.Error) as error:
+        print("error:", *str(error).split(), file=sys.stderr)
         return 2
     return 0
 
