@@ -182,6 +182,8 @@ class RunnerOptionsTest {
             + Flags.KEEP_BEST.find(run.config().options())
             + Flags.VALIDATION_DELTA.find(run.config().options())
             + Flags.PRIVACY.find(run.config().options())
+            + Flags.LOGIT_OFFSET.find(run.config().options())
+            + Flags.PERSONAL.find(run.config().options())
             + OneDnnSetting.of(run.config().options())
             + Flags.MEASURE_ATTACK.find(run.config().options())
             + Flags.SITE_TRAINING.find(run.config().options())
