@@ -5,9 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.KnownModel;
-import dev.garrison.cluster.Assignments;
-import dev.garrison.cluster.LocalWork;
-import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
@@ -38,9 +35,10 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   private record Placed(String name, List<Integer> shape, int from, int to) implements Tensor {}
 
   private record Run(
-      Replica replica, WorkerSettings settings, Supplier<IntFunction<int[]>> shards) {}
+      Replica replica, Seed seed, float momentum, Supplier<IntFunction<int[]>> shards) {}
 
-  private record Moment(long step, Parameters parameters, LocalWork work, Set<Integer> colluders) {}
+  private record Moment(
+      long step, Parameters parameters, int localSteps, float localRate, Set<Integer> colluders) {}
 
   private final Experiment experiment;
   private final Supplier<List<Tensor>> layout = Suppliers.memoize(this::placeWeights);
@@ -56,21 +54,28 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
     this.experiment = experiment;
   }
 
-  /** Attaches it to a run, whose replica is closed after this. */
-  public void attach(Replica replica, WorkerSettings settings) {
-    run =
-        Optional.of(
-            new Run(
-                replica,
-                settings,
-                Suppliers.memoize(
-                    () -> Assignments.of(experiment, settings).ofColluders(experiment))));
+  /**
+   * Attaches it to a run, whose replica is closed after this.
+   *
+   * @param shards each worker's examples; asked at most once
+   */
+  public void attach(
+      Replica replica, Seed seed, float momentum, Supplier<IntFunction<int[]>> shards) {
+    run = Optional.of(new Run(replica, seed, momentum, Suppliers.memoize(shards::get)));
   }
 
-  /** Shows the model of a step while an attack forges its rows. */
+  /**
+   * Shows the model of a step while an attack forges its rows. Without local steps, their number is
+   * 0.
+   */
   public <T> T during(
-      long step, Parameters now, LocalWork work, Set<Integer> colluders, Supplier<T> forging) {
-    moment = Optional.of(new Moment(step, now, work, colluders));
+      long step,
+      Parameters now,
+      int localSteps,
+      float localRate,
+      Set<Integer> colluders,
+      Supplier<T> forging) {
+    moment = Optional.of(new Moment(step, now, localSteps, localRate, colluders));
     copied = false;
     try {
       return forging.get();
@@ -161,7 +166,7 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   }
 
   private Seed seed() {
-    return run().settings.seed().derive("colluders");
+    return run().seed.derive("colluders");
   }
 
   @Override
@@ -174,15 +179,15 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
 
   @Override
   public void update(int worker, long number, float[] out) {
-    LocalWork work = moment().work;
-    if (work.steps() == 0) {
+    int steps = moment().localSteps;
+    if (steps == 0) {
       gradient(parameters(), batch(worker, number), out);
       return;
     }
     float[] reached = parameters().clone();
-    for (int k = 0; k < work.steps(); k++) {
-      gradient(reached, batch(worker, number * work.steps() + k), out);
-      Vectors.axpy(-work.rate(), out, reached);
+    for (int k = 0; k < steps; k++) {
+      gradient(reached, batch(worker, number * steps + k), out);
+      Vectors.axpy(-moment().localRate, out, reached);
     }
     System.arraycopy(parameters, 0, out, 0, out.length);
     Vectors.axpy(-1, reached, out);
@@ -190,7 +195,7 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
 
   @Override
   public float workerMomentum() {
-    return run().settings.momentum();
+    return run().momentum;
   }
 
   @Override

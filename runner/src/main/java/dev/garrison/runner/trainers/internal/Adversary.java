@@ -76,7 +76,8 @@ public final class Adversary implements Stateful {
                 known.during(
                     honest.step(),
                     request.parameters(),
-                    request.work(),
+                    request.work().steps(),
+                    request.work().rate(),
                     colluders.at(honest.step()),
                     forging))
         .orElseGet(forging);

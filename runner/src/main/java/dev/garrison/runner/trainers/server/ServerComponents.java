@@ -126,7 +126,13 @@ final class ServerComponents implements AutoCloseable {
                     defence.rehearsed(), () -> defence(parts, cohort, weights).rehearsed()),
             codec.codec());
     replica = parts.replica();
-    parts.colludersModel().attach(replica, settings);
+    parts
+        .colludersModel()
+        .attach(
+            replica,
+            settings.seed(),
+            settings.momentum(),
+            () -> plan.assignments().ofColluders(experiment));
     adversary.ifPresent(colluders -> colluders.know(parts.colludersModel()));
     sparse =
         codec.codec() instanceof SparseCodec some
