@@ -28,6 +28,8 @@ final class StepPromises {
           (in, out) -> shortened(in, out, in.longestGood()),
           "nnm",
           StepPromises::nearTheirOwnRows,
+          "winsorize",
+          StepPromises::allBetweenTheGoodRows,
           "bucketing",
           StepPromises::betweenTheGoodRows);
 
@@ -109,6 +111,20 @@ final class StepPromises {
           atMost("way of row " + i, SeenRows.distance(out.row(i), own), mean, in.longestGood());
       if (broken.isPresent()) {
         return broken;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Also of the bad rows that are finite, and without any rounding. */
+  private static Optional<String> allBetweenTheGoodRows(SeenRows in, SeenRows out) {
+    for (int i = 0; i < out.count(); i++) {
+      double[] row = out.isFinite(i) ? out.row(i) : new double[0];
+      for (int k = 0; k < row.length; k++) {
+        double[] range = in.goodRange(k);
+        if (row[k] < range[0] || row[k] > range[1]) {
+          return Optional.of("row %d leaves the good rows in column %d".formatted(i, k));
+        }
       }
     }
     return Optional.empty();
