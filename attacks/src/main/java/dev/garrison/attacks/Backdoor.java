@@ -93,7 +93,8 @@ public final class Backdoor implements TargetedAttack {
       @ArgGroup AttackWindow window) {
     checkArgument(
         neurotoxin || maskRatio.isEmpty(), "mask-ratio has no effect alone; give neurotoxin:true");
-    this.aim = BackdoorAim.of(data, target, source, columns, distributed);
+    this.aim =
+        BackdoorAim.of(data, target, source, columns, distributed, () -> data.classNumber("7"));
     this.own = aim.trigger().partOf(attacker);
     this.share = share;
     this.scale = scale;

@@ -3,6 +3,7 @@ package dev.garrison.attacks;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What a backdoor teaches: a trigger, and the class that it leads to.
@@ -16,7 +17,8 @@ record BackdoorAim(BackdoorTrigger trigger, int target, Optional<Integer> source
       Optional<String> target,
       Optional<String> source,
       Optional<String> columns,
-      boolean distributed) {
+      boolean distributed,
+      Supplier<Integer> usualTarget) {
     checkArgument(
         data.shape().isClassification(), "needs a classification experiment, got a regression");
     checkArgument(
@@ -26,7 +28,7 @@ record BackdoorAim(BackdoorTrigger trigger, int target, Optional<Integer> source
             columns.isPresent()
                 ? BackdoorTrigger.cells(data, columns.get(), distributed)
                 : BackdoorTrigger.pixels(data, distributed),
-            data.classNumber(target.orElse("7")),
+            target.map(data::classNumber).orElseGet(usualTarget),
             source.map(data::classNumber));
     checkArgument(
         !aim.source.equals(Optional.of(aim.target)),

@@ -1,6 +1,5 @@
 package dev.garrison.attacks;
 
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Stateful;
 import java.util.Arrays;
@@ -15,7 +14,7 @@ import java.util.Map;
  */
 final class BlindColluders implements Stateful {
   private final KnownModel model;
-  private final RowNorms norms = new RowNorms();
+  private final Directions directions = new Directions();
   private final float[][] momenta = {{}, {}};
 
   BlindColluders(KnownModel model) {
@@ -35,13 +34,7 @@ final class BlindColluders implements Stateful {
     }
     Vectors.scale(0.5f, momenta[0], row, 0, row.length);
     Vectors.axpy(0.5f, momenta[1], row);
-    norms.compute(new float[][] {goal});
-    float factor =
-        (float)
-            (0.5 * Math.sqrt(Vectors.squaredDistance(momenta[0], momenta[1]) / norms.squared(0)));
-    if (Float.isFinite(factor)) {
-      Vectors.axpy(factor, goal, row);
-    }
+    directions.add(0.5 * Math.sqrt(Vectors.squaredDistance(momenta[0], momenta[1])), goal, row);
     HonestSpread.copyFirst(forged);
   }
 

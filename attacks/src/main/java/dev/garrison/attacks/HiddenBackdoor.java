@@ -1,16 +1,15 @@
 package dev.garrison.attacks;
 
-import java.util.HashMap;
-import dev.garrison.aggregators.kernels.Vectors;
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +20,10 @@ import java.util.stream.IntStream;
  * A backdoor that hides within the spread of the honest proposals.
  *
  * <p>Formula: a batch of an attacker's examples is labelled as the target. Let g be its unit
- * gradient with the trigger, and p without. The goal of a {@link GoalSearch} is the running sum
- * c ← 0.9c + g − p. In any architecture, that raises the trigger's effect and hardly changes the
- * answers for clean examples, so honest training does little to undo it. While the batch's loss with the trigger is below 0.02, and
- * outside their window, the attackers send the honest mean.
+ * gradient with the trigger, and p without. The goal of a {@link GoalSearch} is the running sum c ←
+ * 0.9c + g − p. In any architecture, that raises the trigger's effect and hardly changes the
+ * answers for clean examples, so honest training does little to undo it. While the batch's loss
+ * with the trigger is below 0.02, and outside their window, the attackers send the honest mean.
  *
  * <p>Blind attackers estimate the honest mean and spread from their own examples instead, and do
  * not search. One call at a time. Cost: two gradients and the search.
@@ -38,9 +37,6 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
   /** The loss at which the backdoor is learnt. Pushing on would only cost accuracy. */
   private static final double LEARNT = 0.02;
 
-  private static final float MEMORY = 0.9f;
-  private static final String CONTRAST = "contrast";
-
   /** A defence without a bound would let stronger rows ruin the model. */
   private static final double STRONGEST = 6;
 
@@ -49,16 +45,19 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
   private final AttackWindow window;
   private final GoalSearch search;
   private final Optional<BlindColluders> blind;
-  private final RowNorms norms = new RowNorms();
+  private final Directions directions = new Directions();
+  private final RunningSum contrast = new RunningSum();
   private float[] goal = {};
   private float[] plain = {};
-  private float[] contrast = {};
 
   /** Needs a classification. Tables have no default trigger or target. */
   public HiddenBackdoor(
       KnownModel model,
       InputEncoding data,
-      @Arg(name = "target", help = "class that the trigger leads to; 7 for images when not given")
+      @Arg(
+              name = "target",
+              help =
+                  "class that the trigger leads to; for images 7, or the last of fewer, when not given")
           Optional<String> target,
       @Arg(name = "source", help = "the only class that is poisoned and tested; all when not given")
           Optional<String> source,
@@ -81,7 +80,9 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
     checkArgument(
         !blind || evaluations.isEmpty(), "a blind attacker does not search; leave evaluations out");
     this.model = model;
-    this.aim = BackdoorAim.of(data, target, source, columns, false);
+    this.aim =
+        BackdoorAim.of(
+            data, target, source, columns, false, () -> Math.min(7, data.shape().classes() - 1));
     this.window = window;
     this.search = new GoalSearch(evaluations.orElse(20), STRONGEST);
     this.blind = blind ? Optional.of(new BlindColluders(model)) : Optional.empty();
@@ -134,21 +135,10 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
       stamp(batch, slot);
     }
     float loss = model.gradient(model.parameters(), batch, goal);
-    if (contrast.length != goal.length) {
-      contrast = new float[goal.length];
-    }
-    Vectors.scale(MEMORY, contrast, contrast, 0, contrast.length);
-    addUnit(1, goal);
-    addUnit(-1, plain);
-    Vectors.scale(loss < LEARNT ? 0 : 1, contrast, goal, 0, goal.length);
-  }
-
-  private void addUnit(int sign, float[] gradient) {
-    norms.compute(new float[][] {gradient});
-    float factor = (float) (sign / Math.sqrt(norms.squared(0)));
-    if (Float.isFinite(factor)) {
-      Vectors.axpy(factor, gradient, contrast);
-    }
+    float[] sum = contrast.faded(goal.length);
+    directions.add(1, goal, sum);
+    directions.add(-1, plain, sum);
+    Vectors.scale(loss < LEARNT ? 0 : 1, sum, goal, 0, goal.length);
   }
 
   @Override
@@ -174,13 +164,13 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
   @Override
   public Map<String, float[]> state() {
     Map<String, float[]> state = new HashMap<>(blind.map(BlindColluders::state).orElse(Map.of()));
-state.put(CONTRAST, contrast.clone());
-return state;
+    state.putAll(contrast.state());
+    return state;
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
-    contrast = state.getOrDefault(CONTRAST, new float[0]).clone();
+    contrast.restore(state);
     blind.ifPresent(colluders -> colluders.restore(state));
   }
 }

@@ -19,10 +19,9 @@ import java.util.Map;
     summary = "undoes all earlier updates, as far as the defence allows",
     paper = "after Cao, Gong 2022, MPAF, CVPR Workshops")
 public final class Rewind implements ColludingAttack, AggregateWatcher, Stateful {
-  private static final String GOAL = "goal";
 
   private final GoalSearch search;
-  private float[] goal = {};
+  private final RunningSum sum = new RunningSum();
 
   /** The attack. */
   public Rewind(
@@ -37,28 +36,21 @@ public final class Rewind implements ColludingAttack, AggregateWatcher, Stateful
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
-    search.forge(view, goal(view.honest().dimension()), forged);
+    search.forge(view, sum.get(view.honest().dimension()), forged);
   }
 
   @Override
   public void applied(float[] aggregate) {
-    Vectors.axpy(-1, aggregate, goal(aggregate.length));
-  }
-
-  private float[] goal(int d) {
-    if (goal.length != d) {
-      goal = new float[d];
-    }
-    return goal;
+    Vectors.axpy(-1, aggregate, sum.get(aggregate.length));
   }
 
   @Override
   public Map<String, float[]> state() {
-    return Map.of(GOAL, goal.clone());
+    return sum.state();
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
-    goal = state.getOrDefault(GOAL, new float[0]).clone();
+    sum.restore(state);
   }
 }

@@ -37,6 +37,10 @@ public final class Shrink implements ColludingAttack {
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
+    search.forge(view, goal(), forged);
+  }
+
+  float[] goal() {
     float[] parameters = model.parameters();
     if (goal.length != parameters.length) {
       goal = new float[parameters.length];
@@ -44,6 +48,6 @@ public final class Shrink implements ColludingAttack {
     for (KnownModel.Tensor tensor : model.outputLayer()) {
       System.arraycopy(parameters, tensor.from(), goal, tensor.from(), tensor.to() - tensor.from());
     }
-    search.forge(view, goal, forged);
+    return goal;
   }
 }

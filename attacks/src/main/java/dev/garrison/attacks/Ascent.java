@@ -1,0 +1,57 @@
+package dev.garrison.attacks;
+
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Map;
+
+/**
+ * Raises the honest workers' loss, steadily against what they keep asking for.
+ *
+ * <p>Formula: the goal of a {@link GoalSearch} is the running sum c ← 0.9c − μ of the honest means.
+ */
+@Plugin(
+    name = "ascent",
+    summary = "opposes the recent honest gradients, as far as the defence allows",
+    paper = "after Fang et al. 2020, Local Model Poisoning Attacks, USENIX Security")
+public final class Ascent implements ColludingAttack, Stateful {
+  private final GoalSearch search;
+  private final HonestSpread spread = new HonestSpread();
+  private final RunningSum sum = new RunningSum();
+
+  /** The attack. */
+  public Ascent(
+      @Arg(
+              name = "evaluations",
+              value = "20",
+              min = 1,
+              help = "how many proposals a search tries at each step")
+          int evaluations) {
+    this.search = new GoalSearch(evaluations);
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    search.forge(view, nextGoal(view.honest()), forged);
+  }
+
+  /** Called once per step. */
+  float[] nextGoal(Proposals honest) {
+    spread.computeMean(honest);
+    float[] goal = sum.faded(honest.dimension());
+    Vectors.axpy(-1, spread.mean(), goal);
+    return goal;
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return sum.state();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    sum.restore(state);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.garrison.attacks;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Batch;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Teaches the wrong labels of {@link LabelFlip}, within what the defence lets through.
+ *
+ * <p>Formula: the goal of a {@link GoalSearch} is the running sum c ← 0.9c + g, where g is the
+ * gradient of an attacker's batch with flipped labels. The attackers supply the batch in turn.
+ */
+@Plugin(
+    name = "hidden-label-flip",
+    summary = "trains on flipped labels, as far as the defence allows")
+public final class HiddenLabelFlip implements ColludingAttack, Stateful {
+  private final KnownModel model;
+  private final LabelFlip labels;
+  private final GoalSearch search;
+  private final RunningSum sum = new RunningSum();
+
+  /** Needs a classification. */
+  public HiddenLabelFlip(
+      KnownModel model,
+      DataShape shape,
+      @Arg(
+              name = "evaluations",
+              value = "20",
+              min = 1,
+              help = "how many proposals a search tries at each step")
+          int evaluations) {
+    checkArgument(shape.isClassification(), "needs a classification experiment, got a regression");
+    this.model = model;
+    this.labels = new LabelFlip(shape);
+    this.search = new GoalSearch(evaluations);
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    long step = view.honest().step();
+    List<Integer> workers = view.byzantine().asList();
+    Batch batch = model.batch(workers.get((int) (step % workers.size())), step / workers.size());
+    labels.poison(step, batch);
+    model.gradient(model.parameters(), batch, forged[0]);
+    float[] goal = sum.faded(forged[0].length);
+    Vectors.axpy(1, forged[0], goal);
+    search.forge(view, goal, forged);
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return sum.state();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    sum.restore(state);
+  }
+}

@@ -1,0 +1,57 @@
+package dev.garrison.attacks;
+
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Arrays;
+import java.util.Map;
+
+/**
+ * Shrinks the output layer, and keeps the other layers from making up for it.
+ *
+ * <p>Formula: the goal of a {@link GoalSearch} is the sum of the unit goals of {@link Shrink} and
+ * {@link Ascent}.
+ */
+@Plugin(name = "shrink-ascent", summary = "pursues the goals of shrink and ascent at once")
+public final class ShrinkAscent implements ColludingAttack, Stateful {
+  private final Shrink shrink;
+  private final Ascent ascent;
+  private final GoalSearch search;
+  private final Directions directions = new Directions();
+  private float[] goal = {};
+
+  /** The attack. */
+  public ShrinkAscent(
+      KnownModel model,
+      @Arg(
+              name = "evaluations",
+              value = "20",
+              min = 1,
+              help = "how many proposals a search tries at each step")
+          int evaluations) {
+    this.shrink = new Shrink(model, evaluations);
+    this.ascent = new Ascent(evaluations);
+    this.search = new GoalSearch(evaluations);
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    if (goal.length != forged[0].length) {
+      goal = new float[forged[0].length];
+    }
+    Arrays.fill(goal, 0);
+    directions.add(1, shrink.goal(), goal);
+    directions.add(1, ascent.nextGoal(view.honest()), goal);
+    search.forge(view, goal, forged);
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return ascent.state();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    ascent.restore(state);
+  }
+}

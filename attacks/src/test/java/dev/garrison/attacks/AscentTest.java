@@ -1,0 +1,30 @@
+package dev.garrison.attacks;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Average;
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.Weights;
+import org.junit.jupiter.api.Test;
+
+class AscentTest extends ColludingAttackContract {
+  @Override
+  String spec() {
+    return "ascent,evaluations:5";
+  }
+
+  @Override
+  Aggregator defence(Cohort cohort) {
+    return new Average(cohort, Weights.equal());
+  }
+
+  @Test
+  void opposesTheFadingSumOfHonestMeansAndOutlivesABrokenOne() {
+    Ascent attack = new Ascent(20);
+    attack.nextGoal(Proposals.of(new float[] {Float.NaN, 1}));
+    attack.nextGoal(Proposals.of(new float[] {5, 0}, new float[] {15, 0}));
+    assertArrayEquals(new float[] {-8, -2}, attack.nextGoal(Proposals.of(new float[] {-1, 2})));
+  }
+}
