@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param seeds the requested seeds
  * @param planned number of requested runs
  * @param require the worst final score that passes
- * @param notes sentences on what was left out
+ * @param notes sentences on the attackers, and on what was left out
  */
 record Findings(
     ImmutableList<Row> rows,

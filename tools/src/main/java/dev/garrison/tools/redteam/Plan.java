@@ -2,21 +2,17 @@ package dev.garrison.tools.redteam;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
-import dev.garrison.attacks.Attack;
-import dev.garrison.attacks.NeighbourhoodAttack;
-import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -24,21 +20,11 @@ import java.util.stream.LongStream;
  * The runs that a red team makes. Each has the shared options, an attack and a seed.
  *
  * @param request the user's request
- * @param attacks the attacks; by default, the clean run {@code none} is first
  */
-record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targets) {
-  /** In a list of attacks, stands for the default ones that it does not name. */
-  private static final String ALL = "all";
-
+record Plan(RedTeamRequest request, AttackSelection selection, Targets targets) {
   private static final String NONE = RedTeamRequest.NONE;
   private static final int REHEARSAL_STEPS = 2;
   private static final String AVERAGE = "average";
-
-  /**
-   * If every step waits for all workers, this attack only costs time and does not change the
-   * results.
-   */
-  private static final String SLOW = "slow";
 
   /**
    * Plans the requested attacks, or by default the clean run and every attack that may change a
@@ -47,55 +33,32 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targe
    * @throws UserException if the runner's options are wrong
    */
   static Plan of(RedTeamRequest request, PluginRegistry registry, OptionalDouble maxSuccess) {
-    List<String> attacks = new ArrayList<>(request.attacks().orElse(ImmutableList.of()));
-    if (request.attacks().isEmpty() || (!registry.knows(Attack.KIND, ALL) && attacks.remove(ALL))) {
-      List<String> named = attacks.stream().map(attack -> PluginSpec.parse(attack).name()).toList();
-      attacks.addAll(
-          0,
-          allAttacks(registry, isEndless(request), RunConfig.hasOneServer(request.shared()))
-              .stream()
-              .filter(name -> !named.contains(name))
-              .toList());
-    }
-    Targets targets =
-        Targets.of(
-            new Plan(request, ImmutableList.copyOf(attacks), Targets.NONE), registry, maxSuccess);
-    attacks.removeAll(targets.unfit().keySet());
-    return new Plan(request, ImmutableList.copyOf(attacks), targets);
+    AttackSelection selection = AttackSelection.of(request, registry, () -> isEndless(request));
+    return new Plan(
+        request,
+        selection,
+        Targets.of(new Plan(request, selection, Targets.NONE), registry, maxSuccess));
   }
 
   private static boolean isEndless(RedTeamRequest request) {
-    return new Plan(request, ImmutableList.of(NONE), Targets.NONE)
+    return new Plan(request, new AttackSelection(List.of(NONE), Set.of(), Map.of()), Targets.NONE)
         .rehearsal()
         .behaviour()
         .stepWait()
         .isEndless();
   }
 
-  /**
-   * The clean run and every attack that may change a result.
-   *
-   * @param endless whether steps wait for all workers without a time limit
-   * @param oneServer whether there are updates that an attack can follow
-   */
-  static ImmutableList<String> allAttacks(
-      PluginRegistry registry, boolean endless, boolean oneServer) {
-    ImmutableList.Builder<String> names = ImmutableList.builder();
-    names.add(NONE);
-    registry.list(Attack.KIND).stream()
-        // These need nodes that talk to each other
-        .filter(attack -> !NeighbourhoodAttack.class.isAssignableFrom(attack.type()))
-        .filter(attack -> oneServer || !LocalAttacks.needsOneServer(attack))
-        .map(PluginDescription::name)
-        .filter(name -> !(endless && name.equals(SLOW)))
-        .forEach(names::add);
-    return names.build();
+  /** The selected attacks that fit the data; by default, the clean run {@code none} is first. */
+  ImmutableList<String> attacks() {
+    return selection.attacks().stream()
+        .filter(attack -> !targets.unfit().containsKey(attack))
+        .collect(ImmutableList.toImmutableList());
   }
 
   /** Whether the default attacks omit {@code slow}. */
   boolean leavesOutSlow() {
-    return request.attacks().map(named -> named.contains(ALL)).orElse(true)
-        && !attacks.contains(SLOW);
+    return selection.sets().contains(AttackSelection.ALL)
+        && !attacks().contains(AttackSelection.SLOW);
   }
 
   ImmutableList<Long> seeds() {
@@ -110,7 +73,7 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targe
    */
   ImmutableList<TrialKey> keys() {
     return seeds().stream()
-        .flatMap(seed -> attacks.stream().map(attack -> new TrialKey(attack, seed)))
+        .flatMap(seed -> attacks().stream().map(attack -> new TrialKey(attack, seed)))
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -133,7 +96,7 @@ record Plan(RedTeamRequest request, ImmutableList<String> attacks, Targets targe
 
   /** A sentence on the sites that attack, since their own scores suffer under any defence. */
   Optional<String> attackingSites() {
-    return attacks.stream()
+    return attacks().stream()
         .filter(attack -> !attack.equals(NONE))
         .findFirst()
         .filter(

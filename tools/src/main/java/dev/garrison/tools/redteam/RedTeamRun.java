@@ -1,5 +1,6 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
@@ -176,7 +177,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
         judging.require().orElse(metric.worst()),
         plan.targets(),
         kept.scores().judged(metric),
-        notes);
+        ImmutableList.copyOf(Iterables.concat(notes, ThreatModel.describe(plan, registry))));
   }
 
   private int conclude() {

@@ -79,7 +79,7 @@ record Report(Findings findings, String command, DefenceText defence) {
                   defence
                       + new CostTables(findings)
                           .notes().stream()
-                              .limit(1)
+                              .limit(Double.isNaN(findings.constant()) ? 0 : 1)
                               .map(note -> "\n" + note)
                               .collect(Collectors.joining())));
       return Optional.of(Files.readAllBytes(dir.resolve(SVG)));

@@ -51,7 +51,7 @@ record Targets(
     Set<String> unnamed = new LinkedHashSet<>(attacks);
     // These are not targeted, but need classes or real inputs
     plan.attacks().stream()
-        .filter(Set.of("label-flip", "input-corruption")::contains)
+        .filter(Set.of("label-flip", "hidden-label-flip", "input-corruption")::contains)
         .forEach(unnamed::add);
     plan.request().attacks().ifPresent(unnamed::removeAll);
     Map<String, String> unfit = unnamed.isEmpty() ? Map.of() : unfit(plan, registry, unnamed);
@@ -59,7 +59,7 @@ record Targets(
     if (limit.isPresent() && attacks.isEmpty()) {
       throw UserException.option(
           LIMIT,
-          "no targeted attack would run; name one for these data, like --attacks 'all,backdoor,columns:(age=99),target:yes'");
+          "no targeted attack would run; name one for these data, like --attacks 'standard,backdoor,columns:(age=99),target:yes'");
     }
     return new Targets(attacks, Sets.intersection(unnamed, attacks), unfit, limit);
   }

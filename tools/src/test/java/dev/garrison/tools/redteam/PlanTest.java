@@ -14,10 +14,10 @@ class PlanTest {
   @Test
   void leavesOutWhatOnlyCostsTime() {
     try (PluginRegistry registry = PluginRegistry.load(List.of(Attack.KIND), List.of())) {
-      ImmutableList<String> waiting = Plan.allAttacks(registry, true, true);
-      ImmutableList<String> hasty = Plan.allAttacks(registry, false, true);
+      ImmutableList<String> waiting = AttackSelection.all(registry, true, true);
+      ImmutableList<String> hasty = AttackSelection.all(registry, false, true);
       assertTrue(hasty.contains("rop"));
-      assertFalse(Plan.allAttacks(registry, false, false).contains("rop"));
+      assertFalse(AttackSelection.all(registry, false, false).contains("rop"));
       assertEquals("none", waiting.get(0));
       assertFalse(waiting.contains("slow"));
       assertTrue(hasty.contains("slow"));

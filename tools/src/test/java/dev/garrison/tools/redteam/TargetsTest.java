@@ -9,6 +9,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,10 +82,11 @@ class TargetsTest {
   @Test
   void requireJudgesOnlyTheTargetedAttacksThatWereNamed() {
     Plan usual = plan("");
-    assertEquals(Set.of("backdoor"), usual.targets().unfit().keySet());
+    assertEquals(Set.of("backdoor", "hidden-backdoor"), usual.targets().unfit().keySet());
     assertFalse(usual.attacks().contains("backdoor"));
     Plan plan = plan("--attacks all," + BACKDOOR);
-    assertEquals(usual.attacks().size() + 1, plan.attacks().size());
+    assertEquals(usual.attacks().size() + 2, plan.attacks().size());
+    assertTrue(plan.attacks().contains("hidden-" + BACKDOOR), plan.attacks()::toString);
     ImmutableList<Row> rows =
         Row.of(
             plan.attacks(),
@@ -93,6 +95,32 @@ class TargetsTest {
     assertEquals(
         Optional.of(BACKDOOR + " 0.2000"),
         Trials.findings(rows, plan.seeds(), 3, 0.5, plan.targets()).below());
+  }
+
+  @Test
+  void theStandardSetIsFixedAndTakesTheNamedTrigger() {
+    assertEquals(1, StandardAttacks.VERSION);
+    assertEquals(
+        "none shrink-ascent ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
+            .formatted(BACKDOOR),
+        String.join(" ", plan("--attacks standard,rop," + BACKDOOR + ",scale:2").attacks()));
+    assertEquals(11, plan("--attacks standard,hidden-" + BACKDOOR).attacks().size());
+  }
+
+  @Test
+  @Tag("gate")
+  void theVerdictNamesTheSetWhatItLacksAndTheAttackersKnowledge() throws IOException {
+    String out = run(0, "--attacks standard").out();
+    String page = Files.readString(folder.resolve("redteam.html"));
+    for (String words :
+        List.of(
+            "the standard set, version 1, except hidden-backdoor.",
+            "controls 2 of 5 workers",
+            "every honest proposal, can do at least this much harm in 30 steps")) {
+      assertTrue(out.contains(words) && page.contains(words), out);
+    }
+    assertTrue(
+        run(0, "--overwrite --attacks label-flip").out().contains("knows only their examples"));
   }
 
   private static Trial trial(String attack, double accuracy) {

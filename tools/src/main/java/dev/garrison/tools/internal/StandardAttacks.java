@@ -1,0 +1,83 @@
+package dev.garrison.tools.internal;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.attacks.Attack;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import java.util.Optional;
+
+/** The fixed set of attacks behind {@code --attacks standard} and {@code garrison advise}. */
+@Internal
+public final class StandardAttacks {
+  /**
+   * Rises whenever the list or the behaviour of a member changes, so that reports can be compared.
+   */
+  public static final int VERSION = 1;
+
+  /** How reports name the set. */
+  public static final String TITLE = "the standard set, version " + VERSION;
+
+  /** The attacks on the score; those that break most defences come first. */
+  public static final ImmutableList<String> UNTARGETED =
+      ImmutableList.of(
+          "shrink-ascent",
+          "ascent",
+          "optimal-empire",
+          "huge",
+          "shrink",
+          "hidden-label-flip",
+          "rop",
+          "nan",
+          "silent");
+
+  /** The one targeted attack. */
+  public static final String BACKDOOR = "hidden-backdoor";
+
+  /** The whole set. */
+  public static final ImmutableList<String> NAMES =
+      ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR).build();
+
+  /** These share the arguments that describe a trigger. */
+  private static final ImmutableList<String> BACKDOORS = ImmutableList.of(BACKDOOR, "backdoor");
+
+  private static final ImmutableList<String> TRIGGER =
+      ImmutableList.of("columns", "target", "source");
+
+  private StandardAttacks() {}
+
+  /** Why one of the set's attacks cannot take part in a run; empty if it can. */
+  public static Optional<String> obstacle(PluginRegistry registry, String name, boolean oneServer) {
+    if (!isBundled(registry, name)) {
+      return Optional.of(name + ": a plugin has taken its name");
+    }
+    return !oneServer && LocalAttacks.needsOneServer(registry.describe(Attack.KIND, name))
+        ? Optional.of(name + ": needs a single server")
+        : Optional.empty();
+  }
+
+  /** Whether a name stands for a bundled backdoor. */
+  public static boolean isBackdoor(PluginRegistry registry, String name) {
+    return BACKDOORS.contains(name) && isBundled(registry, name);
+  }
+
+  private static boolean isBundled(PluginRegistry registry, String name) {
+    return registry
+        .describe(Attack.KIND, name)
+        .type()
+        .getPackage()
+        .equals(Attack.class.getPackage());
+  }
+
+  /** A backdoor with the trigger and classes of another. */
+  public static PluginSpec withTriggerOf(String name, PluginSpec other) {
+    PluginSpec spec = PluginSpec.of(name);
+    for (String key : TRIGGER) {
+      if (other.args().containsKey(key)) {
+        spec = spec.set(key, other.args().get(key));
+      }
+    }
+    return spec;
+  }
+}
