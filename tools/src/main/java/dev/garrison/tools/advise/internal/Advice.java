@@ -9,6 +9,7 @@ import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.Assessments;
 import dev.garrison.tools.internal.Criterion;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -73,12 +74,16 @@ record Advice(
         .forEach(lines::add);
     lines.add("");
     lines.addAll(warnings(best));
+    lines.add(
+        "The attacks are from %s. Attackers who know the model, the defence and every honest proposal can do at least this much harm."
+            .formatted(StandardAttacks.TITLE));
     lines.add("This ranking is evidence, not proof: other attacks, seeds and data may change it.");
     if (best.learnsNothing()) {
       lines.add(
           "No finalist beats a constant answer, so there is no advice. Try more steps, another --lr or another --model.");
     } else if (best.passes(preset.options().maxSuccess())) {
-      lines.add("Check the choice with garrison redteam and the same options. To train with it:\n");
+      lines.add(
+          "Check the choice with garrison redteam --attacks standard and the same options. To train with it:\n");
       lines.add("garrison train " + ShellWords.join(preset.command(best.defence()).words()));
     } else {
       lines.add("No finalist was shown to meet --max-attack-success, so there is no advice.");

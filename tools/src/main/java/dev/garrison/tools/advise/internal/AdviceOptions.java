@@ -64,7 +64,7 @@ record AdviceOptions(
     own.many(
         "defences",
         "CHAIN",
-        "your own list, each as pre-aggregators and a rule, like 'nnm median' multi-krum 'weighted clipped-average'");
+        "your own list, each as pre-aggregators and a rule, like 'nnm median' 'balanced caf' 'offset caf' 'weighted clipped-average'");
     own.one(
         "backdoor",
         "ARGS",
@@ -93,7 +93,7 @@ record AdviceOptions(
     return HelpText.of(
         width,
         "garrison advise --dataset SPEC --nb-workers N --f F [options]",
-        "Tries a short list of defences against strong attacks on your data, drops the losers early, and prints a ranking and the command to train with the best.\n\nOptions of its own:",
+        "Tries a short list of defences against the standard attacks on your data, drops the losers early, and prints a ranking and the command to train with the best.\n\nOptions of its own:",
         own(),
         "\nThe other options are those of garrison train. --schema and --site-data can replace --dataset. Without --lr it chooses a rate, and without --max-step or --epochs a run has %d steps. Exit status: 0 done, 1 no defence met --max-attack-success or beat a constant answer, 2 a mistake or too small a budget, 130 interrupted."
             .formatted(STEPS));

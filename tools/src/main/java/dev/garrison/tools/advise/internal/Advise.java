@@ -61,13 +61,7 @@ public final class Advise {
   private static int advise(Preset preset, BudgetedRuns runs, StopSignal stop) throws IOException {
     preset.calibrate(runs);
     preset.chooseBackdoor(runs);
-    Race race =
-        new Race(
-            preset.candidates(),
-            preset.backdoor(),
-            preset.metric(),
-            preset.hasClasses(),
-            preset.options());
+    Race race = new Race(preset.candidates(), preset.attacks(), preset.metric(), preset.options());
     Control control =
         new Control((title, heats) -> runs.make(title, Maps.toMap(heats, preset::trial), 1));
     race.run(control, runs::affordable);

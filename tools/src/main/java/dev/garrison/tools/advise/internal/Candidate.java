@@ -1,13 +1,17 @@
 package dev.garrison.tools.advise.internal;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +19,9 @@ import java.util.stream.Stream;
  *
  * @param chain the specs of its pre-aggregators, then that of its rule
  * @param weighted whether workers count by their numbers of examples
+ * @param recipes what the workers do about unequal classes
  */
-record Candidate(List<String> chain, boolean weighted) {
+record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
   private static final String WEIGHTED = "weighted";
 
   /** No defence at all. */
@@ -26,8 +31,13 @@ record Candidate(List<String> chain, boolean weighted) {
    * Defences of different families that do well in the study {@code defences}. Those that only clip
    * drop no honest worker, and weights serve workers of unequal sizes.
    */
-  static List<Candidate> shortList(int n, int f, boolean unequal) {
+  static List<Candidate> shortList(int n, int f, boolean unequal, Set<Recipe> usable) {
     return Stream.of(
+            "balanced winsorize caf",
+            "winsorize caf",
+            "offset winsorize caf",
+            "balanced caf",
+            "balanced trimmed-mean",
             "caf",
             "nnm trimmed-mean",
             "trimmed-mean",
@@ -44,24 +54,38 @@ record Candidate(List<String> chain, boolean weighted) {
         // arc would run without an honest majority, and protect nothing
         .filter(one -> n > 2 * f || !one.chain.contains("arc"))
         .filter(one -> unequal || !one.weighted)
+        .filter(one -> usable.containsAll(one.recipes))
         .toList();
   }
 
   static Candidate parse(String text) {
-    if (text.isBlank()) {
-      throw UserException.expected("defences", "a rule, like median or 'nnm median'", text);
-    }
-    List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(text);
-    boolean weighted = words.size() > 1 && words.get(0).equals(WEIGHTED);
-    return new Candidate(words.subList(weighted ? 1 : 0, words.size()), weighted);
+    return parse(text, word -> false);
   }
 
   /** Reads a user's defence. A plugin of the user's keeps its name, even if that is our prefix. */
   static Candidate parse(String text, PluginRegistry registry) {
-    Candidate read = parse(text);
-    return read.weighted && registry.knows(PreAggregator.KIND, WEIGHTED)
-        ? new Candidate(Stream.concat(Stream.of(WEIGHTED), read.chain.stream()).toList(), false)
-        : read;
+    return parse(text, word -> registry.knows(PreAggregator.KIND, word));
+  }
+
+  private static Candidate parse(String text, Predicate<String> isPlugin) {
+    if (text.isBlank()) {
+      throw UserException.expected("defences", "a rule, like median or 'nnm median'", text);
+    }
+    List<String> words = Splitter.on(' ').omitEmptyStrings().splitToList(text);
+    List<String> prefixes =
+        words.stream()
+            .limit(words.size() - 1L)
+            .takeWhile(
+                word ->
+                    (word.equals(WEIGHTED) || Recipe.named(word).isPresent())
+                        && !isPlugin.test(word))
+            .toList();
+    return new Candidate(
+        words.subList(prefixes.size(), words.size()),
+        prefixes.contains(WEIGHTED),
+        prefixes.stream()
+            .flatMap(word -> Recipe.named(word).stream())
+            .collect(Sets.toImmutableEnumSet()));
   }
 
   /** The options of {@code garrison train}, without the weights. */
@@ -71,11 +95,14 @@ record Candidate(List<String> chain, boolean weighted) {
             ? OptionValues.none()
                 .with(Flags.PRE_AGGREGATORS.name(), chain.subList(0, chain.size() - 1))
             : OptionValues.none();
+    for (Recipe recipe : recipes) {
+      before = before.with(recipe.option.name(), recipe.values);
+    }
     return before.with(Flags.AGGREGATOR.name(), Iterables.getLast(chain));
   }
 
   @Override
   public String toString() {
-    return (weighted ? WEIGHTED + " " : "") + String.join(" ", chain);
+    return (weighted ? WEIGHTED + " " : "") + Joiner.on(" ").join(Iterables.concat(recipes, chain));
   }
 }

@@ -21,14 +21,17 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.runner.training.Training;
 import dev.garrison.tools.common.Defences;
 import dev.garrison.tools.internal.Assessments;
 import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.HeldOut;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +86,6 @@ final class Preset {
     classes = experiment.train().shape().isClassification();
     stratified = experiment.train().shape().targets() == 1 && !Flags.SITE_DATA.isGiven(shared);
     sizes = WorkerSizes.of(experiment, plain);
-    admit();
     boolean imbalanced = ClassShares.of(experiment.train()).isImbalanced();
     boolean scoresClasses = !ModelWithGradient.lacksOutputs(experiment.model());
     metric =
@@ -93,6 +95,10 @@ final class Preset {
     metric.check(experiment.train().shape());
     if (imbalanced) {
       allowForImbalance(experiment);
+    }
+    admit();
+    for (String attack : StandardAttacks.NAMES) {
+      obstacle(attack).ifPresent(why -> notes.add("Left out " + why + "."));
     }
     backdoors =
         new Backdoors(
@@ -111,7 +117,6 @@ final class Preset {
     if (Set.of(BALANCED, Assessments.RECALL).contains(metric)
         && !Flags.CLASS_WEIGHTS.isGiven(shared)
         && !Flags.PRIVACY.isGiven(shared)
-        && !Flags.SITE_DATA.isGiven(shared)
         && experiment.partition().order() == BatchOrder.SHUFFLED) {
       shared = shared.with(Flags.CLASS_WEIGHTS.name(), "balanced");
       notes.add(
@@ -145,7 +150,8 @@ final class Preset {
                 f,
                 sizes.areUnequal()
                     && !Flags.WEIGHTS.isGiven(shared)
-                    && !Flags.PRIVACY.isGiven(shared))) {
+                    && !Flags.PRIVACY.isGiven(shared),
+                recipes())) {
       try {
         RunConfig config = config(defence);
         Defences.of(registry, config, ParameterRanges.whole()).check(registry, config);
@@ -163,6 +169,24 @@ final class Preset {
     }
     refused.forEach(
         (defence, why) -> notes.add("Left out %s (%s).".formatted(defence, why.getMessage())));
+  }
+
+  /**
+   * The treatments of unequal classes that the options leave open, and the data and model allow.
+   */
+  private Set<Recipe> recipes() {
+    Set<Recipe> usable = EnumSet.noneOf(Recipe.class);
+    for (Recipe recipe : Recipe.values()) {
+      if (classes && !recipe.option.isGiven(shared)) {
+        try {
+          Training.prepare(registry, config(Candidate.parse(recipe + " average")), stop, 0).close();
+          usable.add(recipe);
+        } catch (UserException e) {
+          notes.add("No defence was tried with %s (%s).".formatted(recipe.option, e.getMessage()));
+        }
+      }
+    }
+    return usable;
   }
 
   /** Tries the backdoors against the average, after {@link #calibrate}. */
@@ -261,12 +285,19 @@ final class Preset {
     OptionValues run =
         heldOut(command(heat.defence(), 1 - options.validation()))
             .with(Flags.SEED.name(), heat.seed())
-            .with(Flags.EVALUATION_DELTA.name(), -1)
+            .with(Flags.EVALUATION_DELTA.name(), evaluationDelta(heat))
             .with(HostFlags.CHECKPOINT_DIR.name(), "-")
             .with(HostFlags.NO_PROGRESS.name(), List.of());
     return heat.attack().equals(Heat.NONE)
         ? backdoor.map(spec -> run.with(Flags.MEASURE_ATTACK.name(), spec)).orElse(run)
         : run.with(Flags.ATTACK.name(), heat.attack()).with(Flags.NB_REAL_BYZ_WORKERS.name(), f);
+  }
+
+  /** The hidden backdoor is also scored halfway, to see whether its success still rises. */
+  private long evaluationDelta(Heat heat) {
+    return heat.attack().startsWith(StandardAttacks.BACKDOOR) && !Flags.MAX_EPOCH.isGiven(shared)
+        ? (RunConfig.steps(shared) + 1) / 2
+        : -1;
   }
 
   /** A stratified share has the rare classes, and is the same with and without attackers. */
@@ -280,10 +311,6 @@ final class Preset {
     return metric;
   }
 
-  boolean hasClasses() {
-    return classes;
-  }
-
   AdviceOptions options() {
     return options;
   }
@@ -292,8 +319,22 @@ final class Preset {
     return candidates;
   }
 
-  Optional<PluginSpec> backdoor() {
-    return backdoor;
+  /** The standard attacks that apply, with the chosen backdoor and its hidden form. */
+  List<String> attacks() {
+    Stream<PluginSpec> hidden =
+        backdoor.stream()
+            .filter(spec -> obstacle(StandardAttacks.BACKDOOR).isEmpty())
+            .map(spec -> StandardAttacks.withTriggerOf(StandardAttacks.BACKDOOR, spec));
+    return Stream.concat(
+            StandardAttacks.UNTARGETED.stream().filter(name -> obstacle(name).isEmpty()),
+            Stream.concat(hidden, backdoor.stream()).map(PluginSpec::toString))
+        .toList();
+  }
+
+  private Optional<String> obstacle(String attack) {
+    return !classes && attack.equals("hidden-label-flip")
+        ? Optional.of(attack + ": needs classes")
+        : StandardAttacks.obstacle(registry, attack, RunConfig.hasOneServer(shared));
   }
 
   /** Sentences on what was chosen or left out. */

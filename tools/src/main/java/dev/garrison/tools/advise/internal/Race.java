@@ -5,14 +5,13 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.tools.internal.Criterion;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
@@ -22,22 +21,7 @@ import java.util.function.IntSupplier;
  */
 final class Race {
   /** These break most weak defences, so they come first. */
-  static final ImmutableList<String> SCREENING =
-      ImmutableList.of("min-max", "optimal-little", "optimal-empire", "constant");
-
-  private static final ImmutableList<String> FURTHER =
-      ImmutableList.of(
-          "reverse",
-          "min-sum",
-          "little",
-          "adaptive",
-          "rop",
-          "mimic",
-          "sign-flip",
-          "label-flip",
-          "bulyan-attack",
-          "random",
-          "silent");
+  static final ImmutableList<String> SCREENING = StandardAttacks.UNTARGETED.subList(0, 4);
 
   /** How far behind the leader a defence may be on one seed. It shrinks like a standard error. */
   private static final double MARGIN = 0.03;
@@ -60,21 +44,21 @@ final class Race {
   private final List<Standing> dropped = new ArrayList<>();
   private boolean cutShort;
 
-  Race(
-      List<Candidate> candidates,
-      Optional<PluginSpec> backdoor,
-      Criterion metric,
-      boolean classes,
-      AdviceOptions options) {
+  /** The first round has the screening attacks and the backdoors among the given ones. */
+  Race(List<Candidate> candidates, List<String> attacks, Criterion metric, AdviceOptions options) {
     this.options = options;
     candidates.forEach(
         defence -> field.add(new Standing(defence, metric, LinkedListMultimap.create())));
-    List<String> first = new ArrayList<>(SCREENING);
-    first.add(0, Heat.NONE);
-    backdoor.ifPresent(spec -> first.add(spec.toString()));
-    rounds.add(new Round(first, 0));
     List<String> further =
-        FURTHER.stream().filter(attack -> classes || !attack.equals("label-flip")).toList();
+        attacks.stream()
+            .filter(
+                attack ->
+                    StandardAttacks.UNTARGETED.contains(attack) && !SCREENING.contains(attack))
+            .toList();
+    List<String> first = new ArrayList<>(attacks);
+    first.removeAll(further);
+    first.add(0, Heat.NONE);
+    rounds.add(new Round(first, 0));
     rounds.add(new Round(further, 0));
     for (int k = 1; k < options.seeds(); k++) {
       rounds.add(new Round(ImmutableList.copyOf(Iterables.concat(first, further)), k));

@@ -70,12 +70,14 @@ record Standing(Candidate defence, Criterion metric, ListMultimap<String, Heat.S
     return values.count() > 1 ? values.sampleStandardDeviation() : Double.NaN;
   }
 
-  /** Of the backdoor, which is the only attack that has one. */
+  /** Of the most successful backdoor. */
   double success() {
-    return mean(
-        scores.entries().stream()
-            .filter(run -> !run.getKey().equals(Heat.NONE))
-            .mapToDouble(run -> run.getValue().success()));
+    return scores.keySet().stream()
+        .filter(attack -> !attack.equals(Heat.NONE))
+        .mapToDouble(attack -> mean(scores.get(attack).stream().mapToDouble(Heat.Score::success)))
+        .filter(Double::isFinite)
+        .max()
+        .orElse(Double.NaN);
   }
 
   /** The backdoor's success on the models that were not attacked. */

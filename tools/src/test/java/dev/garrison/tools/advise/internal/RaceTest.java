@@ -4,17 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.internal.Assessment;
 import dev.garrison.tools.internal.Criterion;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The race on made-up scores, with a budget that is counted in runs. */
@@ -33,10 +34,10 @@ class RaceTest {
         Assessment.of(
             Map.of(
                 EvaluationLine.ACCURACY,
-                name.equals("lucky") && heat.attack().equals("mimic")
+                name.equals("lucky") && heat.attack().equals(StandardAttacks.UNTARGETED.get(5))
                     ? 0.5
                     : accuracy + 0.001 * heat.seed())),
-        heat.attack().equals("backdoor") ? success : Double.NaN,
+        Map.of("hidden-backdoor", success, "backdoor", 0.0).getOrDefault(heat.attack(), Double.NaN),
         1,
         List.of());
   }
@@ -46,9 +47,8 @@ class RaceTest {
     Race race =
         new Race(
             UNDER_ATTACK.keySet().stream().map(Candidate::parse).toList(),
-            Optional.of(PluginSpec.of("backdoor")),
+            ImmutableList.copyOf(Iterables.concat(StandardAttacks.NAMES, List.of("backdoor"))),
             Criterion.ACCURACY,
-            true,
             AdviceOptions.of(
                 Arguments.parse(AdviceOptions.all(), ("--f 1 --seeds 3 " + options).split(" +"))));
     race.run(
@@ -69,7 +69,7 @@ class RaceTest {
   @Test
   void losersAreDroppedEarly() throws IOException {
     Race race = race(1000, "");
-    assertEquals(List.of("good 51", "fair 51", "lucky 17", "broken 6"), runs(race));
+    assertEquals(List.of("good 36", "fair 36", "lucky 12", "broken 7"), runs(race));
     assertFalse(race.isCutShort());
     // Exact but for rounding
     assertEquals(0.892, race.ranking().get(0).worst(), 1e-12);
@@ -78,15 +78,15 @@ class RaceTest {
 
   @Test
   void aLimitOnTheBackdoorComesBeforeAccuracy() throws IOException {
-    assertEquals("fair 51", runs(race(1000, "--max-attack-success 0.1")).get(0));
+    assertEquals("fair 36", runs(race(1000, "--max-attack-success 0.5")).get(0));
   }
 
   @Test
   void whenTimeEndsOnlyRunsThatAllHaveMadeCount() throws IOException {
     assertEquals(List.of(), runs(race(7, "")));
     assertEquals(List.of("lucky 2", "good 2", "fair 2", "broken 2"), runs(race(11, "")));
-    Race race = race(50, "");
-    assertEquals(List.of("good 17", "lucky 17", "fair 6", "broken 6"), runs(race));
+    Race race = race(40, "");
+    assertEquals(List.of("good 12", "lucky 12", "fair 7", "broken 7"), runs(race));
     assertTrue(race.isCutShort());
   }
 }
