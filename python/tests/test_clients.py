@@ -11,7 +11,7 @@ from grpc import StatusCode
 from mock_server import Authority
 from scripted import control
 
-from garrison import home
+from garrison import Site, home
 
 OUTAGE = StatusCode.UNAVAILABLE
 WRONG_SERVER = "wrong server|not the server of this invitation"
@@ -231,3 +231,61 @@ def test_java_reads_the_limits_and_the_log_that_python_wrote(join, server, feder
     server.task, server.files = java
     join(2, "max-steps")
     assert updates(server) == [1, 2]
+
+
+@both
+@pytest.mark.parametrize("status, remedy", [(403, "its administrator"), (407, "user and password")])
+def test_blames_the_proxy_for_its_refusal(status, remedy, join, server, relay, monkeypatch):
+    def refuse(client):
+        client.recv(9999)
+        client.sendall(b"HTTP/1.1 %d No\r\nContent-Length: 0\r\n\r\n" % status)
+
+    monkeypatch.setenv("https_proxy", f"http://127.0.0.1:{relay(server.port, refuse)}")
+    assert "check the server" not in join(1, f"with status {status}; .*{remedy}", max_wait=1)
+
+
+@both
+def test_names_a_proxy_that_it_cannot_use(client, server, join, monkeypatch, capfd):
+    monkeypatch.setenv("https_proxy", f"https://me:guess@127.0.0.1:{server.port}")
+    _, output = client.join(server.invitation, server.home)
+    assert "https_proxy: expected http://HOST:PORT" in output
+    assert "guess" not in output + capfd.readouterr().err
+
+
+@both
+def test_prefers_the_proxy_to_a_direct_connection(join, server, relay, monkeypatch):
+    def tunnel(client):
+        asked.append(client.recv(9999))
+        client.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
+        return True
+
+    asked = []
+    monkeypatch.setenv("HTTPS_PROXY", f"http://127.0.0.1:{relay(server.port, tunnel)}")
+    join()
+    assert asked
+
+
+@both
+@pytest.mark.long
+def test_says_that_a_silent_port_timed_out(join, server):
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        server.invite(address=f"127.0.0.1:{silent.getsockname()[1]}")
+        assert "certificate" not in join(1, "the TLS handshake timed out", max_wait=1)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("client", ["python"], indirect=True)
+def test_the_server_reports_a_seatless_site_once_and_no_empty_exclusions(client, federation):
+    seated, late = federation.invite("a"), federation.invite("b")
+    server = federation.listen(
+        "--nb-workers 1 --aggregator median --max-step 1 --checkpoint-dir run"
+    )
+    for round in Site(*seated):
+        for _ in range(3):
+            assert "seats are taken" in client.join(*late, max_wait=0)[1]
+        round.send({"w": round.tensors["w"] + 1}, 0.5)
+    lines = finish(server).count("did not join")
+    assert (lines, ">excluded<" in (federation.folder / "run/report.html").read_text()) == (
+        1,
+        False,
+    )

@@ -5,6 +5,7 @@ import shutil
 from importlib.util import find_spec
 from pathlib import Path
 
+from garrison._bridge.java import refuse_windows
 from garrison._errors import GarrisonError
 
 
@@ -14,6 +15,7 @@ def home() -> Path:
     The server comes first because GARRISON_HOME often names the clone that it was installed
     from, which may have changed since.
     """
+    refuse_windows()
     server = find_spec("garrison_server")
     if server and server.origin:
         return Path(server.origin).parent

@@ -3,6 +3,7 @@
 import os
 import re
 import shutil
+import sys
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -26,7 +27,13 @@ _CPU_INFO = Path("/proc/cpuinfo")
 _REMEDY = "install a JDK, 17 or newer, and set JAVA_HOME to its folder"
 
 
+def refuse_windows() -> None:
+    if sys.platform == "win32":
+        raise GarrisonError("rules, attacks and simulations do not run on Windows; use WSL 2")
+
+
 def command() -> list[str]:
+    refuse_windows()
     return [str(_java()), *_options(), "-cp", os.pathsep.join(_jars()), _MAIN]
 
 

@@ -12,6 +12,7 @@ from garrison._errors import GarrisonError
 from garrison._sites.network import wire
 from garrison._sites.network.call import Call
 from garrison._sites.network.identity import Identity
+from garrison._sites.network.reasons import is_proxys_refusal, is_stranger, reason
 from garrison._sites.network.routes import Route, routes
 from garrison._sites.participant import Participant, Redial, TaskRefused
 from garrison._sites.round import Round
@@ -46,15 +47,17 @@ class Dialler:
             if not failures:
                 return
             # During a run, a stranger in the network's path must not make the site give up
-            if not self._had_seat and all(map(_is_stranger, failures)):
+            if not self._had_seat and all(map(is_stranger, failures)):
                 raise GarrisonError(
                     f"{self._address} is not the server of this invitation; check the address and"
                     " this machine's clock, or ask for a new invitation"
                 )
-            details = f"{self._address}: " + "; ".join(map(wire.printable, dict.fromkeys(failures)))
+            details = f"{self._address}: " + "; ".join(dict.fromkeys(map(reason, failures)))
             if site.session is not earlier:
                 wait, since = _FIRST_WAIT, time.monotonic()
             if time.monotonic() - since >= self._max_wait:
+                if any(map(is_proxys_refusal, failures)):
+                    raise GarrisonError(f"max_wait has passed: {details}")
                 raise GarrisonError(f"{details}; check the server, or raise max_wait")
             if wait == _FIRST_WAIT or details != said:
                 said = details
@@ -103,9 +106,3 @@ class Dialler:
                 yield from site.join(call)
             if details := call.details():
                 LOG.warning("%s: %s", self._address, wire.printable(details))
-
-
-def _is_stranger(failure: str) -> bool:
-    """Whether the other end has a foreign certificate, or does not speak TLS."""
-    signs = "CERTIFICATE_VERIFY_FAILED", "BAD_SIGNATURE", "WRONG_VERSION_NUMBER"
-    return any(sign in failure for sign in signs)

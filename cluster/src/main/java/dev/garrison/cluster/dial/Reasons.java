@@ -5,8 +5,10 @@ import com.google.common.collect.Iterables;
 import dev.garrison.cluster.wire.PeerText;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
+import java.net.ConnectException;
 import java.security.cert.CertificateException;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
@@ -19,6 +21,12 @@ public final class Reasons {
   /** What gRPC reports when a server that expects TLS receives plain text. */
   private static final Pattern CLOSED =
       Pattern.compile("Network closed for unknown reason|First received frame was not SETTINGS");
+
+  private static final Pattern PROXY_STATUS = Pattern.compile(" => .*, status: (\\d{3})");
+
+  /** The alerts of TLS that refuse a certificate, as the JDK and BoringSSL spell them. */
+  private static final Pattern REFUSED =
+      Pattern.compile("(?i)certificate|unknown_ca|access_denied");
 
   private Reasons() {}
 
@@ -50,8 +58,13 @@ public final class Reasons {
     if (causes.stream().anyMatch(NotSslRecordException.class::isInstance)) {
       return "it does not encrypt: the cluster may have been deployed with --insecure";
     }
-    if (causes.stream().anyMatch(SSLException.class::isInstance)) {
-      return "wrong certificate: the other end refuses this one, and says why in its own output";
+    for (Throwable cause : causes.stream().filter(one -> one.getMessage() != null).toList()) {
+      Matcher proxy = PROXY_STATUS.matcher(cause.getMessage());
+      if (cause instanceof SSLException) {
+        return ofTls(cause.getMessage());
+      } else if (cause instanceof ConnectException && proxy.find()) {
+        return ofProxy(proxy.group(1));
+      }
     }
     String text =
         causes.isEmpty() ? status.getDescription() : Iterables.getLast(causes).getMessage();
@@ -59,5 +72,24 @@ public final class Reasons {
       text = status.isOk() ? "it ended the connection" : status.getCode().toString();
     }
     return PeerText.clean(NATIVE.matcher(text).replaceFirst(""));
+  }
+
+  private static String ofTls(String failure) {
+    if (failure.contains("timed out")) {
+      return "the TLS handshake timed out; the other end may be overloaded, or another program may have that port";
+    }
+    return REFUSED.matcher(failure).find()
+        ? "wrong certificate: the other end refuses this one, and says why in its own output"
+        : "TLS failed: " + PeerText.clean(failure);
+  }
+
+  private static String ofProxy(String status) {
+    String remedy =
+        switch (status) {
+          case "403" -> "ask its administrator to allow the server's host and port";
+          case "407" -> "give its user and password as http://USER:PASSWORD@HOST:PORT";
+          default -> "check that it can reach the server";
+        };
+    return "the proxy answered with status " + status + "; " + remedy;
   }
 }

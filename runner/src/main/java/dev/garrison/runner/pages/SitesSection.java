@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 
 /** The table of a run's real sites. */
 final class SitesSection {
+  private static final String EXCLUDED = "excluded";
+
   /** Malformed messages are among the findings. */
-  private static final List<String> SHOWN = List.of("missing", "late", "excluded");
+  private final List<String> shown;
 
   private final Roster roster;
   private final long scored;
@@ -22,6 +24,11 @@ final class SitesSection {
   SitesSection(Roster roster) {
     this.roster = roster;
     this.scored = roster.scoredStep();
+    // Under a rule that only lowers weights, zeros would suggest that a liar had its full say
+    this.shown =
+        roster.participants().stream().anyMatch(site -> site.counts().count(EXCLUDED) > 0)
+            ? List.of("missing", "late", EXCLUDED)
+            : List.of("missing", "late");
   }
 
   /** Adds a row for every site. */
@@ -29,7 +36,7 @@ final class SitesSection {
     List<String> columns =
         Streams.concat(
                 Stream.of("site", "status", "seat", "steps"),
-                SHOWN.stream(),
+                shown.stream(),
                 Stream.of("examples", "accuracy", "loss"))
             .toList();
     Stream<List<?>> rows =
@@ -47,7 +54,9 @@ final class SitesSection {
             .toList());
     page.note(
         "Examples, accuracy and loss are what each site claims about its own data. Without --test-data, the run's test scores are their medians."
-            + " Excluded counts the steps at which the defence left out a site's whole proposal, which rules like median never do. It is no proof of an attack.");
+            + (shown.contains(EXCLUDED)
+                ? " Excluded counts the steps at which the defence left out a site's whole proposal. It is no proof of an attack, and a defence can also lower a site's influence without excluding it."
+                : ""));
     new SiteStatusSection(roster.statuses()).tables(page);
   }
 
@@ -60,7 +69,7 @@ final class SitesSection {
             tenure.until().isPresent() ? "revoked" : tenure.present() ? "present" : "absent",
             tenure.seat(),
             held == 0 ? "none" : "%d–%d".formatted(tenure.from() + 1, tenure.from() + held));
-    SHOWN.forEach(event -> cells.add(site.counts().count(event)));
+    shown.forEach(event -> cells.add(site.counts().count(event)));
     cells.add(tenure.examples() == 0 ? "" : tenure.examples());
     tenure
         .scores()

@@ -3,7 +3,10 @@ package dev.garrison.cluster.internal.hub;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.garrison.cluster.internal.federation.Member;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -18,6 +21,9 @@ final class SiteLog {
   private final Multiset<Integer> remarks = ConcurrentHashMultiset.create();
   private volatile Consumer<String> outcome = line -> {};
 
+  @GuardedBy("this")
+  private final Map<Integer, String> latest = new HashMap<>();
+
   void remarksTo(Consumer<String> listener) {
     outcome = listener;
   }
@@ -30,8 +36,10 @@ final class SiteLog {
     }
   }
 
-  void info(Member site, String event) {
-    if (mayLog(site.number())) {
+  /** Leaves out a repetition, as of a site that dials again and again for a seat. */
+  synchronized void info(Member site, String event) {
+    if (!event.equals(latest.get(site.number())) && mayLog(site.number())) {
+      latest.put(site.number(), event);
       LOG.info("site {}: {}", site.name(), event);
     }
   }
