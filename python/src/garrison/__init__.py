@@ -1,4 +1,4 @@
-"""Garrison from Python. The modules keras, torch and flower each need the extra of their name."""
+"""Garrison from Python. A module with the name of a library needs the extra of that name."""
 
 import os
 import sys
@@ -47,6 +47,8 @@ else:
             raise AttributeError(f"module 'garrison' has no attribute {name!r}")
         # gRPC would print a line for each fork of a data loader, and for each failed handshake
         os.environ.setdefault("GRPC_VERBOSITY", "ERROR")
+        # Or its threads would start again in a loader's forked workers, and use the site's socket
+        os.environ.setdefault("GRPC_ENABLE_FORK_SUPPORT", "0")
         with extra("site"):
             from garrison._sites import site
         return getattr(site, name)

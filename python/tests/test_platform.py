@@ -1,0 +1,34 @@
+"""Forked workers, and what the package says where it cannot work."""
+
+import sys
+
+import pytest
+from conftest import finish
+
+from garrison import GarrisonError
+from garrison._bridge import installation, java
+
+# Flower imports gRPC before the site does
+FORKING_SITE = """
+import grpc, os, sys, garrison
+for round in garrison.Site(*sys.argv[1:], max_wait=60):
+    round.send(round.tensors)
+    if not (worker := os.fork()):
+        os._exit(len(os.listdir("/proc/self/task")))
+    assert os.waitstatus_to_exitcode(os.waitpid(worker, 0)[1]) == 1
+"""
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="counts threads in /proc")
+def test_a_forked_worker_has_no_thread_that_could_use_the_connection(server, start, monkeypatch):
+    monkeypatch.delenv("GRPC_ENABLE_FORK_SUPPORT", raising=False)
+    server.calls = [[{}, *range(9), "final"]]
+    finish(start(sys.executable, "-c", FORKING_SITE, server.invitation, server.home))
+    assert [answer.step for answer in server.got("answered")] == [*range(9)]
+
+
+@pytest.mark.parametrize("use", [java.command, installation.home])
+def test_says_that_java_is_not_started_on_windows(use, monkeypatch):
+    with monkeypatch.context() as patch, pytest.raises(GarrisonError, match="WSL"):
+        patch.setattr(sys, "platform", "win32")
+        use()
