@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, extra
 from garrison._origins import remember
-from garrison._sites.model.description import arrays_of, state_of
+from garrison._sites.model.description import arrays_of, refuse_sharded, state_of
 from garrison._sites.model.labels import labels_of
 from garrison._sites.model.loading import load_into, note_shared
 from garrison._sites.model.names import in_layers, unwrapped
@@ -105,6 +105,7 @@ def save(
     Raises:
         GarrisonError: If a layer does not exist, or the server could not hold a value.
     """
+    refuse_sharded(model)
     tensors, marks = state_of(model)
 
     def with_ties(names: set[str]) -> set[str]:

@@ -10,7 +10,7 @@ from typing import Any
 
 import torch
 
-from garrison._simulations.examples import bytes_of
+from garrison._simulations.data_hash import bytes_of
 
 
 def code_hash(parts: Iterable[Any]) -> str:

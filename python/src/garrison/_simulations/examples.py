@@ -1,8 +1,8 @@
 """The examples of a simulation, which the JVM knows only by index and target."""
 
-import hashlib
 import itertools
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from torch.utils.data import DataLoader, IterableDataset, Subset, TensorDataset, default_collate
 
 from garrison._errors import GarrisonError
+from garrison._simulations.data_hash import DataHash
 
 Collate = Callable[[list[Any]], Any]
 _SURVEY_BATCH = 256
@@ -19,7 +20,10 @@ _SURVEY_BATCH = 256
 class Examples:
     """Data sets, one after the other. A batch is a pair of inputs and targets."""
 
-    def __init__(self, named: Mapping[str, Any], collate: Collate | None) -> None:
+    def __init__(
+        self, named: Mapping[str, Any], collate: Collate | None, folder: Path | None = None
+    ) -> None:
+        self._folder = folder
         self._sets = list(named.values())
         self._tensors = [None if collate else _tensors_behind(data) for data in self._sets]
         self._collate = collate or _stack
@@ -50,20 +54,21 @@ class Examples:
 
     def survey(self, sets: Sequence[int], scalar: bool) -> tuple[str, NDArray[np.float32]]:
         """Reads some data sets once, for their hash and, if each is one number, their targets."""
-        digest, found = hashlib.sha256(), []
+        digest, found = DataHash(self._folder), []
         for k in sets:
             first, end = self.starts[k : k + 2]
-            digest.update((end - first).to_bytes(8))
+            digest.add_size(end - first)
             for start in range(first, end, _SURVEY_BATCH):
                 indices = np.arange(start, min(start + _SURVEY_BATCH, end))
                 inputs, targets = self.batch(indices)
-                for leaf in leaves((inputs, targets)):
-                    digest.update(bytes_of(leaf))
+                digest.add((inputs, targets))
                 kept = (
-                    targets.float().reshape(len(indices)) if scalar else torch.zeros(len(indices))
+                    targets.float().reshape(len(indices))
+                    if scalar
+                    else torch.zeros(len(indices), device="cpu")
                 )
                 found.append(kept.numpy(force=True))
-        return digest.hexdigest(), np.concatenate(found)
+        return digest.result(), np.concatenate(found)
 
 
 def check_data_set(name: str, data: Any) -> None:
@@ -96,29 +101,3 @@ def _tensors_behind(data: Any) -> tuple[Any, Any, NDArray[np.int64]] | None:
     if type(data) is TensorDataset and [t.is_cpu for t in data.tensors] == [True, True]:
         return data.tensors[0], data.tensors[1], np.arange(len(data))
     return None
-
-
-def leaves(tree: Any) -> Iterator[Any]:
-    if isinstance(tree, Mapping | list | tuple):
-        for part in tree.values() if isinstance(tree, Mapping) else tree:
-            yield from leaves(part)
-    else:
-        yield tree
-
-
-def each_tensor(function: Callable[..., Any], tree: Any, *others: Any) -> Any:
-    """Applies a function to a tensor, or to those in dictionaries and lists of one form."""
-    if isinstance(tree, torch.Tensor):
-        return function(tree, *others)
-    if isinstance(tree, Mapping):
-        return {k: each_tensor(function, tree[k], *(other[k] for other in others)) for k in tree}
-    if isinstance(tree, list | tuple):
-        return [each_tensor(function, *parts) for parts in zip(tree, *others, strict=True)]
-    return tree
-
-
-def bytes_of(value: Any) -> Any:
-    if isinstance(value, torch.Tensor):
-        flat = value.detach().to_dense().cpu().reshape(-1)
-        return flat.clone(memory_format=torch.contiguous_format).view(torch.uint8).numpy()
-    return (repr(value) if isinstance(value, str | int | float) else type(value).__name__).encode()

@@ -72,7 +72,7 @@ class Objective:
     def scores(self, outputs: Any, targets: Any) -> tuple[Any, int]:
         """A logit for each class or the one value, and the number of right answers."""
         if not self.classes:
-            return outputs if self.has_outputs else torch.empty(0), 0
+            return outputs if self.has_outputs else torch.empty(0, device="cpu"), 0
         if self._is_binary:
             logits = outputs.float().logit(1e-7) if self._is_probability else outputs
             outputs = functional.pad(logits.reshape(-1, 1), (1, 0))

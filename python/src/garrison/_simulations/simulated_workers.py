@@ -11,13 +11,14 @@ import numpy as np
 import torch
 from numpy.typing import NDArray
 
+from garrison._batches import each_tensor, leaves, to_device
 from garrison._bridge.adversary_view import KnownModel, forge
 from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.functions import Functions
 from garrison._errors import GarrisonError
 from garrison._simulations.code_hash import code_hash
-from garrison._simulations.examples import Examples, each_tensor, leaves
+from garrison._simulations.examples import Examples
 from garrison._simulations.objective import Objective, forward
 from garrison._simulations.output_layer import order_of_use, output_layer
 from garrison._simulations.partitions import divide
@@ -218,7 +219,9 @@ class SimulatedWorkers:
         if factor != 1:
             inputs = each_tensor(lambda t: t * factor if t.is_floating_point() else t, inputs)
         if self._trigger and any(triggered):
-            inputs = _stamp(self._trigger, inputs, torch.tensor(triggered, dtype=torch.bool))
+            inputs = _stamp(
+                self._trigger, inputs, torch.tensor(triggered, dtype=torch.bool, device="cpu")
+            )
         if not poison:
             return self._on_device((inputs, targets))
         name = list(self._functions)[poison - 1]
@@ -234,7 +237,7 @@ class SimulatedWorkers:
         return self._on_device(batch)
 
     def _on_device(self, batch: Any) -> Any:
-        return each_tensor(lambda tensor: tensor.to(self._device), batch)
+        return to_device(batch, self._device)
 
     @contextmanager
     def _seeded(self, seed: int) -> Iterator[None]:
@@ -266,6 +269,8 @@ def _array(tensor: Any) -> Any:
 
 def _stamp(trigger: Callable[[Any], Any], inputs: Any, chosen: Any) -> Any:
     def mix(clean: Any, stamped: Any) -> Any:
+        if clean.shape[:1] != chosen.shape:
+            raise GarrisonError("trigger: needs inputs with one row for each example; pad them")
         clean[chosen] = stamped[chosen].to(clean)
         return clean
 

@@ -17,6 +17,7 @@ from garrison._simulations import options as cli
 from garrison._simulations import reports
 from garrison._simulations.outcome import Outcome, read_outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
+from garrison._sites.model.description import refuse_sharded
 
 _Function = Callable[..., Any]
 # Without test examples, at most so many training examples are scored
@@ -160,7 +161,9 @@ def _run(
         from garrison._simulations.examples import Examples
         from garrison._simulations.simulated_workers import SimulatedWorkers, own_randomness
     _check(task)
-    examples = Examples(_data_sets(task, options), task.collate_fn)
+    folder = options.get("checkpoint_dir") or options.get("report_dir")
+    stored = Path(str(folder)).expanduser() if folder else None
+    examples = Examples(_data_sets(task, options), task.collate_fn, stored)
     words = [verb, *cli.words(options, functions)]
     if task.test is None and verb != "advise":
         print("warn: without test=, the scores are on training examples", file=sys.stderr)
@@ -184,7 +187,7 @@ def _run(
 
 def _settings(options: dict[str, Any], functions: Functions) -> list[str]:
     """Hashes of whole objects. Stored runs know rules and poisons by `code_hash` alone."""
-    from garrison._simulations.examples import leaves
+    from garrison._batches import leaves
 
     chain = options.get("aggregator")
     rule = chain[-1] if isinstance(chain, list | tuple) and chain else chain
@@ -198,6 +201,7 @@ def _settings(options: dict[str, Any], functions: Functions) -> list[str]:
 def _check(task: _Task) -> None:
     if not isinstance(task.model, sys.modules["torch"].nn.Module):
         raise GarrisonError(f"model: expected a torch.nn.Module, got {type(task.model).__name__}")
+    refuse_sharded(task.model)
     if not any(weight.requires_grad for weight in task.model.parameters()):
         raise GarrisonError("model: has no parameters to train; unfreeze a layer")
     for name in "loss", "trigger", "collate_fn":

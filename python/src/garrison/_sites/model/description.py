@@ -94,6 +94,7 @@ def takes(method: Callable[..., Any], argument: str) -> bool:
 
 def own_tensors(model: Any) -> dict[str, Any]:
     """The plain state_dict, with the module's parameters in place of their detached views."""
+    refuse_sharded(model, gathers=True)
     parameters = model.parameters() if is_module(model) else ()
     own = {place: parameter for parameter in parameters if (place := place_of(parameter))}
     return {name: own.get(place_of(tensor), tensor) for name, tensor in model.state_dict().items()}
@@ -103,6 +104,7 @@ def state_of(model: Any, keep_vars: bool = True) -> tuple[Mapping[str, Any], Mar
     """As `tensors_of`, also for an object that has a state_dict but is no module."""
     if not hasattr(model, "state_dict"):
         return tensors_of(model)
+    refuse_sharded(model, gathers=not keep_vars or getattr(model, "world_size", 0) == 1)
     torch = sys.modules["torch"]
     if keep_vars and takes(model.state_dict, "keep_vars"):
         tensors = model.state_dict(keep_vars=True)
@@ -111,6 +113,8 @@ def state_of(model: Any, keep_vars: bool = True) -> tuple[Mapping[str, Any], Mar
     for name, tensor in tensors.items():
         if not isinstance(tensor, torch.Tensor) or tensor.is_complex() or tensor.is_quantized:
             raise GarrisonError(f"{name} is no tensor of real numbers; drop it from the state_dict")
+        if torch.nn.parameter.is_lazy(tensor):
+            raise GarrisonError(f"{name} has no shape yet; run the model on one batch first")
         if tensor.is_meta:
             raise GarrisonError(f"{name} has no values; load the whole model, without offloading")
     tied = ties(tensors)
@@ -119,6 +123,19 @@ def state_of(model: Any, keep_vars: bool = True) -> tuple[Mapping[str, Any], Mar
     weights = frozenset(n for n, t in tensors.items() if isinstance(t, torch.nn.Parameter))
     prefix = getattr(inner_model(model), "base_model_prefix", "")
     return tensors, Marks(trained, weights - trained, tied, f"{prefix}." if prefix else "")
+
+
+def refuse_sharded(model: Any, gathers: bool = False) -> None:
+    """`gathers` allows the older FSDP, whose state_dict is whole if all its processes ask."""
+    if not is_module(model):
+        return
+    kinds = set(map(type, (*model.modules(), *model.parameters())))
+    sharded = ["FSDPModule", "DTensor"] + ([] if gathers else ["FullyShardedDataParallel"])
+    if any(base.__name__ in sharded for kind in kinds for base in kind.__mro__):
+        raise GarrisonError(
+            "the model is sharded by FSDP or as DTensors, and Garrison needs whole tensors; give"
+            " it the unsharded model, or the arrays of a full state_dict"
+        )
 
 
 def inner_model(module: Any) -> Any:

@@ -1,5 +1,6 @@
 """Loads tensors into a PyTorch module, or into another object with `load_state_dict`."""
 
+import functools
 import sys
 import warnings
 from collections.abc import Collection, Mapping
@@ -63,7 +64,11 @@ def _has_own_methods(model: Any) -> bool:
 def _for_torch(model: Any, tensors: Mapping[str, Any]) -> dict[str, Any]:
     torch = sys.modules["torch"]
     # A method of the user's may keep what it is given
-    convert = torch.tensor if _has_own_methods(model) else torch.from_numpy
+    convert = (
+        functools.partial(torch.tensor, device="cpu")
+        if _has_own_methods(model)
+        else torch.from_numpy
+    )
     # PyTorch shares only memory that is writable and in order
     return {
         name: tensor if torch.is_tensor(tensor) else convert(np.require(tensor, None, ["C", "W"]))

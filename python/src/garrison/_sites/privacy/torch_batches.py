@@ -2,12 +2,14 @@
 
 import copy
 from collections import UserDict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import fields, is_dataclass
 from typing import Any
 
 import numpy as np
 import torch
+
+from garrison._batches import to_device
 
 Collate = Callable[[list[Any]], Any]
 
@@ -18,7 +20,7 @@ def batch_of(examples: list[Any], collate: Collate | None, device: torch.device)
     else:
         # The examples may be mere keys, for which collate returns views of a table
         batch = _copied(collate(_copied(examples)))
-    return batch if device.type == "cpu" else _to(batch, device)
+    return batch if device.type == "cpu" else to_device(batch, device)
 
 
 def _copied(value: Any) -> Any:
@@ -40,13 +42,3 @@ def _copied(value: Any) -> Any:
             object.__setattr__(twin, field.name, _copied(getattr(value, field.name, None)))
         return twin
     return value
-
-
-def _to(batch: Any, device: torch.device) -> Any:
-    if hasattr(batch, "to"):
-        return batch.to(device)
-    if isinstance(batch, Mapping):
-        return {key: _to(value, device) for key, value in batch.items()}
-    if isinstance(batch, list | tuple):
-        return getattr(batch, "_make", type(batch))(_to(item, device) for item in batch)
-    return batch
