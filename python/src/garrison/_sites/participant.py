@@ -48,6 +48,8 @@ class Contribution:
     local_attack: str | None = None
     max_wait: float = math.inf
     labels: Labels = Labels()
+    counts_examples: bool = False
+    """Whether its answers may state the number of examples."""
 
 
 class Participant:
@@ -221,7 +223,7 @@ class Participant:
             "an update in each step": not task.evaluate_only,
             "the loss that it is given": not (task.evaluate_only or task.is_private()),
             "its scores": scores,
-            "its number of examples": examples,
+            "its number of examples": examples or self._offer.counts_examples,
         }
         sends = ", ".join(what for what, is_sent in sent.items() if is_sent) or "nothing"
         return [

@@ -41,6 +41,11 @@ class Results:
     def has_any_model(self) -> bool:
         return self._latest is not None
 
+    def origin(self) -> tuple[Task, int]:
+        """The task and the step of the latest model, once there is one."""
+        assert self._latest
+        return self._latest[0], self._step
+
     def tensors(self) -> Tensors:
         """The same arrays until the next model arrives."""
         if self._tensors is None:

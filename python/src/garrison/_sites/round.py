@@ -25,6 +25,8 @@ class Round:
             module gets only the tensors that travel.
         local_steps: The server's `--local-steps`, or None.
         learning_rate: The server's `--local-learning-rate`, or None.
+        total_rounds: The number of steps at which the run is planned to end, or None.
+        settings: The server's `--site-settings`: numbers, truth values and texts by name.
     """
 
     def __init__(self, asked: Any, tensors: Tensors, answer: "Answer") -> None:
@@ -33,6 +35,8 @@ class Round:
         self.tensors = tensors
         self.local_steps: int | None = asked.work.steps or None
         self.learning_rate: float | None = asked.work.rate or None
+        self.total_rounds = answer.task.total_rounds
+        self.settings = dict(answer.task.settings)
         self._answer = answer
 
     def send(self, trained: Mapping[str, Any] | Module, loss: float | None = None) -> None:
@@ -60,6 +64,7 @@ class Trained(NamedTuple):
     state_size: int
     tensors: Widened
     loss: float | None
+    examples: int = 0
 
 
 class Answer:
@@ -71,7 +76,9 @@ class Answer:
         self._model: Model | None = model
         self.trained: Trained | None = None
 
-    def send(self, trained: Mapping[str, Any] | Module, loss: float | None) -> None:
+    def send(
+        self, trained: Mapping[str, Any] | Module, loss: float | None, examples: int = 0
+    ) -> None:
         if loss is None and self.task.message.protocol == 1:
             raise GarrisonError("send: a server of Garrison 0.2.0 needs a loss; give one")
         layout = self.task.layout
@@ -79,10 +86,10 @@ class Answer:
         parameters, state = self._close()
         if layout.changed and (copy := layout.snapshot(trained)):
             self.trained = Trained(
-                self.task.run, self._step, self.task.message.state_size, copy, loss
+                self.task.run, self._step, self.task.message.state_size, copy, loss, examples
             )
         self._answers.update(
-            self._step, lambda: delta.decrease(parameters), delta.state(state), loss
+            self._step, lambda: delta.decrease(parameters), delta.state(state), loss, examples
         )
 
     def repeats(self, earlier: Trained) -> bool:

@@ -13,7 +13,7 @@ Evaluate: TypeAlias = Callable[
 ]
 
 _NAME = re.compile(r"[A-Za-z][A-Za-z0-9_./@-]{0,39}")
-_MOST_METRICS = 16
+MOST_METRICS = 16
 
 
 def number(what: str, value: Any) -> float:
@@ -35,9 +35,9 @@ def read_scores(given: Any) -> Scores:
             scores[name] = number(f"evaluate: the {name}", value)
     if not 0 <= (accuracy := scores.get("accuracy", 0)) <= 1:
         raise GarrisonError(f"evaluate: expected an accuracy from 0 to 1, got {accuracy}")
-    if (count := len(metrics_of(scores))) > _MOST_METRICS:
+    if (count := len(metrics_of(scores))) > MOST_METRICS:
         raise GarrisonError(
-            f"evaluate: expected up to {_MOST_METRICS} scores beside loss and accuracy, got {count}"
+            f"evaluate: expected up to {MOST_METRICS} scores beside loss and accuracy, got {count}"
         )
     return scores
 

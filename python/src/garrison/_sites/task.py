@@ -12,12 +12,13 @@ from garrison._sites.model import layout
 from garrison._sites.network import wire
 from garrison._sites.network.codecs import CODECS
 from garrison._sites.pipeline import Pipeline, specs_of
+from garrison._sites.settings import describe_settings, read_settings
 from garrison._sites.stages import STAGES
 
 _PROTOCOLS = (1, 2)
 _EVALUATE_ONLY = "evaluate-only"
 AWAIT_RESULT = "await-result"
-_FEATURES = ("same-model", _EVALUATE_ONLY, AWAIT_RESULT, *layout.FEATURES)
+_FEATURES = ("same-model", "settings", _EVALUATE_ONLY, AWAIT_RESULT, *layout.FEATURES)
 
 
 def hello(evaluate_only: bool) -> bytes:
@@ -56,6 +57,9 @@ class Task:
         has_seat = message.seat < message.seats < 2**31
         if not ((has_seat or evaluate_only) and re.fullmatch("[0-9a-fA-F]{32}|", self.run)):
             raise wire.violation("an inconsistent task")
+        self.settings = read_settings(message.settings)
+        has_end = message.HasField("planned_steps")
+        self.total_rounds: int | None = message.planned_steps if has_end else None
         self.pipeline = Pipeline(specs_of(type(message)() if evaluate_only else message))
         self.layout = layout.Layout(message, expected)
 
@@ -93,6 +97,7 @@ class Task:
             f"planned steps: {'not stated' if self.steps_left() is None else task.planned_steps}",
             f"local steps: {task.local_steps or 'not stated'}",
             f"stages: {wire.printable(stages)}",
+            *describe_settings(self.settings),
         ]
 
 

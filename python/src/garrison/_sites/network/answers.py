@@ -50,7 +50,12 @@ class Answers:
         self._send("joined", None, len(frame), [frame])
 
     def update(
-        self, step: int, update: Chunks, state: Iterable[Vector], loss: float | None
+        self,
+        step: int,
+        update: Chunks,
+        state: Iterable[Vector],
+        loss: float | None,
+        examples: int = 0,
     ) -> None:
         seat, codec = self._seat, self.task.pipeline.codec
         size = codec.size(self._dimension) + 4 * (self.task.message.state_size + (loss is not None))
@@ -62,6 +67,7 @@ class Answers:
             sent=True,
             loss=loss,
             loss_withheld=loss is None,
+            examples=examples,
             problem=changed and f"changed frozen tensors: {changed}",
         )
         # A diverged update is sent as it is, for the server's rule to handle

@@ -85,7 +85,7 @@ class Session:
         if earlier is None or not answer.repeats(earlier):
             return False
         earlier.tensors.update(self._results.copy() | earlier.tensors)
-        answer.send(earlier.tensors, earlier.loss)
+        answer.send(earlier.tensors, earlier.loss, earlier.examples)
         return True
 
     def _check_limits(self, asked: Any) -> None:

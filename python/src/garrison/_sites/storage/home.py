@@ -24,7 +24,9 @@ from garrison._sites.storage.log import Log
 
 LOG = logging.getLogger("garrison")
 _SEALED = 2
-_OWN_FILE = re.compile(r"v[12]-[0-9a-f]{16}|(site|limits)\.json|log\.jsonl|tasks|running")
+_OWN_FILE = re.compile(
+    r"v[12]-[0-9a-f]{16}|(site|limits)\.json|log\.jsonl|tasks|running|\w+-progress\.pt"
+)
 
 
 class Home:

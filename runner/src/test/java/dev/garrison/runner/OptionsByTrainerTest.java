@@ -103,6 +103,7 @@ class OptionsByTrainerTest {
           Flags.ONEDNN,
           HostFlags.USE_GPU,
           HostFlags.REUSE_GPU,
+          HostFlags.SITE_SETTINGS,
           Flags.SCHEMA,
           Flags.TEST_DATA,
           Flags.PERSONAL,

@@ -44,6 +44,7 @@ class RunnerOptionsTest {
             --listen a:1 | --schema s.json --sites fed
             --min-sites 2 | --schema s.json --sites fed
             --deliver-to a | --schema s.json --sites fed
+            --site-settings a=1 | --experiment tensors --sites fed --lr 1 --step-timeout 9
             --client a:1
             --attach 3 | only --client a:1
             --stop-run 3 | only --client a:1

@@ -19,6 +19,9 @@ public final class SiteFeatures {
   /** The site scores models, takes no seat, and is asked for no step. */
   public static final String EVALUATE_ONLY = "evaluate-only";
 
+  /** The site shows the operator's settings to its member, and hands them to its own code. */
+  @Internal public static final String SETTINGS = "settings";
+
   /** A site whose privacy budget runs out can wait for the final model, and the run will end. */
   @Internal public static final String AWAIT_RESULT = "await-result";
 

@@ -20,6 +20,7 @@ record Negotiation(Hello hello, Task task) {
       ImmutableSet.of(
           SiteFeatures.LABELS,
           SiteFeatures.SAME_MODEL,
+          SiteFeatures.SETTINGS,
           SiteFeatures.HELD_TENSORS,
           SiteFeatures.EVALUATE_ONLY,
           SiteFeatures.AWAIT_RESULT);
@@ -66,6 +67,9 @@ record Negotiation(Hello hello, Task task) {
     }
     if (task.getHeldTensorsCount() > 0 && !has(SiteFeatures.HELD_TENSORS)) {
       lacking.add("the feature held-tensors (frozen, tied or local tensors)");
+    }
+    if (task.getSettingsCount() > 0 && !has(SiteFeatures.SETTINGS)) {
+      lacking.add("the feature settings (--site-settings)");
     }
     return lacking.isEmpty()
         ? Optional.empty()
@@ -119,6 +123,9 @@ record Negotiation(Hello hello, Task task) {
     }
     if (task.getHeldTensorsCount() > 0) {
       agreed.addFeatures(SiteFeatures.HELD_TENSORS);
+    }
+    if (task.getSettingsCount() > 0) {
+      agreed.addFeatures(SiteFeatures.SETTINGS);
     }
     if (isPrivate() && has(SiteFeatures.AWAIT_RESULT)) {
       agreed.addFeatures(SiteFeatures.AWAIT_RESULT);

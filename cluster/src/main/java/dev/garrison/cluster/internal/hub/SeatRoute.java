@@ -17,8 +17,12 @@ final class SeatRoute implements InboundRoute {
 
   /** Seats a site, and hands its call to the pool. */
   void attach(SiteSession session, long examples) {
-    link.attach(
-        session.call, seats.take(seat, session.member, examples < 0 ? Long.MAX_VALUE : examples));
+    session.call.claimsTo(later -> seats.claim(seat, session.member, saturated(later)));
+    link.attach(session.call, seats.take(seat, session.member, saturated(examples)));
+  }
+
+  private static long saturated(long unsigned) {
+    return unsigned < 0 ? Long.MAX_VALUE : unsigned;
   }
 
   @Override

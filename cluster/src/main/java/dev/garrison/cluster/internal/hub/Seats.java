@@ -112,6 +112,14 @@ final class Seats {
         && !vacated.contains(seat);
   }
 
+  /** Replaces the number of examples that a member claims, if it still has this seat. */
+  synchronized void claim(int seat, Member member, long examples) {
+    Tenure tenure = held.get(seat);
+    if (tenure != null && tenure.member().equals(member.tokenHash())) {
+      held.put(seat, tenure.with(tenure.present(), examples));
+    }
+  }
+
   synchronized void left(int seat) {
     held.computeIfPresent(seat, (same, tenure) -> tenure.with(false, tenure.examples()));
   }

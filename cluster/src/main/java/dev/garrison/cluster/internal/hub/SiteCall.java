@@ -16,6 +16,7 @@ import io.grpc.Status;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
 
 /**
  * A site's call at the server. Its frames go to the {@link SiteRegistry} until it has a seat. From
@@ -40,6 +41,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
   private volatile boolean closed;
   private volatile boolean mayReturn;
   private volatile String problem = "";
+  private volatile LongConsumer claims = examples -> {};
 
   SiteCall(ServerCall<Frame<ToServer>, Frame<ToNode>> call, SiteRegistry registry) {
     this.call = call;
@@ -95,6 +97,9 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
     } else if (pool == null || message.hasLeaving()) {
       registry.received(this, message);
     } else if (message.hasAnswered()) {
+      if (message.getAnswered().getExamples() != 0) {
+        claims.accept(message.getAnswered().getExamples());
+      }
       problem = message.getAnswered().getProblem();
       // Such changes are no failure of the worker
       pool.onMessage(
@@ -107,6 +112,11 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
     } else {
       pool.onMessage(frame);
     }
+  }
+
+  /** Reports the number of examples that an answer claims, before the pool has that answer. */
+  void claimsTo(LongConsumer listener) {
+    claims = listener;
   }
 
   /** That of the site's latest answer to a step; mostly empty. */

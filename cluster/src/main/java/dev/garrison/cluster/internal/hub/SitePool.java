@@ -144,6 +144,12 @@ public final class SitePool implements SeatedPool, TensorSites {
     handshake.plan(steps, localSteps);
   }
 
+  /** Adds the operator's values for the sites' own code to the task, before {@link #listen}. */
+  @Internal
+  public void offerSettings(Map<String, String> settings) {
+    handshake.replace(handshake.offer().with(settings));
+  }
+
   /** See {@link RemotePool#skipDeclinedSteps}. */
   @Internal
   public void skipDeclinedSteps() {

@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -82,6 +83,16 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
       task.clearUnits();
     }
     return new TaskOffer(task.build(), schema.concat(graph), ByteSource.empty());
+  }
+
+  /** The same task with the operator's settings. */
+  TaskOffer with(Map<String, String> settings) {
+    Task longer = task.toBuilder().putAllSettings(settings).build();
+    if (!settings.isEmpty() && longer.getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+      throw new UserException(
+          "the settings and the tensors' names exceed the limit of 252 KiB; give fewer settings");
+    }
+    return new TaskOffer(longer, files, frozen);
   }
 
   /** The same task on a model with the same parameters and other state. */

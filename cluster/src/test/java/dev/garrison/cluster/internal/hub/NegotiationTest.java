@@ -33,6 +33,7 @@ class NegotiationTest {
     assertNeeds(
         "the stage poisson and the stage private-gradient",
         task("poisson", "private-gradient", "codec"));
+    assertNeeds("the feature settings", task().putSettings("lr", "1"));
     assertNeeds("another order", task("sample", "gradient", "momentum", "clip", "codec"));
     assertNeeds("the feature held-tensors", task().addHeldTensors(HeldTensor.getDefaultInstance()));
   }

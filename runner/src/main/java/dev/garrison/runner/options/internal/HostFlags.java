@@ -6,6 +6,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.Feature;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The rest of {@link Flags}: where a run is made, and what the program reads, writes and shows. */
@@ -173,6 +174,20 @@ public final class HostFlags {
               "with --sites: do not train, but send a complete run's model to these sites")
           .in(Scope.LAUNCH)
           .goesWith(SITES);
+
+  @Internal
+  public static final RunOption<Map<String, String>> SITE_SETTINGS =
+      CLUSTER
+          .many(
+              "site-settings",
+              "KEY=VALUE",
+              SiteSettings::read,
+              "with --sites: values for the Python sites' own code, like local-epochs=2")
+          .in(Scope.RESULT)
+          .goesWith(SITES)
+          .refusedWith(
+              Circumstance.SCHEMA,
+              "only the Python sites of --experiment tensors read them; leave it out");
 
   public static final RunOption<String> CLIENT =
       CLUSTER

@@ -46,6 +46,10 @@ public final class OptionGroup {
     return add(name, Arity.MANY, value, help, OptionValues::all);
   }
 
+  <T> RunOption<T> many(String name, String value, Parser<T> parser, String help) {
+    return add(name, Arity.MANY, value, help, parser);
+  }
+
   RunOption<Integer> integer(String name, String value, int least, String help) {
     return one(name, value, (given, option) -> given.integer(option, 0, least), help);
   }

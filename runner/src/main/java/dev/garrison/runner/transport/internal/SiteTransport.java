@@ -69,6 +69,7 @@ public final class SiteTransport implements Transport {
   private final Federation federation;
   private final InetSocketAddress address;
   private final int least;
+  private final Map<String, String> settings;
   private SitePool pool;
   private RunNotes notes = new RunNotes();
   private Optional<Heartbeat> heartbeat = Optional.empty();
@@ -89,6 +90,7 @@ public final class SiteTransport implements Transport {
         address(
             HostFlags.LISTEN.required(
                 options, "say where the sites reach this process, like --listen 0.0.0.0:7443"));
+    settings = HostFlags.SITE_SETTINGS.find(options).orElse(Map.of());
     least = HostFlags.MIN_SITES.find(options).orElse(1);
     if (config.population().workers() > SiteMethods.MAX_SEATS) {
       throw Flags.NB_WORKERS.refusal(
@@ -169,6 +171,7 @@ public final class SiteTransport implements Transport {
                               new ArrivalWindow(
                                   some.buffer(), some.beforeTheRule(config)::weight))));
       pool.remarksTo(this::noteRemark);
+      pool.offerSettings(settings);
       if (!HostFlags.MIN_SITES.isGiven(config.options())) {
         pool.skipDeclinedSteps();
       }
