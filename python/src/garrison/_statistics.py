@@ -21,11 +21,15 @@ _KNOWN = re.compile(r"(running_(mean|var)|moving_(mean|variance)(:\d+)?)$")
 class Statistics:
     """Integer arrays, those with known names, and those that the user lists."""
 
-    def __init__(self, listed: Iterable[str | int] | None) -> None:
+    # Pickles of earlier releases lack it
+    _taker = "the strategy"
+
+    def __init__(self, listed: Iterable[str | int] | None, taker: str = "the strategy") -> None:
         if isinstance(listed, str) or not isinstance(listed, Iterable | None):
             raise GarrisonError(f"state: expected a list of names or positions, got {listed!r}")
         self._listed = [] if listed is None else list(listed)
         self._may_warn = listed is None
+        self._taker = taker
 
     def names(self, model: Mapping[str, NDArray[Any]]) -> list[str]:
         """Warns once if neither the arrays' names nor the user can have told them apart."""
@@ -35,8 +39,9 @@ class Statistics:
             self._may_warn = False
             LOG.warning(
                 "the arrays are only numbered, so the rule takes any running statistics for"
-                " weights, and may then keep an attacker; give the strategy their positions as"
-                " state=[...], or state=[] if the model has none"
+                " weights, and may then keep an attacker; give %s their positions as"
+                " state=[...], or state=[] if the model has none",
+                self._taker,
             )
         return [
             name

@@ -1,8 +1,8 @@
 # mypy: allow-subclassing-any
-"""Flower's FedAvg with a Rule in place of the weighted mean.
+"""Makes a Flower client a site, or gives a Flower server a Rule in place of the weighted mean.
 
-A round trains at most `rule.n` clients, and by default waits for that many. Each has one vote,
-whatever number of examples it claims. `excluded` lists, by round, the clients that were left out.
+A strategy trains at most `rule.n` clients a round, and by default waits for them. Each has one
+vote, whatever number of examples it claims. `excluded` lists, by round, the clients left out.
 
 `state` lists running statistics by name or position. They get the median instead of the rule, as
 do integer arrays and those with PyTorch's or Keras's names for statistics.
@@ -11,9 +11,10 @@ Secure aggregation and central differential privacy assume a mean, and are refus
 `allow_central_noise` accepts the latter, for noise that you have calibrated for the rule.
 """
 
+import os
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import TYPE_CHECKING, Any, Unpack
 
 import numpy as np
 
@@ -29,7 +30,77 @@ with extra("flower"):
     from flwr.serverapp import Grid
     from flwr.serverapp.strategy import FedAvg
 
-__all__ = ["LegacyRobustFedAvg", "RobustFedAvg"]
+if TYPE_CHECKING:
+    from flwr.client import Client, NumPyClient
+    from flwr.clientapp import ClientApp
+
+    from garrison._adapters.options import SiteOptions
+    from garrison._sites.site import Site
+
+__all__ = ["LegacyRobustFedAvg", "RobustFedAvg", "join", "save"]
+
+
+def save(
+    model: Any, file: str | os.PathLike[str], *, state: Iterable[str | int] | None = None
+) -> None:
+    """Writes the initial file for a run of Flower clients.
+
+    Args:
+        model: A client with `get_parameters`, or what a strategy starts from: a list of arrays,
+            an `ArrayRecord` or a `state_dict`. A list's arrays are named "0", "1" and so on.
+        file: Where to write it, in the safetensors format.
+        state: The running statistics, by name or position, as for the strategies.
+
+    Raises:
+        GarrisonError: If there are no arrays, or `state` names one that does not exist.
+    """
+    with extra("flower"):
+        from garrison._adapters.flower_site import save_initial
+    save_initial(model, file, state)
+
+
+def join(
+    client: "NumPyClient | Client | ClientApp",
+    invitation: str | os.PathLike[str],
+    home: str | os.PathLike[str],
+    *,
+    model: Any = None,
+    node_config: Mapping[str, bool | int | float | str] | None = None,
+    run_config: Mapping[str, bool | int | float | str] | None = None,
+    **options: "Unpack[SiteOptions]",
+) -> "Site":
+    """Takes part in a run with an unchanged Flower client.
+
+    Its `config` has the settings, `num-server-rounds`, and the round's number as `server-round`,
+    `server_round` and `current_round`. Rounds count from 1, and the initial model is scored as
+    round 0. Training also gets any `local-steps` and `local-learning-rate` of the server.
+
+    Args:
+        client: A client or an app. An app's messages have the records "arrays" and "config".
+        invitation: The file that `garrison site invite` wrote.
+        home: The site's private folder, which receives the final model.
+        model: A module or arrays that tell the names, order and types of the client's arrays.
+            A client that takes lists needs it if the server's tensors have names. It is only read.
+        node_config: The app's `context.node_config`, such as its `partition-id`.
+        run_config: Settings for `config` and `context.run_config`. The server's `--site-settings`
+            override them.
+        options: Arguments of `Site`, except `evaluate` and those of a privacy budget. Without
+            `examples`, the site claims the number that the client returns in each round.
+
+    Returns:
+        The site, which has the final model's `tensors` and `scores`.
+
+    Raises:
+        GarrisonError: If the client's arrays are not the server's, or the final model does not
+            arrive; and wherever `Site` would.
+    """
+    with extra("flower"):
+        from garrison._adapters.flower_site import FlowerSite
+    adapter = FlowerSite(
+        client, invitation, home, model, node_config or {}, run_config or {}, options
+    )
+    adapter.train()
+    return adapter.site
 
 
 class RobustFedAvg(FedAvg):

@@ -1,0 +1,1 @@
+"""Runs the training code of other libraries as a site."""

@@ -1,0 +1,72 @@
+"""Gives other libraries' metrics the names and ranges of a site's scores."""
+
+import logging
+import math
+import re
+from collections.abc import Mapping
+from functools import cache
+from typing import Any
+
+from garrison._sites.scores import MOST_METRICS, Scores, metrics_of
+
+LOG = logging.getLogger("garrison")
+_AFFIXES = re.compile(
+    r"(?i)^(eval|val|valid|validation|test|train)[_/. -]|[_/](val|epoch)$|/dataloader_idx_0$"
+)
+_ACCURACY = re.compile(r"acc|(binary|multiclass)?_?accuracy")
+
+
+class Metrics:
+    def __init__(self) -> None:
+        self._warn_once = cache(LOG.warning)
+        self._is_percentage = False
+
+    def scores(self, metrics: Mapping[str, Any]) -> Scores:
+        """Of two metrics with one short name, the second keeps its own."""
+        scores: Scores = {}
+        for given, value in metrics.items():
+            name = _spelled(given) if _short(given) in scores else _short(given)
+            is_full = len(metrics_of({**scores, name: 0})) > MOST_METRICS
+            if (number := _number(value)) is None:
+                self._warn_once(f"the metric {given} is left out, since it is not one number")
+            elif not name or name in scores:
+                self._warn_once(f"the metric {given} is left out; give it another name")
+            elif is_full:
+                self._warn_once(f"only loss, accuracy and {MOST_METRICS} more metrics are sent")
+            else:
+                scores[name] = number
+        if "accuracy" in scores:
+            self._is_percentage |= 1.001 < scores["accuracy"] <= 100
+            if self._is_percentage:
+                self._warn_once("the accuracy exceeds 1, so it is read as a percentage")
+                scores["accuracy"] /= 100
+            if math.isnan(scores["accuracy"]):
+                del scores["accuracy"]
+            elif 1 < scores["accuracy"] <= 1.001:
+                # A mean of batches can round up
+                scores["accuracy"] = 1
+        return scores
+
+
+def loss_in(metrics: Mapping[str, Any]) -> float | None:
+    """The training loss among the metrics of a round."""
+    names = (name for name in metrics if re.fullmatch(r"(?i)(train(ing)?[_/. -])?loss", name))
+    return next((_number(metrics[name]) for name in names), None)
+
+
+def _short(given: str) -> str:
+    name = _spelled(_AFFIXES.sub("", given))
+    if _ACCURACY.fullmatch(name.lower()):
+        return "accuracy"
+    return "loss" if name.lower() == "loss" else name
+
+
+def _spelled(name: str) -> str:
+    return re.sub(r"[^A-Za-z0-9_./@-]", "_", re.sub("^[^A-Za-z]+", "", name))[:40]
+
+
+def _number(value: Any) -> float | None:
+    try:
+        return None if isinstance(value, str | bytes) else float(value)
+    except (RuntimeError, TypeError, ValueError):
+        return None

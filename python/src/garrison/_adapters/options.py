@@ -1,0 +1,41 @@
+"""The site behind an adapter."""
+
+import os
+from typing import Any, TypeAlias, TypedDict
+
+from numpy.typing import DTypeLike
+
+import garrison
+from garrison._errors import GarrisonError
+from garrison._sites.network.routes import unusable_proxy
+
+PathName: TypeAlias = str | os.PathLike[str]
+
+
+class SiteOptions(TypedDict, total=False):
+    """The arguments of `Site` that an adapter hands on."""
+
+    examples: int
+    max_wait: float
+    send_scores: bool
+    stay: bool
+    dtype: DTypeLike
+    local_attack: str | None
+    max_steps: int | None
+    approve: bool | None
+    evaluate_only: bool | None
+    labels: list[str]
+    require_final_model: bool
+
+
+def open_site(
+    invitation: PathName, home: PathName, model: Any, options: SiteOptions, **defaults: Any
+) -> "garrison.Site":
+    if unknown := options.keys() - SiteOptions.__optional_keys__:
+        known = ", ".join(sorted(SiteOptions.__optional_keys__))
+        raise GarrisonError(f"{min(unknown)}: of Site's arguments, an adapter takes only {known}")
+    defaults["require_final_model"] = not options.get("stay")
+    site = garrison.Site(invitation, home, model, **{**defaults, **options})
+    if problem := unusable_proxy(site._identity.address):
+        raise GarrisonError(problem)
+    return site

@@ -1,0 +1,37 @@
+"""The state of the global random generators, as plain data and tensors."""
+
+import random
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+import numpy as np
+import torch
+
+
+def random_state(generators: Sequence[torch.Generator] = ()) -> dict[str, Any]:
+    numpys: Any = np.random.get_state()
+    return {
+        "python": random.getstate(),
+        "numpy": (numpys[0], numpys[1].tolist(), *numpys[2:]),
+        "torch": [one.get_state() for one in (torch.default_generator, *generators)],
+        "cuda": torch.cuda.get_rng_state() if torch.cuda.is_initialized() else None,
+    }
+
+
+def set_random_state(state: dict[str, Any], generators: Sequence[torch.Generator] = ()) -> None:
+    random.setstate(state["python"])
+    np.random.set_state(state["numpy"])
+    for one, saved in zip((torch.default_generator, *generators), state["torch"], strict=False):
+        one.set_state(saved)
+    if state["cuda"] is not None and torch.cuda.is_initialized():
+        torch.cuda.set_rng_state(state["cuda"])
+
+
+@contextmanager
+def keeping_random_state(generators: Sequence[torch.Generator]) -> Iterator[None]:
+    state = random_state(generators)
+    try:
+        yield
+    finally:
+        set_random_state(state, generators)
