@@ -190,6 +190,7 @@ class RunnerOptionsTest {
             + Flags.SITE_TRAINING.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.DELIVER_TO.find(run.config().options())
+            + HostFlags.SITE_SETTINGS.find(run.config().options())
             + HostFlags.MIN_SITES.find(run.config().options())
         : request.toString();
   }
