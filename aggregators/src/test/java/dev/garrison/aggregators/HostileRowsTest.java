@@ -169,7 +169,7 @@ class HostileRowsTest {
     for (String name : pipeline.subList(0, pipeline.size() - 1)) {
       Cohort seen = Pipeline.after(new Cohort(n, F), steps);
       // A step may need more rows than there are; then there are too few for the rule as well
-      Cohort enough = new Cohort(Math.max(seen.n(), seen.f() + 1), seen.f());
+      Cohort enough = new Cohort(Math.max(seen.n(), 2 * seen.f() + 1), seen.f());
       Bindings bindings = HostBindings.of(n, enough);
       steps.add(REGISTRY.create(PreAggregator.KIND, PluginSpec.of(name), bindings));
     }

@@ -86,6 +86,9 @@ public abstract class PreAggregatorContract {
   @Test
   final void givesAsManyRowsAsItPromises() {
     for (int n = F + 1; n < 14; n++) {
+      if (!Requirement.of(build().getClass()).holds(n, F)) {
+        continue;
+      }
       PreAggregator step = build(new Cohort(n, F));
       int rows = step.apply(Proposals.of(Rows.random(2, n, 9))).count();
       assertEquals(step.after(new Cohort(n, F)).n(), rows, "n=" + n);
