@@ -40,7 +40,7 @@ public final class Ascent implements ColludingAttack, Stateful {
   /** Called once per step. */
   float[] nextGoal(Proposals honest) {
     spread.computeMean(honest);
-    float[] goal = sum.faded(honest.dimension());
+    float[] goal = sum.faded(honest.dimension(), 0.9f);
     Vectors.axpy(-1, spread.mean(), goal);
     return goal;
   }

@@ -135,7 +135,7 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
       stamp(batch, slot);
     }
     float loss = model.gradient(model.parameters(), batch, goal);
-    float[] sum = contrast.faded(goal.length);
+    float[] sum = contrast.faded(goal.length, 0.9f);
     directions.add(1, goal, sum);
     directions.add(-1, plain, sum);
     Vectors.scale(loss < LEARNT ? 0 : 1, sum, goal, 0, goal.length);

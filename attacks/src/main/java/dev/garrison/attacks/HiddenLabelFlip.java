@@ -49,7 +49,7 @@ public final class HiddenLabelFlip implements ColludingAttack, Stateful {
     Batch batch = model.batch(workers.get((int) (step % workers.size())), step / workers.size());
     labels.poison(step, batch);
     model.gradient(model.parameters(), batch, forged[0]);
-    float[] goal = sum.faded(forged[0].length);
+    float[] goal = sum.faded(forged[0].length, 0.9f);
     Vectors.axpy(1, forged[0], goal);
     search.forge(view, goal, forged);
   }

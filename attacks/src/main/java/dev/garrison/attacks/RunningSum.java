@@ -11,7 +11,6 @@ import java.util.Map;
  */
 final class RunningSum implements Stateful {
   private static final String NAME = "sum";
-  private static final float MEMORY = 0.9f;
 
   private float[] sum = {};
 
@@ -23,12 +22,12 @@ final class RunningSum implements Stateful {
     return sum;
   }
 
-  /** The same, after multiplying it by 0.9. A sum that is not finite starts again. */
-  float[] faded(int d) {
+  /** The same, after multiplying it by a factor. A sum that is not finite starts again. */
+  float[] faded(int d, float memory) {
     if (!Vectors.allFinite(get(d))) {
       Arrays.fill(sum, 0);
     }
-    Vectors.scale(MEMORY, sum, sum, 0, d);
+    Vectors.scale(memory, sum, sum, 0, d);
     return sum;
   }
 

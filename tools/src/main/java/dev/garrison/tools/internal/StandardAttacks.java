@@ -22,7 +22,7 @@ public final class StandardAttacks {
   /** The attacks on the score; those that break most defences come first. */
   public static final ImmutableList<String> UNTARGETED =
       ImmutableList.of(
-          "shrink-ascent",
+          "resonance",
           "ascent",
           "optimal-empire",
           "huge",

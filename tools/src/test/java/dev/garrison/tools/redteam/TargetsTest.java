@@ -101,7 +101,7 @@ class TargetsTest {
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
     assertEquals(1, StandardAttacks.VERSION);
     assertEquals(
-        "none shrink-ascent ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
+        "none resonance ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
             .formatted(BACKDOOR),
         String.join(" ", plan("--attacks standard,rop," + BACKDOOR + ",scale:2").attacks()));
     assertEquals(11, plan("--attacks standard,hidden-" + BACKDOOR).attacks().size());

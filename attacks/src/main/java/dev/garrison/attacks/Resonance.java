@@ -1,0 +1,56 @@
+package dev.garrison.attacks;
+
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Map;
+
+/**
+ * Drives the oscillations of training until it becomes unstable.
+ *
+ * <p>Formula: the goal of a {@link GoalSearch} is c ← c/2 + μ′ − μ, for the honest means μ of this
+ * step and μ′ of the one before. Their difference is about the Hessian times the recent aggregates.
+ * So the attackers push the model on where it is already moving and the loss curves most, which
+ * cancels the damping there.
+ */
+@Plugin(
+    name = "resonance",
+    summary = "amplifies the oscillations of training, as far as the defence allows")
+public final class Resonance implements ColludingAttack, Stateful {
+  private final GoalSearch search;
+  private final HonestSpread spread = new HonestSpread();
+
+  /** Between steps, c/2 + μ′. */
+  private final RunningSum sum = new RunningSum();
+
+  /** The attack. */
+  public Resonance(
+      @Arg(
+              name = "evaluations",
+              value = "20",
+              min = 1,
+              help = "how many proposals a search tries at each step")
+          int evaluations) {
+    this.search = new GoalSearch(evaluations);
+  }
+
+  @Override
+  public void forge(AdversaryView view, float[][] forged) {
+    spread.computeMean(view.honest());
+    float[] goal = sum.get(view.honest().dimension());
+    Vectors.axpy(-1, spread.mean(), goal);
+    search.forge(view, goal, forged);
+    Vectors.axpy(1, spread.mean(), sum.faded(goal.length, 0.5f));
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return sum.state();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    sum.restore(state);
+  }
+}
