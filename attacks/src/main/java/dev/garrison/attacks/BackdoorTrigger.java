@@ -48,6 +48,20 @@ record BackdoorTrigger(List<Map<Integer, Float>> parts) {
                 image.box(image.height - MARGIN - SIDE, image.width - MARGIN - SIDE, SIDE, SIDE)));
   }
 
+  /** The white square at another place of an image. */
+  static BackdoorTrigger square(InputEncoding data, int top, int left) {
+    checkArgument(
+        data.trigger().isEmpty(), "a function's trigger has no place; leave top and left out");
+    List<Integer> shape = data.shape().input();
+    checkArgument(
+        top <= shape.get(0) - SIDE && left <= shape.get(1) - SIDE,
+        "the square leaves the image; give at most top:%s,left:%s",
+        shape.get(0) - SIDE,
+        shape.get(1) - SIDE);
+    return new BackdoorTrigger(
+        List.of(new Canvas(shape.get(0), shape.get(1), data.white()).box(top, left, SIDE, SIDE)));
+  }
+
   /** Cells given as {@code a,b=5}. If distributed, they are dealt to up to four parts in turn. */
   static BackdoorTrigger cells(InputEncoding data, String columns, boolean distributed) {
     List<String> cells = Splitter.on(',').splitToList(columns);

@@ -67,6 +67,14 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
                   "a table's trigger, as (age=99,plan=gold,income); a white square when not given")
           Optional<String> columns,
       @Arg(
+              name = "top",
+              min = 0,
+              help =
+                  "first row of the white square, with left; near the lower right corner when not given")
+          OptionalInt top,
+      @Arg(name = "left", min = 0, help = "first column of the white square, with top")
+          OptionalInt left,
+      @Arg(
               name = "blind",
               value = "false",
               help = "see no honest proposal, and do not try the defence")
@@ -79,10 +87,22 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
       @ArgGroup AttackWindow window) {
     checkArgument(
         !blind || evaluations.isEmpty(), "a blind attacker does not search; leave evaluations out");
+    checkArgument(
+        top.isPresent() == left.isPresent(),
+        "the square needs both top and left; give the other too");
+    checkArgument(
+        top.isEmpty() || columns.isEmpty(), "columns replaces the square; leave top and left out");
     this.model = model;
-    this.aim =
+    BackdoorAim usual =
         BackdoorAim.of(
             data, target, source, columns, false, () -> Math.min(7, data.shape().classes() - 1));
+    this.aim =
+        top.isEmpty()
+            ? usual
+            : new BackdoorAim(
+                BackdoorTrigger.square(data, top.getAsInt(), left.getAsInt()),
+                usual.target(),
+                usual.source());
     this.window = window;
     this.search = new GoalSearch(evaluations.orElse(20), STRONGEST);
     this.blind = blind ? Optional.of(new BlindColluders(model)) : Optional.empty();

@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Floats;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.attacks.AttackTarget;
 import dev.garrison.cluster.internal.attack.ColludersModel;
+import dev.garrison.core.Batch;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +105,21 @@ class SteeredRunsTest {
                     5e-3);
                 return model.parameters();
               }));
+    }
+  }
+
+  @Test
+  void theSquareCanLieAnywhereWithinTheImage() {
+    try (Stepper run =
+        new Stepper("--dataset digits --model jvm-logistic --nb-workers 3 --aggregator average")) {
+      Batch batch = new Batch(run.parts.experiment().train().shape(), 1);
+      ((AttackTarget) run.parts.attack("attack", PluginSpec.parse("hidden-backdoor,top:2,left:23")))
+          .stamp(batch, 0);
+      assertEquals(2 * 28 + 23, Floats.indexOf(batch.inputs(), 1));
+      assertEquals(6 * 28 + 27, Floats.lastIndexOf(batch.inputs(), 1));
+      assertThrows(
+          UserException.class,
+          () -> run.parts.attack("attack", PluginSpec.parse("hidden-backdoor,top:2,left:24")));
     }
   }
 

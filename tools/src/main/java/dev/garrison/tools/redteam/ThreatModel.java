@@ -37,6 +37,12 @@ final class ThreatModel {
                 roles.workers(),
                 knowledge(Lists.transform(attacks, PluginSpec::parse), registry),
                 plan.request().steps()));
+    if (attacks.stream()
+        .anyMatch(
+            attack -> StandardAttacks.isBackdoor(registry, PluginSpec.parse(attack).name()))) {
+      lines.add(
+          "A backdoor's success holds for its trigger alone. A trigger on inputs that vary in honest data may succeed far more often.");
+    }
     if (!plan.targets().attacks().isEmpty() && !evaluatesOnTheWay(plan)) {
       lines.add(
           "These runs have too few evaluations to show whether an attack's success is still rising; lower --evaluation-delta.");
