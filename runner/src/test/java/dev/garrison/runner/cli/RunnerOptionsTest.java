@@ -38,7 +38,7 @@ class RunnerOptionsTest {
             --schema s.json
             --test-data digits | --schema s.json
             --site-data digits | --schema s.json
-            --personal | --schema s.json --site-data digits
+            --personal
             --site-training batch-size:4 | --schema s.json --site-data digits
             --sites fed | --schema s.json
             --listen a:1 | --schema s.json --sites fed

@@ -42,7 +42,7 @@ class RedTeamOptionsTest {
                 --schema s.json
                 --test-data digits | --schema s.json
                 --site-data digits | --schema s.json
-                --personal | --schema s.json --site-data digits
+                --personal
                 --site-training batch-size:4 | --schema s.json --site-data digits
                 --transport mine
                 --transport-args a:1
