@@ -71,7 +71,7 @@ def oracle(model, examples, loss, clip, collate=default_collate):
         )
         gradient = torch.cat([part.flatten() for part in parts]).double()
         total += gradient * min(1, clip / gradient.norm())
-    return total.numpy()
+    return total.numpy(force=True)
 
 
 @pytest.mark.parametrize(
