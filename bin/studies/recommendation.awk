@@ -30,13 +30,16 @@ function read_scores(key, file, column,    line, cell, sum, runs, attack, mean) 
   }
 }
 
-function read_backdoor(key, file,    line, cell, sum, runs) {
+# The mean success of the more successful backdoor
+function read_backdoor(key, file,    line, cell, sum, runs, attack, most) {
   while ((getline line <file) > 0) {
     split(line, cell, ",")
-    if (cell[1] == "backdoor" && cell[3] != "") { sum += cell[3]; runs++ }
+    if (cell[1] ~ /^(hidden-)?backdoor$/ && cell[3] != "") { sum[cell[1]] += cell[3]; runs[cell[1]]++ }
   }
   close(file)
-  backdoor[key] = runs ? percent(sum / runs) : "–"
+  most = -1
+  for (attack in runs) if (sum[attack] / runs[attack] > most) most = sum[attack] / runs[attack]
+  backdoor[key] = most < 0 ? "–" : percent(most)
 }
 
 function pair(key, column) {

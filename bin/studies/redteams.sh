@@ -3,6 +3,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 seeds=3
 only=
+chosen_attacks=
 
 parse() {
   while [ $# -gt 0 ]; do
@@ -15,11 +16,12 @@ parse() {
         attacks=$short
         shift
         ;;
-      --seeds | --only | --results | --processes | --on | --submit)
+      --seeds | --only | --attacks | --results | --processes | --on | --submit)
         [ -n "${2:-}" ] || fail "$1: expected a value, got nothing"
         case $1 in
           --seeds) seeds=$2 ;;
           --only) only=$2 ;;
+          --attacks) chosen_attacks=$2 ;;
           --results) results=$2 ;;
           *) engine+=("$1" "$2") ;;
         esac
@@ -32,6 +34,12 @@ parse() {
         ;;
     esac
   done
+  if [ "$chosen_attacks" ]; then
+    [ "$attacks" != "$short" ] || fail "--attacks: does not go with --short; leave one of the two out"
+    attacks=$chosen_attacks
+    # The tables compare with the clean run
+    [[ ,$attacks, = *,none,* ]] || attacks=none,$attacks
+  fi
   [[ $seeds =~ ^[1-9][0-9]?$ ]] || fail "--seeds: expected an integer 1 to 99, got \"$seeds\""
 }
 

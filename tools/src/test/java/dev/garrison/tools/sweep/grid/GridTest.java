@@ -136,10 +136,11 @@ class GridTest {
     assertGridsConfigureRuns(release.home().resolve("examples/sweeps"));
   }
 
-  @Test
-  void theRecommendationStudyHasTheRunsThatTheManualCounts() {
-    Grid grid = Grid.read(Path.of("../examples/recommendation/recommendation.json"), false, false);
-    assertEquals(1632, grid.cells().size() * grid.seeds().size());
+  @ParameterizedTest
+  @CsvSource({"recommendation.json, 2142", "recipes.json, 510"})
+  void theRecommendationStudiesHaveTheRunsThatTheManualCounts(String name, int runs) {
+    Grid grid = Grid.read(Path.of("../examples/recommendation", name), false, false);
+    assertEquals(runs, grid.cells().size() * grid.seeds().size());
     grid.cells().forEach(cell -> assertDoesNotThrow(() -> RunConfig.of(cell.options())));
   }
 
