@@ -35,7 +35,7 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
     return Stream.of(
             "balanced winsorize caf",
             "winsorize caf",
-            "offset winsorize caf",
+            "balanced offset winsorize caf",
             "balanced caf",
             "balanced trimmed-mean",
             "caf",
