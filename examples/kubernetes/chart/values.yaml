@@ -3,7 +3,7 @@
 image: ""
 nodes: 3
 # The options of bin/runner. Installed charts resume with these defaults; for a new run, we recommend
-# "aggregator: caf" with "worker-momentum: 0.9".
+# "pre-aggregators: winsorize" and "aggregator: caf" with "worker-momentum: 0.9".
 run:
   experiment: digits
   aggregator: multi-krum

@@ -46,6 +46,7 @@ public final class HelpPage {
 Examples:
   garrison train my.csv --label churn
   garrison train --model mlp --lr 0.1 \\
+    --pre-aggregators winsorize \\
     --aggregator caf --nb-workers 11 \\
     --worker-momentum 0.9 --f 2 \\
     --nb-real-byz-workers 2 \\
