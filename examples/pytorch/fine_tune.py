@@ -211,6 +211,11 @@ class Classifier:
         accuracy = (logits.argmax(1) == targets).double().mean()
         return {"loss": cross_entropy(logits, targets).item(), "accuracy": accuracy.item()}
 
+    def default_rate(self) -> float:
+        """A vision transformer, such as DINOv2, may not learn at the rate that suits the others."""
+        normalizes = any(isinstance(layer, nn.LayerNorm) for layer in self.model.modules())
+        return LEARNING_RATE / 10 if normalizes and not self.takes_texts else LEARNING_RATE
+
     def train(self, examples: list[Example], steps: int, rate: float) -> float:
         self.model.train()
         for layer in self.model.modules():
@@ -269,7 +274,8 @@ def join(labels: list[str], options: argparse.Namespace) -> None:
     else:
         for round in site:
             garrison.torch.set_tensors(model, round.tensors)
-            steps, rate = round.local_steps or LOCAL_STEPS, round.learning_rate or LEARNING_RATE
+            steps = round.local_steps or LOCAL_STEPS
+            rate = round.learning_rate or classifier.default_rate()
             loss = classifier.train(examples, steps, rate)
             round.send(model, loss)
     garrison.torch.export(model, options.home / "adapter")
