@@ -10,7 +10,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
-import dev.garrison.runner.internal.DatagramLoss;
+import dev.garrison.runner.trainers.internal.DatagramLoss;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.stream.Stream;
 

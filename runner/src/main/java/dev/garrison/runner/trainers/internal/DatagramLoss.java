@@ -1,4 +1,4 @@
-package dev.garrison.runner.internal;
+package dev.garrison.runner.trainers.internal;
 
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Aggregator;

@@ -1,4 +1,4 @@
-package dev.garrison.runner.internal;
+package dev.garrison.runner.trainers.internal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -11,7 +11,6 @@ import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.training.Kinds;
 import java.util.Arrays;
 import java.util.List;
