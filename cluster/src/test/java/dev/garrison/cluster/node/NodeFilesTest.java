@@ -29,6 +29,7 @@ import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.cluster.wire.proto.FileList;
 import dev.garrison.cluster.wire.proto.ListedFile;
 import dev.garrison.cluster.wire.proto.Open;
+import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -51,9 +52,12 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real server and node. The run names a path that is not there, as on another machine. */
 @Timeout(120)
@@ -67,6 +71,8 @@ class NodeFilesTest {
   private final PluginRegistry registry = TestRuns.registry();
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private Path table;
+  private String label = "y";
+  private int dimension = 4;
   private Path cache;
   private DataFingerprint fingerprint;
   private NodeServer node;
@@ -93,8 +99,11 @@ class NodeFilesTest {
     registry.close();
   }
 
-  private static PluginSpec csv(Object file) {
-    return PluginSpec.of("csv").set("file", file.toString()).set("label", "y");
+  private PluginSpec csv(Object file) {
+    return PluginSpec.of("csv")
+        .set("file", file.toString())
+        .set("label", label)
+        .set("missing", "mean");
   }
 
   private DataOffer offer() {
@@ -108,7 +117,7 @@ class NodeFilesTest {
             ReplicaOptions.defaults(),
             new WorkerSettings(
                 1, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), 0, new Seed(1)),
-            4,
+            dimension,
             ChosenCodec.FLOAT32,
             new SharedSetup(fingerprint, ImmutableMap.of()));
     Route route =
@@ -227,5 +236,19 @@ class NodeFilesTest {
                       .build();
               assertThrows(UserException.class, () -> new CachedCopy(cache, "parts", list), name);
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pandas.parquet", "spark", "openpyxl.xlsx"})
+  @Tag("gate")
+  void parquetAndWorkbooksTravelToo(String name) {
+    table = Path.of("../experiments/src/test/resources/formats", name);
+    label = "city";
+    Experiment experiment = Experiment.create(registry, csv(table), new Seed(1));
+    fingerprint = experiment.fingerprint();
+    DataShape shape = experiment.train().shape();
+    dimension = (shape.input().get(0) + 1) * shape.classes();
+    open(name, offer());
+    assertEquals(List.of(table + ", to 1 node"), sent);
   }
 }
