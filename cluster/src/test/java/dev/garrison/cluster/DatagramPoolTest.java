@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.udp.MissingValues;
@@ -54,6 +55,38 @@ class DatagramPoolTest extends WorkerPoolContract {
       WorkerCounts datagrams = new WorkerCounts(2, 0, 0, 0, 2, 0);
       WorkerCounts stream = new WorkerCounts(2, 0, 0, 0);
       assertEquals(List.of(datagrams, datagrams, datagrams, datagrams, stream), pool.counts());
+    }
+  }
+
+  @Test
+  void datagramsThatAreAllLostAreCountedToo() {
+    try (FakeNode node =
+            new FakeNode(
+                (line, message) -> {
+                  if (message.hasOpen()) {
+                    line.ready();
+                  }
+                  message
+                      .getStep()
+                      .getWorkersList()
+                      .forEach(worker -> line.answered(worker, 0, worker == 0));
+                });
+        RemotePool pool =
+            TestRuns.pool(
+                ImmutableList.of(node.address(TestNodes.slot(0))),
+                Optional.empty(),
+                new ToyExperiment(),
+                settings(0),
+                ChosenCodec.FLOAT32,
+                new FixedTimeout(TestRuns.LONG),
+                1,
+                0,
+                Optional.of(OPTIONS),
+                () -> false)) {
+      rows(pool, 0);
+      assertEquals(
+          List.of(new WorkerCounts(0, 0, 1, 0, 1, 1), new WorkerCounts(0, 0, 1, 0)),
+          pool.counts().subList(0, 2));
     }
   }
 }

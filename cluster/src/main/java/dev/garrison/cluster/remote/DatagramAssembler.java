@@ -77,4 +77,9 @@ final class DatagramAssembler {
   void cancel() {
     arrival.cancel();
   }
+
+  /** Counts the datagrams of a proposal that was sent, and of which nothing has arrived. */
+  void countAllLost() {
+    arrival.finish(MissingValues.ZERO, null);
+  }
 }

@@ -230,6 +230,7 @@ final class ProposalReceiver {
   private synchronized void arrived(Arrival arrival) {
     if (state == State.ARRIVING && datagrams.orElseThrow().isCurrent(arrival)) {
       if (datagrams.get().isEmpty()) {
+        datagrams.get().countAllLost();
         giveUpRow();
         state = State.FREE;
         settle(false);
@@ -264,6 +265,7 @@ final class ProposalReceiver {
     boolean there =
         state == State.ANSWERED || (state == State.ARRIVING && !datagrams.orElseThrow().isEmpty());
     if (state == State.ARRIVING && !there) {
+      datagrams.orElseThrow().countAllLost();
       giveUpRow();
     }
     if (state != State.OVERDUE) {
