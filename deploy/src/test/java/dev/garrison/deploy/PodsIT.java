@@ -21,7 +21,8 @@ class PodsIT extends ControlPlaneSuite {
 
   /** The rule needs all workers, so the run waits for a lost one, and ends with the same bits. */
   private static final String TRAIN =
-      "--dataset csv,file:churn.csv,label:Churn --aggregator multi-krum --nb-workers 3 --lr 0.1 --until-step 150";
+      "--dataset csv,file:churn.csv,label:Churn --aggregator multi-krum --nb-workers 3 --lr 0.1 --until-step 150"
+          + " --nb-real-byz-workers 1 --attack slow,delay:0.2";
 
   @BeforeEach
   void startCluster() throws Exception {
@@ -103,7 +104,7 @@ class PodsIT extends ControlPlaneSuite {
     run(
         "BIN/deploy --export kubernetes --to manifests --image localhost/garrison:test --env GARRISON_JAVA_OPTS=-XX:TieredStopAtLevel=1 --cluster '{\"id\":\"lab\",\"ps\":[\"a:0\"],\"workers\":[\"a:0\",\"a:0\"]}' --runner '"
             + TRAIN
-            + " --nb-real-byz-workers 1 --attack slow,delay:0.2'");
+            + "'");
     // Three pods must fit a machine with one core
     Files.writeString(
         folder.resolve("manifests/kustomization.yaml"),
