@@ -188,6 +188,7 @@ class RunnerOptionsTest {
             + OneDnnSetting.of(run.config().options())
             + Flags.MEASURE_ATTACK.find(run.config().options())
             + Flags.SITE_TRAINING.find(run.config().options())
+            + HostFlags.NO_SEND_DATA.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.DELIVER_TO.find(run.config().options())
             + HostFlags.SITE_SETTINGS.find(run.config().options())
