@@ -3,12 +3,11 @@ package dev.garrison.runner.trainers.internal;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.cluster.WorkerCounts;
-import dev.garrison.cluster.udp.MissingValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.HostFlags;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,10 +71,7 @@ public final class DatagramLoss {
   }
 
   private static boolean fillsWithNan(RunConfig config) {
-    return config
-        .cluster()
-        .flatMap(ClusterConfig::udp)
-        .filter(udp -> udp.fill() == MissingValues.NAN)
-        .isPresent();
+    return HostFlags.UDP.isGiven(config.options())
+        && HostFlags.UDP_FILL.get(config.options()).equals("nan");
   }
 }
