@@ -32,6 +32,9 @@ public record Scores(
   /** The key of the verdict: 1 for a useless model, otherwise 0. */
   public static final String USELESS = "useless";
 
+  /** The key, among the values, of the number of groups, if some examples share one. */
+  private static final String GROUPS = "groups";
+
   /** With more classes, an evaluation has no keys for single ones. */
   private static final int NAMED_CLASSES = 20;
 
@@ -98,6 +101,7 @@ public record Scores(
     Map<String, Double> named = new LinkedHashMap<>(values);
     named.remove(Metric.ACCURACY.key());
     named.remove(Metric.LOSS.key());
+    named.remove(GROUPS);
     classesByKey()
         .forEach(
             (key, one) -> {
@@ -148,6 +152,25 @@ public record Scores(
       }
     }
     return byKey;
+  }
+
+  /** The number of independent groups, such as patients, that the examples form. */
+  long groups() {
+    return (long) find(GROUPS).orElse((double) examples);
+  }
+
+  Scores inGroups(long groups) {
+    return groups >= examples
+        ? this
+        : new Scores(
+            examples,
+            constant,
+            ImmutableMap.<String, Double>builder()
+                .putAll(values)
+                .put(GROUPS, (double) groups)
+                .buildKeepingLast(),
+            classes,
+            diagnostics);
   }
 
   Scores withoutDiagnostics() {

@@ -81,15 +81,26 @@ public final class Scoring {
               : replica.evaluate(model, examples, batchSize));
     }
     Tally tally = tally(examples.size());
-    return tally.scores(
-        replica.evaluate(
-            model,
-            examples,
-            batchSize,
-            (batch, outputs) -> {
-              listener.accept(batch, outputs);
-              tally.add(batch.targets(), outputs);
-            }));
+    return tally
+        .scores(
+            replica.evaluate(
+                model,
+                examples,
+                batchSize,
+                (batch, outputs) -> {
+                  listener.accept(batch, outputs);
+                  tally.add(batch.targets(), outputs);
+                }))
+        .inGroups(groups(examples));
+  }
+
+  private static long groups(Dataset examples) {
+    return examples.splitKey(0).isEmpty()
+        ? examples.size()
+        : IntStream.range(0, examples.size())
+            .mapToLong(index -> examples.splitKey(index).orElse(index))
+            .distinct()
+            .count();
   }
 
   /** Scores a model on each of one or more sets, and on their union. */
@@ -125,7 +136,10 @@ public final class Scoring {
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(correct / size / targets));
     return new Parts(
-        each, answersEachExample() ? all.scores(pooled) : withoutOutputs(sets, pooled));
+        each,
+        answersEachExample()
+            ? all.scores(pooled).inGroups(each.stream().mapToLong(Scores::groups).sum())
+            : withoutOutputs(sets, pooled));
   }
 
   /** A text model has no class per example, and an imported model may give only its loss. */

@@ -15,6 +15,9 @@ final class Verdict {
 
   private static final int NAMES_SHOWN = 3;
 
+  /** Fewer groups, such as two hospitals, can hardly prove any lead, so they only raise a doubt. */
+  private static final int ENOUGH_GROUPS = 10;
+
   private final Scores scores;
   private final Metric metric;
   private final double value;
@@ -43,7 +46,9 @@ final class Verdict {
     }
     List<String> reasons = new ArrayList<>();
     // Class weights trade accuracy for the rare classes' recall, which is no failure
-    if (trails() && !hasOneLabel() && !beatsGuessing()) {
+    if (trails()
+        && !hasOneLabel()
+        && !beatsGuessing(scores.groups() < ENOUGH_GROUPS ? scores.examples() : scores.groups())) {
       reasons.add(comparison());
     }
     classes(one -> one.predicted() == 0)
@@ -62,10 +67,13 @@ final class Verdict {
     List<String> doubts = new ArrayList<>();
     if (trails()) {
       doubts.add("the model is ahead in balanced accuracy, but " + comparison());
-    } else if (!present.isEmpty() && !beatsGuessing()) {
+    }
+    if (!present.isEmpty() && !beatsGuessing(scores.groups())) {
       doubts.add(
-          "on %s test examples, the model's lead over a constant answer may be chance"
-              .formatted(scores.examples()));
+          "on %s test examples%s, the model's lead over a constant answer may be chance"
+              .formatted(
+                  scores.examples(),
+                  scores.groups() < scores.examples() ? " in " + scores.groups() + " groups" : ""));
     }
     classes(one -> one.correct() == 0)
         .ifPresent(names -> doubts.add("the model finds no example of " + names));
@@ -82,9 +90,10 @@ final class Verdict {
 
   /**
    * Whether the balanced accuracy is clearly above a constant answer's. A model that guesses class
-   * k with probability q has a recall of variance q (1 − q) / n on that class's n examples.
+   * k with probability q has a recall of variance q (1 − q) / n on that class's n examples. The
+   * examples of a group count as one.
    */
-  private boolean beatsGuessing() {
+  private boolean beatsGuessing(long groups) {
     double recalls = 0;
     double variance = 0;
     for (ClassScores.Score one : present) {
@@ -92,7 +101,8 @@ final class Verdict {
       recalls += one.recall();
       variance += q * (1 - q) / one.examples();
     }
-    return recalls - 1 > STANDARD_ERRORS * Math.sqrt(variance);
+    return recalls - 1
+        > STANDARD_ERRORS * Math.sqrt(variance * ((double) scores.examples() / groups));
   }
 
   private String comparison() {

@@ -14,6 +14,7 @@ import com.google.gson.Gson;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.runner.internal.ClassScores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -227,5 +228,20 @@ class ScoresTest {
       Files.writeString(folder.resolve(Scorecard.FILE), damaged);
       assertThrows(UserException.class, () -> Scorecard.read(folder), damaged);
     }
+  }
+
+  @Test
+  void theVerdictCountsGroupsAndNotRows() {
+    Scores rows =
+        Scores.of(
+            new ClassScores(
+                1,
+                List.of(
+                    new ClassScores.Score("no", 120, 96, 72),
+                    new ClassScores.Score("yes", 64, 88, 40))));
+    assertEquals(List.of(), rows.useless());
+    assertEquals(1, rows.inGroups(23).useless().size());
+    assertTrue(rows.inGroups(2).doubts().get(1).contains("184 test examples in 2 groups"));
+    assertEquals(rows.named().keySet(), rows.inGroups(23).named().keySet());
   }
 }
