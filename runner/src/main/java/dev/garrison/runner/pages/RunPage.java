@@ -114,6 +114,7 @@ public final class RunPage {
     workers.ifPresent(section -> section.findings(page));
     page.paragraph(Html.text(progress()));
     verdict.ifPresent(section -> section.evidence(page));
+    ColumnsSection.add(page, dir, outcome.scorecard().table());
     workers.ifPresent(section -> section.figure(page));
     page.heading("Training");
     figures(page, curves);

@@ -289,6 +289,7 @@ final class RunSession {
     ofNodes = nodes();
     run.verdict.conclude(
         run.further.complete(chosen.step(), chosen.model()), chosen.step() == last);
+    config.outputs().runDir().ifPresent(dir -> run.verdict.rankColumns(run.parts, chosen.model()));
     noteAttack(left);
     config.outputs().runDir().ifPresent(run.verdict::write);
   }

@@ -3,13 +3,18 @@ package dev.garrison.runner.training;
 import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.RunNotes;
+import dev.garrison.runner.internal.scores.Counts;
 import dev.garrison.runner.internal.scores.LossTrend;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.scores.TableCard;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -19,7 +24,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /** Puts a run's final scores and its warnings together, for the console and the run's folder. */
@@ -27,6 +35,12 @@ final class RunVerdict {
   private final List<String> warnings;
   private final boolean ofMedians;
   private final boolean mayBalance;
+  private final boolean mayBeCount;
+
+  /** They quote cells, so the records of sites and of private runs have none. */
+  private final Optional<TableFindings> findings;
+
+  private Map<String, Double> importance = Map.of();
   private final LossTrend trend = new LossTrend();
   private Optional<String> note = Optional.empty();
   private final RunNotes notes;
@@ -45,6 +59,15 @@ final class RunVerdict {
             && parts.experiment().train().shape().targets() == 1
             && !parts.config().experiment().name().equals(ExperimentObject.class.getName());
     notes = parts.notes();
+    findings =
+        Flags.PRIVACY.isGiven(parts.config().options()) || parts.experiment() instanceof Federated
+            ? Optional.empty()
+            : TableFindings.of(parts.experiment().train());
+    mayBeCount =
+        findings.isPresent()
+            && Counts.of(parts.experiment().schema()).isPresent()
+            && Stream.of("task", "schema")
+                .noneMatch(parts.config().experiment().args()::containsKey);
   }
 
   /** Keeps the warnings about the earlier steps of a run that resumes. */
@@ -72,8 +95,29 @@ final class RunVerdict {
     card = scores;
   }
 
-  /** Advice for a model that never predicts a class with under half the examples of the largest. */
+  /** Measures which columns of a table matter to the final model. */
+  void rankColumns(TrainerParts parts, Parameters model) {
+    if (findings.isPresent()) {
+      importance = ColumnImportance.of(parts.experiment(), parts.replica(), model);
+    }
+  }
+
+  /** What the user should do about these scores. */
+  private Stream<String> advice(Scorecard scores) {
+    return Stream.concat(
+        findings.stream().flatMap(found -> found.doubts().stream()), remedy(scores).stream());
+  }
+
+  /**
+   * For a count that fails as classes, or a class with under half the largest's examples that is
+   * never predicted.
+   */
   private Optional<String> remedy(Scorecard scores) {
+    if (mayBeCount && !scores.useless().isEmpty()) {
+      return Optional.of(
+          "if the label is a count or a rating, try --experiment-args task:regression"
+              + (mayBalance ? "; if it holds classes, try --class-weights balanced" : ""));
+    }
     List<ClassScores.Score> classes = scores.test().map(Scores::classes).orElse(List.of());
     long largest = classes.stream().mapToLong(ClassScores.Score::examples).max().orElse(0);
     return mayBalance
@@ -88,10 +132,12 @@ final class RunVerdict {
   /** Has only the warnings until the run concludes. */
   Scorecard card() {
     List<String> added = notes.warnings();
-    return card.withWarnings(
-        Streams.concat(remedy(card).stream(), warnings.stream(), added.stream(), note.stream())
-            .toList(),
-        added.stream().filter(notes::isLasting).toList());
+    return findings
+        .map(found -> card.withTable(new TableCard(found.warnings(), found.leftOut(), importance)))
+        .orElse(card)
+        .withWarnings(
+            Streams.concat(advice(card), warnings.stream(), added.stream(), note.stream()).toList(),
+            added.stream().filter(notes::isLasting).toList());
   }
 
   /** Writes the card again if warnings have been added. */
@@ -125,6 +171,6 @@ final class RunVerdict {
     return note.map(text -> "note: " + text + "\n").orElse("")
         + (ofMedians ? medians : "")
         + ScoreLines.of(scores)
-        + remedy(scores).map(text -> "note: " + text + "\n").orElse("");
+        + advice(scores).map(text -> "note: " + text + "\n").collect(Collectors.joining());
   }
 }

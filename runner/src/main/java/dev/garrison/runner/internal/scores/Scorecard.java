@@ -60,7 +60,8 @@ public final class Scorecard {
       Scores validation,
       List<Site> sites,
       List<String> lasting,
-      List<Site> joint) {
+      List<Site> joint,
+      TableCard table) {
     Stored {
       lasting = lasting == null || lasting.isEmpty() ? null : List.copyOf(lasting);
       Preconditions.checkArgument(format == FORMAT, "format: %s", format);
@@ -87,6 +88,7 @@ public final class Scorecard {
             validation.map(Scores::withoutDiagnostics).orElse(null),
             List.of(),
             List.of(),
+            null,
             null));
   }
 
@@ -107,7 +109,8 @@ public final class Scorecard {
             stored.validation(),
             Streams.zip(names.stream(), parts.each().stream(), Site::new).toList(),
             lasting(),
-            null));
+            null,
+            stored.table()));
   }
 
   /**
@@ -125,7 +128,8 @@ public final class Scorecard {
             stored.validation(),
             Streams.zip(sites().stream().map(Site::name), each.stream(), Site::new).toList(),
             lasting(),
-            sites()));
+            sites(),
+            stored.table()));
   }
 
   /** This card with other warnings. */
@@ -146,7 +150,31 @@ public final class Scorecard {
             stored.validation(),
             sites(),
             lasting,
-            stored.joint()));
+            stored.joint(),
+            stored.table()));
+  }
+
+  /** This card with findings about the run's table. */
+  @Internal
+  public Scorecard withTable(TableCard table) {
+    return new Scorecard(
+        new Stored(
+            FORMAT,
+            step(),
+            warnings(),
+            isPooled(),
+            stored.test(),
+            stored.validation(),
+            sites(),
+            lasting(),
+            stored.joint(),
+            table));
+  }
+
+  /** Empty for other data, for sites, and for a private run. */
+  @Internal
+  public Optional<TableCard> table() {
+    return Optional.ofNullable(stored.table());
   }
 
   /** The warnings about events during training, which still hold after a resume. */
