@@ -76,13 +76,16 @@ public final class Main {
     }
     try {
       List<String> warnings = new ArrayList<>();
-      Optional<List<String>> full = ShortForm.parse(words).map(ShortForm::expand);
+      Optional<ShortForm> form = ShortForm.parse(words);
+      Optional<List<String>> full = form.map(ShortForm::expand);
       Request request =
           Request.read(warnings::add, full.map(all -> all.toArray(String[]::new)).orElse(words));
       duplicate(request);
       if (request.action() instanceof Request.Run || request.action() instanceof Request.Client) {
         full.ifPresent(
             all -> System.out.println("command: garrison train " + ShellWords.join(all)));
+        form.ifPresent(
+            some -> some.choices().forEach(text -> System.out.println("chosen: " + text)));
       }
       warnings.forEach(warning -> System.err.println("warn: " + warning));
       if (request.action() instanceof Request.Client client) {

@@ -77,14 +77,14 @@ class ShortFormTest {
   @Test
   @Tag("gate")
   void aRegressionStopsEarlyAtTheTrueLine() {
-    Outcome outcome = train("fee", "--checkpoint-dir", "-");
+    Outcome outcome = train("fee", "--keep-best", "--checkpoint-dir", "-");
     assertEquals(outcome.result("best-step") + 600, outcome.result("step"));
     // Weight decay keeps the fit from being exact
     assertEquals(1, outcome.result("r2"), 0.001);
   }
 
   @ParameterizedTest
-  @QuickCases({1, 2, 3})
+  @QuickCases({1, 3})
   @CsvSource(
       delimiter = '|',
       value = {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Completes the options of a short form. What the user gave stays, and the other choices adapt to
@@ -36,13 +37,22 @@ final class ChosenOptions {
   private final OptionValues given;
   private final DataSummary data;
   private final Abilities trainer;
+  private final Optional<Recipe> recipe;
+  private final Optional<EarlierRun> earlier;
 
   /** The experiment's arguments, with those that the user gave as options. */
   private final Map<String, String> arguments;
 
   private OptionValues chosen = OptionValues.none();
 
-  ChosenOptions(PluginRegistry registry, OptionValues given, DataSummary data) {
+  ChosenOptions(
+      PluginRegistry registry,
+      OptionValues given,
+      DataSummary data,
+      Optional<Recipe> recipe,
+      Optional<EarlierRun> earlier) {
+    this.recipe = recipe;
+    this.earlier = earlier;
     this.registry = registry;
     this.given = given;
     this.data = data;
@@ -63,8 +73,31 @@ final class ChosenOptions {
     if (!Flags.LOCAL_STEPS.isGiven(given)) {
       chooseUpdate(LINEAR.contains(PluginSpec.parse(model).name()));
     }
+    recipe.ifPresent(this::follow);
     chooseLength();
+    earlier.ifPresent(this::inherit);
     return chosen.with(given);
+  }
+
+  private void follow(Recipe best) {
+    chooseAdam(best.weightDecay());
+    chooseRate(best.rate(), best.steps() / best.halvings());
+    if (best.l1() > 0) {
+      choose(Flags.L1_REGULARIZE, rounded(best.l1()));
+    }
+    if (best.balanced()) {
+      choose(Flags.CLASS_WEIGHTS, "balanced");
+    }
+  }
+
+  private void inherit(EarlierRun run) {
+    for (RunOption<?> option : run.settled()) {
+      chosen = chosen.without(Set.of(option.alias().orElse(option.name())));
+      List<String> stored = run.options().all(option.name());
+      if (stored.size() == 1) {
+        choose(option, stored.get(0));
+      }
+    }
   }
 
   private PluginSpec experiment() {
@@ -72,14 +105,22 @@ final class ChosenOptions {
     if (spec.name().equals("npz") && data.shape().targets() == 1) {
       return spec.set("scale", arguments.getOrDefault("scale", "true"));
     }
-    return data.hasDates() && !arguments.containsKey("schema")
-        ? spec.set("calendar", arguments.getOrDefault("calendar", "true"))
-        : spec;
+    return spec;
   }
 
   private String model() {
     DataShape shape = data.shape();
-    if (shape.targets() > 1) {
+    Optional<String> settled =
+        earlier
+            .flatMap(run -> run.options().text(Flags.MODEL.name()))
+            .or(
+                () ->
+                    recipe
+                        .filter(best -> best.isNet() || !shape.isClassification())
+                        .map(Recipe::model));
+    if (settled.isPresent()) {
+      return settled.get();
+    } else if (shape.targets() > 1) {
       return "char-gru";
     } else if (!shape.isClassification()) {
       // With fewer rows, a hidden layer does worse than none where the truth is linear
@@ -128,12 +169,8 @@ final class ChosenOptions {
     if (!hasMomentum && !Flags.ASSIGNMENT.isGiven(given) && !Flags.AUDIT.isGiven(given)) {
       choose(Flags.WORKER_MOMENTUM, 0.9);
     }
-    // The workers' momentum takes the place of Adam's own
-    choose(
-        Flags.OPTIMIZER,
-        "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:" + rounded(weightDecay(linear)));
-    // Adam moves every weight by about the rate, so more inputs need a smaller one
-    double rate = Math.min(0.1, 0.5 / Math.sqrt(data.shape().features())) / (linear ? 1 : 5);
+    chooseAdam(weightDecay(linear));
+    double rate = Recipe.linear(data).rate() / (linear ? 1 : 5);
     if (!trainer.allows(Feature.SERVER_RULE)
         || own.filter(spec -> spec.name().matches("sgdw?|distsgd|adam")).isPresent()) {
       // These follow the gradient's size; so does adam with its default epsilon of 1
@@ -141,31 +178,60 @@ final class ChosenOptions {
           Flags.LEARNING_RATE,
           "fixed,initial-rate:" + (data.shape().isClassification() && data.isFlat() ? 0.1 : 0.01));
     } else {
-      choose(
-          Flags.LEARNING_RATE,
-          "exponential,initial-rate:%s,decay-rate:0.5,decay-step:%d"
-              .formatted(
-                  rounded(data.shape().targets() > 1 ? 0.003 : rate),
-                  linear && data.examples() < 20_000 ? 200 : 600));
+      chooseRate(
+          data.shape().targets() > 1 ? 0.003 : rate,
+          linear && data.examples() < 20_000 ? 200 : 600);
     }
   }
 
-  /**
-   * For a linear model, a standard normal prior on the weights. The factor 2 is for two classes,
-   * whose outputs each carry half of a coefficient, and for a squared error that is not halved.
-   */
+  /** The workers' momentum takes the place of Adam's own. */
+  private void chooseAdam(double weightDecay) {
+    choose(
+        Flags.OPTIMIZER, "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:" + rounded(weightDecay));
+  }
+
+  private void chooseRate(double rate, int halfLife) {
+    choose(
+        Flags.LEARNING_RATE,
+        "exponential,initial-rate:" + rounded(rate) + ",decay-rate:0.5,decay-step:" + halfLife);
+  }
+
   private double weightDecay(boolean linear) {
     if (!linear) {
       return data.isFlat()
           ? (data.shape().isClassification() ? 5.0 : 20.0) / data.examples()
           : 1e-4;
     }
-    return (data.shape().classes() <= 2 ? 2.0 : 1.0) / data.examples();
+    return Recipe.linear(data).weightDecay();
+  }
+
+  /**
+   * The length of a run that trains on all rows, since cross-validation has settled its penalties.
+   * Empty if its course may differ from the trials', so that it has to stop by validation.
+   */
+  private Optional<Long> fixedLength() {
+    if (Stream.<RunOption<?>>of(
+            Flags.VALIDATION_SHARE, Flags.VALIDATION_DELTA, Flags.EARLY_STOPPING, Flags.KEEP_BEST)
+        .anyMatch(option -> option.isGiven(given))) {
+      return Optional.empty();
+    } else if (earlier.filter(EarlierRun::trainsOnAll).isPresent()
+        && data.canValidate()
+        && !HostFlags.PEERS.isGiven(given)) {
+      return Optional.of(
+          earlier.get().options().whole(Flags.UNTIL_STEP.name(), Recipe.linear(data).steps()));
+    }
+    boolean usual =
+        Flags.in(Scope.LENGTH).stream().noneMatch(given::has)
+            && Stream.<RunOption<?>>of(Flags.ATTACK, Flags.LOCAL_ATTACK, Flags.TRAINER, Flags.CODEC)
+                .noneMatch(option -> option.isGiven(given));
+    return recipe.filter(best -> usual).map(best -> (long) best.steps());
   }
 
   private void chooseLength() {
     int delta = data.isFlat() ? 200 : 50;
-    if (!HostFlags.PEERS.isGiven(given)
+    Optional<Long> fixed = fixedLength();
+    if (fixed.isEmpty()
+        && !HostFlags.PEERS.isGiven(given)
         && Flags.VALIDATION_SHARE.find(given).map(share -> share > 0).orElse(data.canValidate())) {
       choose(Flags.VALIDATION_SHARE, 0.1);
       choose(Flags.VALIDATION_DELTA, delta);
@@ -179,7 +245,7 @@ final class ChosenOptions {
       // In a named folder, the same command then completes an interrupted run
       choose(
           HostFlags.CHECKPOINT_DIR.get(given).isPresent() ? Flags.UNTIL_STEP : Flags.MAX_STEP,
-          !data.canValidate() ? 5 * delta : data.isFlat() ? 5000 : 3000);
+          fixed.orElse(!data.canValidate() ? 5L * delta : data.isFlat() ? 5000 : 3000));
     }
   }
 

@@ -1,12 +1,15 @@
 package dev.garrison.runner.cli.internal;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Iterables;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.DataFile;
 import dev.garrison.experiments.internal.DataFormat;
@@ -17,12 +20,14 @@ import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.training.Kinds;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +37,11 @@ import java.util.stream.Stream;
 public final class ShortForm {
   private static final String LABEL = CommandLineOptions.LABEL;
 
+  private static final Pattern ARGUMENT = Pattern.compile("(?s)[a-z][a-z-]+:.*");
+  private static final ImmutableSet<String> LISTS =
+      ImmutableSet.of("drop", "category", "number", "date", "missing-values");
+
+  private final List<String> choices = new ArrayList<>();
   private final String path;
   private final OptionValues given;
 
@@ -56,10 +66,12 @@ public final class ShortForm {
       throw UserException.option(LABEL, "goes with a table")
           .withRemedy(
               "write garrison train FILE --label NAME, or --dataset csv,file:FILE,label:NAME");
-    } else if (paths.size() > 1) {
+    }
+    List<String> arguments = paths.stream().skip(1).takeWhile(ARGUMENT.asMatchPredicate()).toList();
+    if (paths.size() > 1 + arguments.size()) {
       throw new UserException(
           "\"%s\": expected an option after the file \"%s\"; put a name with spaces in quotes"
-              .formatted(paths.get(1), paths.get(0)));
+              .formatted(paths.get(1 + arguments.size()), paths.get(0)));
     }
     OptionValues options = ConfigFile.complete(given);
     for (RunOption<?> option : List.of(Flags.EXPERIMENT, Flags.SCHEMA, HostFlags.SITES)) {
@@ -67,7 +79,12 @@ public final class ShortForm {
           options,
           "\"%s\" names the data already; leave one of the two out".formatted(paths.get(0)));
     }
-    return Optional.of(new ShortForm(paths.get(0), options));
+    String name = Flags.EXPERIMENT.argsName();
+    return Optional.of(
+        new ShortForm(
+            paths.get(0),
+            options.with(
+                name, Stream.concat(options.all(name).stream(), arguments.stream()).toList())));
   }
 
   /** Reads the data, and returns the full command line. */
@@ -79,11 +96,51 @@ public final class ShortForm {
       return options.words();
     }
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, Flags.plugins(given))) {
-      PluginSpec data = data(registry);
-      return HostFlags.CHECK_DATA.isGiven(given)
-          ? options.with(Flags.EXPERIMENT.name(), data).words()
-          : new ChosenOptions(registry, options, DataSummary.read(registry, data)).all().words();
+      PluginSpec typed = data(registry);
+      Optional<EarlierRun> earlier = EarlierRun.find(options, typed);
+      PluginSpec spec = ChosenReading.complete(typed, options, earlier);
+      if (HostFlags.CHECK_DATA.isGiven(given)) {
+        return options.with(Flags.EXPERIMENT.name(), spec).words();
+      }
+      DataSummary data = ChosenReading.read(registry, spec);
+      Optional<ModelSearch.Choice> best = Optional.empty();
+      if (earlier.isPresent()) {
+        choices.add("the reading and the model of the earlier run");
+      } else {
+        data = ChosenReading.splitByKey(registry, data, options, choices::add);
+        best = new ModelSearch(registry, options, choices::add).choose(data);
+      }
+      return new ChosenOptions(
+              registry,
+              options,
+              best.map(ModelSearch.Choice::data).orElse(data),
+              best.map(ModelSearch.Choice::recipe),
+              earlier)
+          .all()
+          .words();
     }
+  }
+
+  /** What {@link #expand} chose by looking at the data, and why; a line each. */
+  @Internal
+  public List<String> choices() {
+    return List.copyOf(choices);
+  }
+
+  /** Adds the reader's arguments. Lists add up, so that several remedies can be pasted. */
+  private PluginSpec withArguments(PluginSpec place) {
+    PluginSpec spec = place;
+    for (String word : given.all(Flags.EXPERIMENT.argsName())) {
+      Map.Entry<String, String> one =
+          Iterables.getOnlyElement(
+              PluginSpec.of(place.name()).with(List.of(word)).args().entrySet());
+      String before = spec.args().get(one.getKey());
+      spec =
+          before != null && LISTS.contains(one.getKey())
+              ? spec.set(one.getKey(), before + "," + one.getValue())
+              : spec.with(List.of(word));
+    }
+    return spec;
   }
 
   private PluginSpec data(PluginRegistry registry) {
@@ -106,8 +163,7 @@ public final class ShortForm {
                   given.text(LABEL).orElseThrow().strip(),
                   "give --label the column's position, from 0"));
     }
-    PluginSpec spec =
-        registry.spelled(Experiment.KIND, place.with(given.all(Flags.EXPERIMENT.argsName())));
+    PluginSpec spec = registry.spelled(Experiment.KIND, withArguments(place));
     Map<String, String> args = new LinkedHashMap<>(spec.args());
     if (format.hasColumns() && !args.containsKey("schema") && !args.containsKey(LABEL)) {
       throw UserException.option(

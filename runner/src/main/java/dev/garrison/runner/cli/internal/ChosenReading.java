@@ -1,0 +1,89 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Chooses how the short form reads a table. The user's arguments stay. */
+final class ChosenReading {
+  /** With fewer groups, the test rows would be those of one or two. */
+  private static final int LEAST_GROUPS = 10;
+
+  private ChosenReading() {}
+
+  /** Whether the columns are guessed, and not given by a schema. */
+  private static boolean isOpen(PluginSpec spec) {
+    return spec.args().containsKey("identifiers") && !spec.args().containsKey("schema");
+  }
+
+  /**
+   * Adds what needs no look at the data. Weights and peers expect certain inputs, and in a private
+   * run no row may decide about others, so these get the plain reading.
+   */
+  static PluginSpec complete(PluginSpec spec, OptionValues given, Optional<EarlierRun> earlier) {
+    if (!isOpen(spec)) {
+      return spec;
+    }
+    Map<String, String> args = new LinkedHashMap<>(spec.args());
+    if (earlier.isPresent()) {
+      Set<String> keys =
+          splits(spec) ? Set.of("revision", "task") : Set.of("revision", "task", "split-by");
+      Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
+    } else if (isFree(given)) {
+      args.putIfAbsent("revision", "3");
+    }
+    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+  }
+
+  private static boolean isFree(OptionValues given) {
+    return HostFlags.INIT_FROM.get(given).isEmpty()
+        && !HostFlags.PEERS.isGiven(given)
+        && !Flags.PRIVACY.isGiven(given);
+  }
+
+  private static boolean splits(PluginSpec spec) {
+    return Stream.of("split", "split-by", "test-file").anyMatch(spec.args()::containsKey);
+  }
+
+  /** Reads the data, with the parts of a table's dates if it has any. */
+  static DataSummary read(PluginRegistry registry, PluginSpec spec) {
+    if (!isOpen(spec) || spec.args().containsKey("calendar")) {
+      return DataSummary.read(registry, spec);
+    }
+    DataSummary data = DataSummary.read(registry, spec.set("calendar", "true"));
+    return data.hasDates() ? data : data.named(spec);
+  }
+
+  /**
+   * The data split by a person's key, if they have one. Where that fails, the run warns of the key.
+   */
+  static DataSummary splitByKey(
+      PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
+    Optional<TableFindings.Key> key =
+        data.findings()
+            .flatMap(TableFindings::key)
+            .filter(
+                found ->
+                    found.groups() >= LEAST_GROUPS && isFree(given) && !splits(data.experiment()));
+    Optional<DataSummary> split =
+        key.flatMap(found -> data.with(registry, "split-by", found.column()));
+    if (split.isPresent()) {
+      notes.accept(
+          "a split by the column %s, which looks like the key of a person or device, so that none is among both training and test rows; split:random ignores it"
+              .formatted(Escape.excerpt(key.orElseThrow().column())));
+    }
+    return split.orElse(data);
+  }
+}

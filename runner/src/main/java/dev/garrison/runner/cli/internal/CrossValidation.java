@@ -1,0 +1,154 @@
+package dev.garrison.runner.cli.internal;
+
+import dev.garrison.core.Batch;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.BatchSampler;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.GradientComputer;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.OneDnn;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.internal.Draws;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Tries recipes on folds of the training rows, briefly and with one honest worker, which takes a
+ * small part of a run's time. A group stays in one fold. The test rows are never read. Any thread.
+ */
+final class CrossValidation {
+  private static final int FOLDS = 5;
+  private static final int STEPS = 400;
+  private static final int MOST_ROWS = 20_000;
+
+  /** Folds are added until they hold so many rows, and so many of the rarest class. */
+  private static final int ENOUGH_ROWS = 1500;
+
+  private static final int ENOUGH_RARE = 40;
+
+  /** The run's seed has no say, so that runs which differ only in it have the same model. */
+  private static final Seed SEED = new Seed(0);
+
+  private record Fold(Dataset train, Dataset held) {}
+
+  private final PluginRegistry registry;
+  private final int threads;
+  private final DataShape shape;
+  private final List<Fold> folds = new ArrayList<>();
+
+  /** Takes the run's number of threads, since a process's first session fixes it for all. */
+  CrossValidation(PluginRegistry registry, int threads, DataSummary data) {
+    this.registry = registry;
+    this.threads = threads;
+    shape = data.shape();
+    Dataset rows = data.train();
+    int[] order = IntStream.range(0, rows.size()).toArray();
+    Draws.shuffle(order, SEED.random());
+    int[] places = deal(rows, order);
+    double wanted =
+        Math.min(
+            MOST_ROWS,
+            Math.max(ENOUGH_ROWS, data.classes() == 2 ? ENOUGH_RARE / data.rarestShare() : 0));
+    for (int k = 0; k < FOLDS && wanted > 0; k++) {
+      int fold = k;
+      int[] kept = IntStream.of(order).filter(row -> places[row] != fold).toArray();
+      int[] held =
+          IntStream.of(order).filter(row -> places[row] == fold).limit(MOST_ROWS).toArray();
+      if (kept.length > 0 && held.length > 0) {
+        folds.add(new Fold(rows.subset(kept), rows.subset(held)));
+        wanted -= held.length;
+      }
+    }
+  }
+
+  /** Each row's fold. Dealing the groups out by their labels gives every fold its share of each. */
+  private static int[] deal(Dataset rows, int[] order) {
+    Map<Long, Integer> groups = new HashMap<>();
+    int[] places = new int[order.length];
+    IntStream.of(order)
+        .boxed()
+        .sorted(Comparator.comparingDouble(rows::target))
+        .forEachOrdered(
+            row ->
+                places[row] =
+                    groups.computeIfAbsent(
+                        rows.splitKey(row).orElse(row), key -> groups.size() % FOLDS));
+    return places;
+  }
+
+  /** False if all rows are in one group. */
+  boolean isPossible() {
+    return !folds.isEmpty();
+  }
+
+  /** The trials of some recipes, in their order. */
+  List<Trial> of(List<Recipe> recipes) {
+    return recipes.parallelStream().map(this::of).toList();
+  }
+
+  private Trial of(Recipe recipe) {
+    Model model = registry.create(Model.KIND, PluginSpec.parse(recipe.model()), Bindings.none());
+    Trial trial = new Trial(recipe, shape.classes());
+    Batch batch = new Batch(shape, folds.get(0).train().size() < ENOUGH_ROWS ? 128 : 256);
+    try (Replica replica =
+            new Replica(model, shape, new ReplicaOptions(threads, false, 0, 0), OneDnn.AUTO);
+        GradientComputer lane = replica.lane(batch.size())) {
+      for (Fold fold : folds) {
+        float[] weights = replica.initialParameters(SEED);
+        fit(weights, recipe, fold.train(), lane, batch);
+        try (Parameters fitted = Parameters.copyOf(weights)) {
+          replica.evaluate(
+              fitted,
+              fold.held(),
+              batch.size(),
+              (rows, outputs) -> trial.add(rows.targets(), outputs));
+        }
+      }
+    }
+    return trial;
+  }
+
+  /** The run's update: a worker's momentum, and then Adam without its own. */
+  private static void fit(
+      float[] weights, Recipe recipe, Dataset rows, GradientComputer lane, Batch batch) {
+    float[] gradient = new float[weights.length];
+    double[] momentum = new double[weights.length];
+    double[] squares = new double[weights.length];
+    // A linear model has to get as far as in the run's many more steps
+    double initialRate = recipe.rate() * (recipe.isNet() ? 1 : 3);
+    try (BatchSampler batches =
+        new BatchSampler(
+            rows,
+            IntStream.range(0, rows.size()).toArray(),
+            SEED,
+            recipe.balanced() ? BatchOrder.BALANCED : BatchOrder.SHUFFLED)) {
+      for (int step = 1; step <= STEPS; step++) {
+        batches.fill(step, batch);
+        try (Parameters now = Parameters.copyOf(weights)) {
+          lane.gradient(now, batch, SEED, gradient);
+        }
+        double rate =
+            initialRate
+                * StrictMath.pow(0.5, (double) recipe.halvings() * step / STEPS)
+                * Math.sqrt(1 - StrictMath.pow(0.999, step));
+        for (int k = 0; k < weights.length; k++) {
+          momentum[k] += 0.1 * (gradient[k] + Math.copySign(recipe.l1(), weights[k]) - momentum[k]);
+          double update = momentum[k] + recipe.weightDecay() * weights[k];
+          squares[k] += 0.001 * (update * update - squares[k]);
+          weights[k] -= (float) (rate * update / (Math.sqrt(squares[k]) + 1e-6));
+        }
+      }
+    }
+  }
+}

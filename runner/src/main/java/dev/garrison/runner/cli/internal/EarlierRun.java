@@ -1,0 +1,66 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The run that a short form resumes, or takes its weights from. Its choices stand, since another
+ * release or processor might choose otherwise.
+ *
+ * @param options as that run stored them
+ * @param resumed false if only its weights are used
+ */
+record EarlierRun(OptionValues options, boolean resumed) {
+  private static final ImmutableList<RunOption<?>> OF_THE_METHOD =
+      ImmutableList.of(
+          Flags.AGGREGATOR,
+          Flags.PRE_AGGREGATORS,
+          Flags.OPTIMIZER,
+          Flags.LEARNING_RATE,
+          Flags.L1_REGULARIZE,
+          Flags.CLASS_WEIGHTS);
+
+  /** Empty if there is none with this kind of data and this label. */
+  static Optional<EarlierRun> find(OptionValues given, PluginSpec data) {
+    return HostFlags.CHECKPOINT_DIR
+        .get(given)
+        .filter(
+            dir -> !HostFlags.OVERWRITE.isGiven(given) && Files.exists(dir.resolve("checkpoint")))
+        .flatMap(SavedRun::findIntact)
+        .map(run -> new EarlierRun(run.options(), true))
+        .or(
+            () ->
+                HostFlags.INIT_FROM
+                    .get(given)
+                    .flatMap(SavedRun::findIntact)
+                    .map(run -> new EarlierRun(run.options(), false)))
+        .filter(
+            run ->
+                run.data().name().equals(data.name())
+                    && Objects.equals(run.data().args().get("label"), data.args().get("label")));
+  }
+
+  PluginSpec data() {
+    return RunConfig.experiment(options);
+  }
+
+  /** The options that it has settled, by having them or by lacking them. */
+  List<RunOption<?>> settled() {
+    return resumed ? OF_THE_METHOD : ImmutableList.of();
+  }
+
+  /** Whether it is resumed, and held no examples out. */
+  boolean trainsOnAll() {
+    return resumed && !Flags.VALIDATION_SHARE.isGiven(options);
+  }
+}

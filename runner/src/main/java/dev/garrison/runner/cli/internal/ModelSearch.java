@@ -1,0 +1,232 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.errorprone.annotations.FormatMethod;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.runner.internal.scores.Counts;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Lets cross-validation choose a table's task, model and class weights. The simpler choice stands
+ * unless another is clearly better. After a change here, run benchmarks/peers/short_form.py.
+ */
+final class ModelSearch {
+  /** A net must lead by so many standard errors, and by so many right answers or so much R². */
+  private static final double CLEAR_LEAD = 1.5;
+
+  private static final int LEAST_ANSWERS = 5;
+  private static final double LEAST_GAIN = 0.005;
+
+  /** With more inputs and classes, only one net is tried, or no model at all. */
+  private static final int WIDE = 200;
+
+  private static final int TOO_WIDE = 2000;
+
+  /** A rare class has less than this part of an equal share. */
+  private static final double RARE = 0.2;
+
+  /**
+   * The accuracy that finding a rare class may cost, and the balanced accuracy that it must gain.
+   */
+  private static final double MOST_COST = 0.005;
+
+  private static final double LEAST_BALANCED_GAIN = 0.02;
+
+  /** A count stays classes if they avoid this share of a regression's mistakes. */
+  private static final double CLASSES_LEAD = 0.15;
+
+  private static final double LEAST_R2 = 0.05;
+
+  /** The data as they are to be read, and what to train on them. */
+  record Choice(DataSummary data, Recipe recipe) {}
+
+  private record Contest(Trial linear, Trial net, boolean classes) {
+    Trial winner() {
+      double gain = net.score() - linear.score();
+      boolean matters =
+          classes ? Math.round(gain * net.rows()) >= LEAST_ANSWERS : gain > LEAST_GAIN;
+      return matters && net.leadOver(linear) > CLEAR_LEAD ? net : linear;
+    }
+  }
+
+  private final PluginRegistry registry;
+  private final OptionValues given;
+  private final Consumer<String> notes;
+
+  ModelSearch(PluginRegistry registry, OptionValues given, Consumer<String> notes) {
+    this.registry = registry;
+    this.given = given;
+    this.notes = notes;
+  }
+
+  /** Empty if the data or the user's options leave nothing to try. */
+  Optional<Choice> choose(DataSummary data) {
+    if (!applies(data)) {
+      return Optional.empty();
+    }
+    CrossValidation folds = folds(data);
+    if (!folds.isPossible()) {
+      return Optional.empty();
+    }
+    Contest contest = contest(data, folds);
+    return asCount(data, contest.winner())
+        .or(
+            () -> {
+              tell(contest);
+              return Optional.of(new Choice(data, forRareClass(data, folds, contest.winner())));
+            });
+  }
+
+  /**
+   * No privacy budget would cover the trials, and peers with their own tables must choose alike.
+   */
+  private boolean applies(DataSummary data) {
+    return data.findings().isPresent()
+        && data.canValidate()
+        && width(data) <= TOO_WIDE
+        && Abilities.ofTrainer(given).allows(Feature.SERVER_RULE)
+        && Stream.of("model", "objective").noneMatch(data.experiment().args()::containsKey)
+        && Stream.<RunOption<?>>of(
+                Flags.MODEL,
+                Flags.OPTIMIZER,
+                Flags.LEARNING_RATE,
+                Flags.LOCAL_STEPS,
+                Flags.PRIVACY,
+                HostFlags.PEERS,
+                HostFlags.INIT_FROM)
+            .noneMatch(option -> option.isGiven(given));
+  }
+
+  private static int width(DataSummary data) {
+    return data.shape().features() + data.classes();
+  }
+
+  private CrossValidation folds(DataSummary data) {
+    return new CrossValidation(registry, Flags.WORKER_THREADS.get(given), data);
+  }
+
+  private Contest contest(DataSummary data, CrossValidation folds) {
+    boolean balanced = data.classes() > 0 && Flags.CLASS_WEIGHTS.get(given).equals("balanced");
+    List<Trial> trials =
+        folds.of(
+            Stream.of(
+                    Recipe.linear(data),
+                    Recipe.net(data, 1, 0.05),
+                    Recipe.net(data, 1, 0.01),
+                    Recipe.net(data, 10, 0.06))
+                .limit(width(data) > WIDE ? 2 : 4)
+                .map(recipe -> recipe.withBalance(balanced))
+                .toList());
+    return new Contest(
+        trials.get(0),
+        trials.stream().skip(1).min(Comparator.comparingDouble(Trial::error)).orElseThrow(),
+        data.classes() > 0);
+  }
+
+  private void tell(Contest contest) {
+    note(
+        "%s: on %d validation rows, the %s is %.3f for a linear model and %.3f for a net",
+        contest.winner().recipe().isNet()
+            ? "a small net"
+            : "a linear model, since a net is not clearly better",
+        contest.linear().rows(),
+        contest.classes() ? "accuracy" : "r2",
+        contest.linear().score(),
+        contest.net().score());
+  }
+
+  /** Numbered classes, such as digits, are told far better by a classifier than by rounding. */
+  private Optional<Choice> asCount(DataSummary data, Trial classifier) {
+    Optional<List<Integer>> values = Counts.of(data.schema());
+    if (values.isEmpty()
+        || classifier.score() > 1 - CLASSES_LEAD
+        || Stream.of("task", "partition").anyMatch(data.experiment().args()::containsKey)
+        || Stream.<RunOption<?>>of(
+                Flags.CLASS_WEIGHTS,
+                Flags.PARTITION,
+                Flags.LOGIT_OFFSET,
+                Flags.ATTACK,
+                Flags.LOCAL_ATTACK,
+                Flags.MEASURE_ATTACK)
+            .anyMatch(option -> option.isGiven(given))) {
+      return Optional.empty();
+    }
+    Optional<DataSummary> read = data.with(registry, "task", "regression");
+    if (read.isEmpty()) {
+      return Optional.empty();
+    }
+    DataSummary counts = read.get();
+    Contest contest = contest(counts, folds(counts));
+    Trial regression = contest.winner();
+    Scaling units = ((Label.Value) counts.schema().label()).scaling();
+    double rounded =
+        regression.accuracy(
+            scaled ->
+                Collections.min(
+                    values.get(),
+                    Comparator.comparingDouble(value -> Math.abs(value - units.invert(scaled)))));
+    boolean asGood =
+        1 - classifier.score()
+            >= (1 - CLASSES_LEAD) * (1 - Math.max(rounded, classifier.baseline()));
+    if (asGood && regression.score() > LEAST_R2) {
+      notes.accept(
+          "a regression, since the label behaves like a count or a rating; task:classification makes classes of it");
+      tell(contest);
+      return Optional.of(new Choice(counts, regression.recipe()));
+    }
+    return Optional.empty();
+  }
+
+  private Recipe forRareClass(DataSummary data, CrossValidation folds, Trial plain) {
+    Recipe recipe = plain.recipe();
+    if (data.classes() == 0
+        || data.rarestShare() * data.classes() >= RARE
+        || data.rarestShare() * data.examples() < LEAST_ANSWERS
+        || data.experiment().args().containsKey("partition")
+        || Stream.<RunOption<?>>of(
+                Flags.CLASS_WEIGHTS, Flags.LOGIT_OFFSET, Flags.PARTITION, Flags.ASSIGNMENT)
+            .anyMatch(option -> option.isGiven(given))) {
+      return recipe;
+    }
+    List<Trial> trials =
+        folds.of(
+            List.of(
+                recipe.withBalance(true), recipe.loosened().withBalance(true), recipe.loosened()));
+    Optional<Trial> better =
+        trials.stream()
+            .filter(one -> one.score() >= plain.score() - MOST_COST)
+            .filter(one -> one.balancedAccuracy() >= plain.balancedAccuracy() + LEAST_BALANCED_GAIN)
+            .max(Comparator.comparingDouble(Trial::balancedAccuracy));
+    Trial shown = better.orElse(trials.get(0));
+    note(
+        "%s the balanced accuracy from %.3f to %.3f, and the accuracy from %.3f to %.3f",
+        better.isEmpty()
+            ? "no class weights: --class-weights balanced would take"
+            : shown.recipe().balanced()
+                ? "class weights for a rare class: they take"
+                : "weaker penalties for a rare class: they take",
+        plain.balancedAccuracy(),
+        shown.balancedAccuracy(),
+        plain.score(),
+        shown.score());
+    return better.orElse(plain).recipe();
+  }
+
+  @FormatMethod
+  private void note(String format, Object... values) {
+    notes.accept(String.format(Locale.ROOT, format, values));
+  }
+}

@@ -1,0 +1,67 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.common.primitives.Ints;
+
+/**
+ * A model for a table, and how it is trained.
+ *
+ * @param model as the option takes it
+ * @param weightDecay of Adam
+ * @param l1 the scale of that penalty
+ * @param rate the initial learning rate
+ * @param steps of the whole run
+ * @param halvings how often the rate halves in those steps
+ * @param balanced whether all classes are drawn equally often
+ */
+record Recipe(
+    String model,
+    double weightDecay,
+    double l1,
+    double rate,
+    int steps,
+    int halvings,
+    boolean balanced) {
+  private static final String NET = "mlp,hidden:64-32,init:pytorch";
+
+  /**
+   * Has a standard normal prior on the weights. The factor 2 is for two classes, whose outputs each
+   * carry half of a coefficient, and for a squared error that is not halved.
+   */
+  static Recipe linear(DataSummary data) {
+    // Adam moves every weight by about the rate, so more inputs need a smaller one
+    return new Recipe(
+        data.shape().isClassification() ? "jvm-logistic" : "linear-regression",
+        (data.shape().classes() <= 2 ? 2.0 : 1.0) / data.examples(),
+        0,
+        Math.min(0.1, 0.5 / Math.sqrt(data.shape().features())),
+        data.examples() < 20_000 ? 1400 : 2800,
+        7,
+        false);
+  }
+
+  /** The l1 penalty lets a net ignore columns that say nothing, as trees do. */
+  static Recipe net(DataSummary data, double weightDecay, double l1) {
+    return new Recipe(
+        NET,
+        weightDecay / data.examples(),
+        l1 / Math.sqrt(data.examples()),
+        Math.min(0.03, 0.25 / Math.sqrt(data.shape().features())),
+        200 * Ints.constrainToRange(data.examples() / 600, 3, 10),
+        4,
+        false);
+  }
+
+  /** With weaker penalties, which otherwise outweigh the few examples of a rare class. */
+  Recipe loosened() {
+    return new Recipe(
+        model, weightDecay / 50, l1 / 5, isNet() ? rate : 5 * rate, steps, halvings, balanced);
+  }
+
+  Recipe withBalance(boolean wanted) {
+    return new Recipe(model, weightDecay, l1, rate, steps, halvings, wanted);
+  }
+
+  boolean isNet() {
+    return model.equals(NET);
+  }
+}
