@@ -84,7 +84,7 @@ class ShortFormTest {
   }
 
   @ParameterizedTest
-  @QuickCases({1, 3})
+  @QuickCases({1, 2, 3})
   @CsvSource(
       delimiter = '|',
       value = {

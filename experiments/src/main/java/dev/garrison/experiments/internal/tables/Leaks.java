@@ -17,6 +17,9 @@ final class Leaks {
 
   private static final double BY_CATEGORIES = 0.85;
 
+  /** An honest measurement often explains most of a real label, as a weight does a price. */
+  private static final double OF_REAL_LABELS = 0.98;
+
   private Leaks() {}
 
   /** Skips a key, which has its own warning, and a table's only input. */
@@ -36,13 +39,7 @@ final class Leaks {
             Ints.constrainToRange(MOST_CELLS / inputs.size(), LEAST_ROWS, MOST_ROWS));
     IntStream.range(0, inputs.size())
         .filter(k -> !inputs.get(k).isComputed() && !notes.findings().isKey(inputs.get(k).name()))
-        .filter(
-            k ->
-                determines(
-                    inputs.get(k),
-                    row -> values.get(row)[k],
-                    label,
-                    classes ? BY_CATEGORIES : BY_NUMBERS))
+        .filter(k -> determines(inputs.get(k), row -> values.get(row)[k], label, classes))
         .limit(NAMED)
         .mapToObj(inputs::get)
         .forEach(
@@ -57,7 +54,8 @@ final class Leaks {
   }
 
   private static boolean determines(
-      Field field, IntToDoubleFunction column, Dependence label, double byCategories) {
+      Field field, IntToDoubleFunction column, Dependence label, boolean classes) {
+    double byCategories = classes ? BY_CATEGORIES : OF_REAL_LABELS;
     if (field.gaps().isPresent()
         && label.onCategories(row -> Double.isNaN(column.applyAsDouble(row)) ? 1 : 0)
             >= byCategories) {
@@ -65,6 +63,6 @@ final class Leaks {
     }
     return field.kind() == Kind.CATEGORY
         ? label.onCategories(column) >= byCategories
-        : label.onNumbers(column) >= BY_NUMBERS;
+        : label.onNumbers(column) >= (classes ? BY_NUMBERS : OF_REAL_LABELS);
   }
 }

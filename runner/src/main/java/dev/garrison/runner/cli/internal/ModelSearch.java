@@ -55,7 +55,8 @@ final class ModelSearch {
 
   private record Contest(Trial linear, Trial net, boolean classes) {
     Trial winner() {
-      double gain = net.score() - linear.score();
+      // On noise, a net that has shrunk to a constant beats the linear model
+      double gain = net.score() - Math.max(linear.score(), classes ? linear.baseline() : 0);
       boolean matters =
           classes ? Math.round(gain * net.rows()) >= LEAST_ANSWERS : gain > LEAST_GAIN;
       return matters && net.leadOver(linear) > CLEAR_LEAD ? net : linear;

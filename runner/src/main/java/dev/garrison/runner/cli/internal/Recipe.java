@@ -57,8 +57,12 @@ record Recipe(
         model, weightDecay / 50, l1 / 5, isNet() ? rate : 5 * rate, steps, halvings, balanced);
   }
 
+  /**
+   * The few rows of a rare class then fill the batches, and the border needs a lower rate to
+   * settle.
+   */
   Recipe withBalance(boolean wanted) {
-    return new Recipe(model, weightDecay, l1, rate, steps, halvings, wanted);
+    return new Recipe(model, weightDecay, l1, rate, steps, wanted ? 7 : halvings, wanted);
   }
 
   boolean isNet() {
