@@ -89,8 +89,9 @@ class ShortFormTest {
       delimiter = '|',
       value = {
         "--lr 0.5 --aggregator median | --aggregator median | exponential",
-        "--validation-share 0 | --aggregator caf | --keep-best",
+        "--validation-share 0 | winsorize --aggregator caf | --keep-best",
         "--experiment-args missing:drop model:mlp | missing:drop | --model",
+        "--aggregator caf | --aggregator caf | winsorize",
         "--nb-workers 1 | --f 0 | --nb-workers 7",
         "--attack reverse --nb-real-byz-workers 2 --aggregator bulyan | --nb-workers 11 --f 2 | caf",
         "--optimizer signum | --lr exponential | --worker-momentum",

@@ -156,6 +156,9 @@ final class ChosenOptions {
       choose(
           Flags.NB_DECL_BYZ_WORKERS,
           Math.min((workers - 1) / 2, Math.max(tolerated, (workers - 3) / 4)));
+      if (!Flags.AGGREGATOR.isGiven(given)) {
+        choose(Flags.PRE_AGGREGATORS, "winsorize");
+      }
       choose(Flags.AGGREGATOR, "caf");
     }
   }
