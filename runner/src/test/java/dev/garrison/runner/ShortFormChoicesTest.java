@@ -156,4 +156,13 @@ class ShortFormChoicesTest {
     assertEquals(4, train("--max-step", "2", "--checkpoint-dir", dir).result("step"));
     assertEquals(1, train("--max-step", "1", "--init-from", dir).result("step"));
   }
+
+  @Test
+  void theInterceptIsNotPenalized() throws IOException {
+    // Each x has the classes in the ratio 1 to 7, so the best loss is their entropy
+    write("x,y", 56, k -> k / 8 + "," + (k % 8 == 0));
+    double entropy = -Math.log(1 / 8.0) / 8 - Math.log(7 / 8.0) * 7 / 8;
+    // The penalty would add 0.003, and the noise of batches adds far less
+    assertEquals(entropy, train("test-file:" + folder.resolve("t.csv")).result("loss"), 0.001);
+  }
 }

@@ -3,6 +3,7 @@ package dev.garrison.runner.optimizers;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import java.util.OptionalInt;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
 
@@ -31,12 +32,14 @@ public final class Adam implements Optimizer {
   private final double beta2;
   private final float epsilon;
   private final float decay;
+  private final int undecayed;
 
   /**
    * @param beta1 β₁
    * @param beta2 β₂
    * @param epsilon ε
    * @param decay λ
+   * @param undecayed the number of last parameters that λ spares
    */
   public Adam(
       @Arg(name = "adam-beta1", value = "0.9", min = 0, help = "decay β₁ of the mean; below 1")
@@ -46,11 +49,29 @@ public final class Adam implements Optimizer {
       @Arg(name = "opt-epsilon", value = "1", help = "ε beside the square root; above 0")
           float epsilon,
       @Arg(name = "weight-decay", value = "0", min = 0, help = "λ: adds λx to the gradient")
-          float decay) {
+          float decay,
+      @Arg(
+              name = "undecayed",
+              min = 0,
+              help =
+                  "how many of the last parameters, the output layer's biases, have no weight decay; unset: none")
+          OptionalInt undecayed) {
     this.decay = decay;
+    this.undecayed = undecayed.orElse(0);
     this.beta1 = Checks.belowOne("adam-beta1", beta1);
     this.beta2 = Checks.belowOne("adam-beta2", beta2);
     this.epsilon = Checks.aboveZero("opt-epsilon", epsilon);
+  }
+
+  /**
+   * Decays all parameters.
+   *
+   * @deprecated use the constructor that takes {@code undecayed}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Adam(double beta1, double beta2, float epsilon, float decay) {
+    this(beta1, beta2, epsilon, decay, OptionalInt.empty());
   }
 
   /**
@@ -89,6 +110,6 @@ public final class Adam implements Optimizer {
         tf.constant((float) beta1),
         tf.constant((float) beta2),
         tf.constant(epsilon),
-        decay == 0 ? update.gradient() : update.decayed(tf, decay));
+        decay == 0 ? update.gradient() : update.decayed(tf, decay, undecayed));
   }
 }

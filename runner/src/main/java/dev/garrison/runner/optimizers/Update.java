@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import org.tensorflow.Operand;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
+import org.tensorflow.types.TInt32;
 import org.tensorflow.types.family.TType;
 
 /**
@@ -31,6 +32,15 @@ public record Update(
   Operand<TFloat32> decayed(Ops tf, float decay) {
     return tf.math.add(
         gradient, tf.math.mul(tf.constant(decay), tf.readVariableOp(parameters, TFloat32.class)));
+  }
+
+  /** The same, but the last parameters keep their plain gradient. */
+  Operand<TFloat32> decayed(Ops tf, float decay, int spared) {
+    if (spared == 0) {
+      return decayed(tf, decay);
+    }
+    Operand<TInt32> fromEnd = tf.range(tf.size(gradient), tf.constant(0), tf.constant(-1));
+    return tf.select(tf.math.greater(fromEnd, tf.constant(spared)), decayed(tf, decay), gradient);
   }
 
   /** A number that the optimizer declares. */

@@ -80,7 +80,10 @@ final class ChosenOptions {
   }
 
   private void follow(Recipe best) {
-    chooseAdam(best.weightDecay());
+    // A penalty on the intercept would pull the classes' shares towards equal ones
+    choose(
+        Flags.OPTIMIZER,
+        adam(best.weightDecay()) + ",undecayed:" + Math.max(1, data.shape().classes()));
     chooseRate(best.rate(), best.steps() / best.halvings());
     if (best.l1() > 0) {
       choose(Flags.L1_REGULARIZE, rounded(best.l1()));
@@ -172,7 +175,7 @@ final class ChosenOptions {
     if (!hasMomentum && !Flags.ASSIGNMENT.isGiven(given) && !Flags.AUDIT.isGiven(given)) {
       choose(Flags.WORKER_MOMENTUM, 0.9);
     }
-    chooseAdam(weightDecay(linear));
+    choose(Flags.OPTIMIZER, adam(weightDecay(linear)));
     double rate = Recipe.linear(data).rate() / (linear ? 1 : 5);
     if (!trainer.allows(Feature.SERVER_RULE)
         || own.filter(spec -> spec.name().matches("sgdw?|distsgd|adam")).isPresent()) {
@@ -188,9 +191,8 @@ final class ChosenOptions {
   }
 
   /** The workers' momentum takes the place of Adam's own. */
-  private void chooseAdam(double weightDecay) {
-    choose(
-        Flags.OPTIMIZER, "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:" + rounded(weightDecay));
+  private static String adam(double weightDecay) {
+    return "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:" + rounded(weightDecay);
   }
 
   private void chooseRate(double rate, int halfLife) {
