@@ -93,7 +93,9 @@ final class ColumnsSection {
             line.details().isEmpty()
                 ? card.leftOut().getOrDefault(line.name(), "")
                 : shortened(line.details()),
-            rise == null ? "" : String.format(Locale.ROOT, "%.4f", rise))
+            rise == null
+                ? ""
+                : String.format(Locale.ROOT, "%.4f", rise).replace("-0.0000", "0.0000"))
         .map(Html::text)
         .toList();
   }
