@@ -85,7 +85,7 @@ def test_0_3_0_refuses_stated_labels_and_fetches_a_model_without(federation, sta
         save_file({"w": np.zeros(1, "f4")}, tmp_path / "initial.safetensors", marks)
 
     old, member = build("b80da6d9"), federation.invite("old")
-    run = "--aggregator average --nb-workers 1 --until-step 1"
+    run = "--aggregator average --nb-workers 1 --max-step 1"
     save_in_format("2")
     for more in "", "--deliver-to old":
         server = federation.listen(f"{run} --checkpoint-dir run {more}")
