@@ -9,6 +9,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.python.PythonExperiment;
 import dev.garrison.experiments.internal.sites.SitePartition;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
  * with {@code sorted} data these would be whole classes. Immutable.
  */
 public final class Assignments {
+  private final Dataset data;
   private final WorkerSettings settings;
   private final ImmutableSortedMap<Integer, Assignment> byWorker;
 
@@ -31,7 +33,11 @@ public final class Assignments {
   private final List<int[]> idle;
 
   private Assignments(
-      WorkerSettings settings, ImmutableSortedMap<Integer, Assignment> byWorker, List<int[]> idle) {
+      Dataset data,
+      WorkerSettings settings,
+      ImmutableSortedMap<Integer, Assignment> byWorker,
+      List<int[]> idle) {
+    this.data = data;
     this.idle = idle;
     this.settings = settings;
     this.byWorker = byWorker;
@@ -64,6 +70,10 @@ public final class Assignments {
    * @throws UserException if they cannot be divided among the workers
    */
   public static Assignments of(Experiment experiment, WorkerSettings settings) {
+    if (experiment.train() instanceof ShardedDataset
+        && !(settings.batches().isEmpty() && settings.code().isEmpty())) {
+      throw UserException.option("assignment", "needs other workers' shards; leave it out");
+    }
     return settings.batches().isEmpty()
         ? distinct(experiment, settings)
         : shared(experiment, settings);
@@ -85,7 +95,7 @@ public final class Assignments {
             id, new Assignment(id, shards[batch], seed.derive("batches"), seed.derive("draws")));
       }
     }
-    return new Assignments(settings, all.buildOrThrow(), List.of());
+    return new Assignments(experiment.train(), settings, all.buildOrThrow(), List.of());
   }
 
   /** With a code, the batches of silent workers are part of others' proposals. */
@@ -94,7 +104,8 @@ public final class Assignments {
         settings.code().isEmpty() ? settings.silent() : ImmutableSet.of();
     // A site keeps its own examples, whoever else is silent
     boolean bySeat =
-        (experiment.partition() instanceof SitePartition sites
+        experiment.train() instanceof ShardedDataset
+            || (experiment.partition() instanceof SitePartition sites
                 && sites.sizes().length() == settings.count())
             || (experiment instanceof PythonExperiment python
                 && python.hasDataSetForEach(settings.count()));
@@ -111,6 +122,7 @@ public final class Assignments {
       }
     }
     return new Assignments(
+        experiment.train(),
         settings,
         all.buildOrThrow(),
         bySeat ? without.stream().map(id -> shards[id]).toList() : List.of());
@@ -152,6 +164,10 @@ public final class Assignments {
     return id -> shards[batches.isEmpty() ? id : batches.get(id)];
   }
 
+  private int size(Assignment assignment) {
+    return ShardedDataset.examples(data, assignment.shard());
+  }
+
   private BitSet used() {
     BitSet used = new BitSet();
     byWorker.values().forEach(assignment -> IntStream.of(assignment.shard()).forEach(used::set));
@@ -161,7 +177,7 @@ public final class Assignments {
 
   /** Number of assigned examples; one that two workers have counts twice. */
   public long examples() {
-    return byWorker.values().stream().mapToLong(assignment -> assignment.shard().length).sum();
+    return byWorker.values().stream().mapToLong(this::size).sum();
   }
 
   /**
@@ -173,7 +189,7 @@ public final class Assignments {
     long[] weights = new long[settings.count()];
     for (int id = 0; id < settings.count(); id++) {
       Assignment assignment = byWorker.get(id);
-      weights[id] = assignment == null ? average : assignment.shard().length;
+      weights[id] = assignment == null ? average : size(assignment);
     }
     return weights;
   }

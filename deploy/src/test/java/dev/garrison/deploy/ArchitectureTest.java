@@ -9,6 +9,7 @@ import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.PeerMain;
 import dev.garrison.deploy.node.TensorFlowMain;
+import dev.garrison.deploy.task.ManifestMain;
 import dev.garrison.deploy.task.TaskMain;
 import dev.garrison.testing.Architecture;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +51,12 @@ class ArchitectureTest {
   void onlyEntryPointsEndTheProcess() {
     JavaClasses own = CLASSES.that(JavaClass.Predicates.resideInAPackage("dev.garrison.deploy.."));
     Architecture.assertOnlyProgramsExit(
-        own, Main.class, NodeMain.class, PeerMain.class, TensorFlowMain.class, TaskMain.class);
+        own,
+        Main.class,
+        NodeMain.class,
+        PeerMain.class,
+        TensorFlowMain.class,
+        TaskMain.class,
+        ManifestMain.class);
   }
 }

@@ -33,6 +33,10 @@ public final class BatchSampler implements AutoCloseable {
     if (shard.length == 0) {
       throw new IllegalArgumentException("shard: expected at least 1 example, got none");
     }
+    if (data instanceof ShardedDataset sharded) {
+      this.stream = sharded.batches(shard, seed);
+      return;
+    }
     for (int index : shard) {
       if (index < 0 || index >= data.size()) {
         throw new IllegalArgumentException(

@@ -5,10 +5,12 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.ShardedDataset;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,7 +46,10 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
    * @throws UserException if the experiment has other data
    */
   static LoadedExperiment build(Experiment experiment, Need need) {
-    DataCheck.quick(experiment);
+    boolean sharded = experiment.train() instanceof ShardedDataset;
+    if (!sharded) {
+      DataCheck.quick(experiment);
+    }
     difference(experiment, need)
         .ifPresent(
             difference -> {
@@ -54,7 +59,7 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
     Replica replica =
         new Replica(experiment.model(), experiment.train().shape(), need.options(), need.oneDnn());
     replica.checkKernelsOn(
-        need.withheld() ? Optional.empty() : Optional.of(experiment.train()), Set.of());
+        need.withheld() || sharded ? Optional.empty() : Optional.of(experiment.train()), Set.of());
     return new LoadedExperiment(need, experiment, replica);
   }
 
@@ -64,7 +69,23 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
   }
 
   private static Optional<String> difference(Experiment experiment, Need need) {
-    return experiment.fingerprint().difference(need.data(), "here", "at the parameter server");
+    // A node with shards needs no test examples, unless it evaluates
+    DataFingerprint own =
+        experiment.train() instanceof ShardedDataset
+            ? new DataFingerprint(
+                experiment.train().fingerprint(), need.data().test(), need.data().model())
+            : experiment.fingerprint();
+    return own.difference(need.data(), "here", "at the parameter server");
+  }
+
+  /** The test examples, which are the server's. */
+  Dataset test() {
+    if (experiment.train() instanceof ShardedDataset
+        && !experiment.test().fingerprint().equals(need.data().test())) {
+      throw new UserException(
+          "test-file has other examples here than at the parameter server; copy it again");
+    }
+    return experiment.test();
   }
 
   @Override

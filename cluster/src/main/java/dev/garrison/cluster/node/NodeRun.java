@@ -225,8 +225,7 @@ final class NodeRun implements AutoCloseable {
       Evaluation evaluation =
           workshop
               .replica()
-              .evaluate(
-                  parameters, workshop.experiment().test(), workshop.experiment().evalBatchSize());
+              .evaluate(parameters, workshop.test(), workshop.experiment().evalBatchSize());
       answer.setLoss(evaluation.loss());
       evaluation.accuracy().ifPresent(answer::setAccuracy);
     } catch (RuntimeException | Error e) {

@@ -41,7 +41,10 @@ public enum StoredFormat {
   SITES(1),
   /** A run's {@code outcome.json}. */
   @Internal
-  OUTCOME(1);
+  OUTCOME(1),
+  /** A manifest of shards. */
+  @Internal
+  MANIFEST(1);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

@@ -31,7 +31,7 @@ final class ImageStream implements BatchStream {
   private static final Logger LOG = LogManager.getLogger();
   private static final Duration SAY_EVERY = Duration.ofSeconds(10);
 
-  private final EncodedImages images;
+  private final ImagePlaces images;
   private final BatchPlan plan;
   private final boolean augmented;
   private ImagePipeline pipeline;
@@ -43,7 +43,7 @@ final class ImageStream implements BatchStream {
   /**
    * @param augmented whether to crop and mirror at random
    */
-  ImageStream(EncodedImages images, BatchPlan plan, boolean augmented) {
+  ImageStream(ImagePlaces images, BatchPlan plan, boolean augmented) {
     this.images = images;
     this.plan = plan;
     this.augmented = augmented;
@@ -71,8 +71,8 @@ final class ImageStream implements BatchStream {
     next = number + 1;
   }
 
-  private static ImagePipeline.Kind kind(EncodedImages images) {
-    return images.offset(0) == EncodedImages.WHOLE_FILE
+  private static ImagePipeline.Kind kind(ImagePlaces images) {
+    return images.offset(0) == ImagePlaces.WHOLE_FILE
         ? ImagePipeline.Kind.FILES
         : ImagePipeline.Kind.RECORDS;
   }
@@ -118,7 +118,7 @@ final class ImageStream implements BatchStream {
   }
 
   /** Decodes one image; what TensorFlow says about one it cannot decode is for programmers. */
-  private static Optional<String> problem(ImagePipeline pipeline, EncodedImages images, int index) {
+  private static Optional<String> problem(ImagePipeline pipeline, ImagePlaces images, int index) {
     String file = images.file(index);
     long offset = images.offset(index);
     try {
@@ -127,9 +127,7 @@ final class ImageStream implements BatchStream {
     } catch (RuntimeException e) {
       LOG.debug("{}", file, e);
       return Optional.of(
-          offset == EncodedImages.WHOLE_FILE
-              ? ImageProblem.of(file)
-              : ImageProblem.of(file, offset));
+          offset == ImagePlaces.WHOLE_FILE ? ImageProblem.of(file) : ImageProblem.of(file, offset));
     }
   }
 
@@ -138,7 +136,7 @@ final class ImageStream implements BatchStream {
    *
    * @return a line for each that cannot be decoded
    */
-  static ImmutableList<String> check(EncodedImages images, int side) {
+  static ImmutableList<String> check(ImagePlaces images, int side) {
     AtomicInteger done = new AtomicInteger();
     AtomicLong said = new AtomicLong(System.nanoTime());
     try (ImagePipeline pipeline =

@@ -24,15 +24,15 @@ import java.util.stream.Stream;
 public final class ImagenetFiles {
   private static final String DATA_DIR_VARIABLE = "GARRISON_DATA_DIR";
 
-  private static final Pattern TRAIN = RecordFiles.named("train");
-  private static final Pattern TEST = RecordFiles.named("val(idation)?");
+  static final Pattern TRAIN = RecordFiles.named("train");
+  static final Pattern TEST = RecordFiles.named("val(idation)?");
   private static final String LAYOUTS =
       "needs CLASS/*.JPEG or train/CLASS/*.JPEG for at least 2 classes, or TFRecord files train-00000-of-01024 or"
           + " train*.tfrecord and validation likewise";
   private static final int LEAST_CLASSES = 2;
 
   /** In records 0 is the background, of which there are no images. */
-  private static final int FIRST_LABEL = 1;
+  static final int FIRST_LABEL = 1;
 
   private final Optional<Path> common;
 
@@ -166,7 +166,7 @@ public final class ImagenetFiles {
   }
 
   /** TFRecord files by name, in the folder or else in one within it. */
-  private static ImmutableList<Path> records(Path folder, String within, Pattern name) {
+  static ImmutableList<Path> records(Path folder, String within, Pattern name) {
     ImmutableList<Path> here = RecordFiles.in(folder, name);
     Path inner = folder.resolve(within);
     return here.isEmpty() && Files.isDirectory(inner) ? RecordFiles.in(inner, name) : here;

@@ -87,7 +87,7 @@ final class RecordImages implements EncodedImages {
     return shard;
   }
 
-  private static int label(Path file, long offset, long length, InputStream data, int firstLabel) {
+  static int label(Path file, long offset, long length, InputStream data, int firstLabel) {
     OptionalLong label;
     try {
       label = LabelReader.read(data, length, LABEL);

@@ -2,6 +2,7 @@ package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.Map;
@@ -33,6 +34,12 @@ public final class SchemaAnnotations {
   /** Reads them from a file that {@link Schema#read} accepts. */
   public static SchemaAnnotations read(Path file) {
     return SchemaReader.annotations(UserJson.read(file));
+  }
+
+  /** Reads them from a text that {@link Schema#parse} accepts. */
+  @Internal
+  public static SchemaAnnotations parse(String text, String source) {
+    return SchemaReader.annotations(UserJson.parse(source, text));
   }
 
   /** A copy with other {@link #units}. */

@@ -37,7 +37,7 @@ class DatasetExperimentTest {
   void allAreFoundByScanning() {
     assertEquals(
         "[blobs, cifar10, cifar100, cnnet, csv, digits, emnist, fashion-mnist, flowers, imagenet, linreg, logreg,"
-            + " mnist, mnistAttack, npz, saved-model, sites, slim, slim-data, svhn, tensors, text]",
+            + " mnist, mnistAttack, npz, saved-model, shards, sites, slim, slim-data, svhn, tensors, text]",
         experiments.registry().list(Experiment.KIND).stream()
             .map(PluginDescription::name)
             .toList()

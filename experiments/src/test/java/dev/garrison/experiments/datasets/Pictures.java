@@ -138,6 +138,15 @@ public final class Pictures {
     Files.write(folder.resolve(name + "_test.tfrecord"), records(test));
   }
 
+  /** Writes a TFRecord file with labels from 1 on. */
+  public static Path writeImagenet(Path file, int classes, int perClass) throws IOException {
+    List<byte[]> all = new ArrayList<>();
+    for (int k = 0; k < classes * perClass; k++) {
+      all.add(example(png(numbered(k % classes, k / classes)), 1L + k % classes));
+    }
+    return Files.write(file, records(all));
+  }
+
   /** The image with a number in a class; sizes differ. */
   static BufferedImage numbered(int label, int number) {
     return picture(40 + 7 * number, 60 - 5 * label, 100L * label + number);

@@ -22,6 +22,7 @@ import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.internal.ComputedInPython;
@@ -220,7 +221,9 @@ public final class TrainerParts implements AutoCloseable {
       }
       replica.checkKernelsOn(
           Optional.of(experiment().train())
-              .filter(examples -> !(examples instanceof AbsentExamples)),
+              .filter(
+                  examples ->
+                      !(examples instanceof AbsentExamples || examples instanceof ShardedDataset)),
           config
               .outputs()
               .runDir()

@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.ModelExport;
@@ -16,6 +17,7 @@ import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.ShardConditions;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.internal.SiteTransport;
 import java.io.IOException;
@@ -23,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The parts of a run, brought to its first step. Nothing is written before {@link #begin}. One
@@ -103,8 +104,10 @@ final class PreparedRun implements AutoCloseable {
     this.verdict =
         new RunVerdict(
             parts,
-            Stream.concat(
-                    RareClassWarning.of(parts, trainer).stream(), selection.warning().stream())
+            Streams.concat(
+                    ShardConditions.warnings(parts, trainer::assignments).stream(),
+                    RareClassWarning.of(parts, trainer).stream(),
+                    selection.warning().stream())
                 .toList());
     config.outputs().runDir().filter(dir -> restored).ifPresent(verdict::resume);
     for (RunOption<?> option : Flags.all().toList()) {

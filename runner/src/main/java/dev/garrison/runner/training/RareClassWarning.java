@@ -6,6 +6,7 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.OutlierRules;
@@ -49,7 +50,7 @@ final class RareClassWarning {
 
   private static Optional<String> ofShards(
       RareClass rare, String defence, Dataset train, Trainer trainer) {
-    return train instanceof AbsentExamples
+    return train instanceof AbsentExamples || train instanceof ShardedDataset
         ? Optional.empty()
         : rare.amongFew(
             defence,

@@ -4,6 +4,7 @@ import dev.garrison.cluster.internal.WithheldLoss;
 import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
@@ -379,6 +380,7 @@ final class RunSession {
           UnusedRows.of(
               trainer.assignments().byWorker().values(),
               records.workers(),
+              assigned -> ShardedDataset.examples(run.parts.experiment().train(), assigned),
               config.arrivals().isEmpty());
       if (!losses.isEmpty()) {
         run.parts.notes().put("unused rows", String.join("; ", losses));

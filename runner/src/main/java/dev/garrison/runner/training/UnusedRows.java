@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,19 +21,25 @@ final class UnusedRows {
   /**
    * Describes the rows that were never used, and those that were often left out.
    *
+   * @param count the number of rows in some of the assignments' entries
    * @param synchronous whether a worker that is there proposes at every step
    */
   static List<String> of(
-      Collection<Assignment> assignments, List<WorkerTotals> workers, boolean synchronous) {
+      Collection<Assignment> assignments,
+      List<WorkerTotals> workers,
+      ToIntFunction<int[]> count,
+      boolean synchronous) {
     return Stream.of(
             describe(
                 assignments,
                 workers,
+                count,
                 one -> one.onTime() == 0 && one.missing() > 0,
                 "%s went unused, because %s missed every step"),
             describe(
                 assignments,
                 workers,
+                count,
                 one ->
                     synchronous
                         && one.onTime() > 0
@@ -45,6 +52,7 @@ final class UnusedRows {
   private static Optional<String> describe(
       Collection<Assignment> assignments,
       List<WorkerTotals> workers,
+      ToIntFunction<int[]> count,
       Predicate<WorkerTotals> isAbsent,
       String sentence) {
     List<Integer> absent = workers.stream().filter(isAbsent).map(WorkerTotals::worker).toList();
@@ -59,12 +67,13 @@ final class UnusedRows {
       IntStream.of(one.shard()).forEach(rows::set);
     }
     lost.andNot(used);
+    int unused = count.applyAsInt(lost.stream().toArray());
     return lost.isEmpty()
         ? Optional.empty()
         : Optional.of(
             sentence.formatted(
                 "%d of the %d training rows"
-                    .formatted(lost.cardinality(), lost.cardinality() + used.cardinality()),
+                    .formatted(unused, unused + count.applyAsInt(used.stream().toArray())),
                 absent.size() > MOST_NAMED
                     ? absent.size() + " workers"
                     : (absent.size() == 1 ? "worker " : "workers ")

@@ -26,6 +26,7 @@ class UnusedRowsTest {
         UnusedRows.of(
             List.of(rows(0, 0, 1, 2), rows(1, 3, 4), rows(2, 5)),
             List.of(missed(0, 100), missed(1, 11), missed(2, 10)),
+            some -> some.length,
             true));
   }
 
@@ -34,6 +35,9 @@ class UnusedRowsTest {
     assertEquals(
         List.of(),
         UnusedRows.of(
-            List.of(rows(0, 0, 1), rows(1, 0, 1)), List.of(missed(0, 100), missed(1, 0)), true));
+            List.of(rows(0, 0, 1), rows(1, 0, 1)),
+            List.of(missed(0, 100), missed(1, 0)),
+            some -> some.length,
+            true));
   }
 }

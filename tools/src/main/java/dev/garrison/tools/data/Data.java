@@ -11,6 +11,9 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.training.Kinds;
@@ -61,8 +64,16 @@ public final class Data {
 
   private static void describe(DataRequest request, PluginRegistry registry) {
     request.schema().ifPresent(file -> OutputPlace.checkFile("write-schema", file));
-    PluginSpec spec = request.experiment();
+    if (request.manifest().isPresent()) {
+      ShardCommands.writeManifest(request, registry);
+      return;
+    }
+    PluginSpec spec = request.experiment().orElseThrow();
     Supplier<Experiment> source = () -> Experiment.create(registry, spec, SEED);
+    if (spec.name().equals("shards") && source.get().train() instanceof ShardedDataset shards) {
+      ShardCommands.describe(shards, request);
+      return;
+    }
     Experiment experiment;
     if (request.check()) {
       experiment = DataCheck.thorough(spec.name(), source, System.out);
@@ -71,14 +82,13 @@ public final class Data {
       DataCheck.quick(experiment);
     }
     System.out.print(DataDescription.of(experiment, Terminal.pageWidth()));
-    request.schema().ifPresent(file -> write(experiment, file));
+    request.schema().ifPresent(file -> write(experiment.schema(), experiment.annotations(), file));
   }
 
   /** Replaces no other content, which may be an edited schema or the table itself. */
-  private static void write(Experiment experiment, Path file) {
-    byte[] json =
-        experiment.annotations().toJson(experiment.schema()).getBytes(StandardCharsets.UTF_8);
-    byte[] bare = experiment.schema().toJson().getBytes(StandardCharsets.UTF_8);
+  static void write(Schema schema, SchemaAnnotations annotations, Path file) {
+    byte[] json = annotations.toJson(schema).getBytes(StandardCharsets.UTF_8);
+    byte[] bare = schema.toJson().getBytes(StandardCharsets.UTF_8);
     try {
       if (!Arrays.equals(json, bare)
           && Files.exists(file)

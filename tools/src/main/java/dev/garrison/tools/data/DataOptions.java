@@ -7,7 +7,7 @@ import org.apache.commons.cli.Options;
 /** The options of {@code bin/data}. */
 final class DataOptions {
   private static final String USAGE =
-      "garrison data NAME[,KEY:VALUE...] [--check] [--write-schema FILE]";
+      "garrison data NAME[,KEY:VALUE...] [--check] [--write-schema FILE] [--write-manifest FILE]";
   private static final String HEADER =
       "Downloads an experiment's data if needed, and describes them: the number of"
           + " examples, their shape, columns and classes, their location, and a fingerprint that is the"
@@ -27,6 +27,14 @@ final class DataOptions {
         "write-schema",
         "FILE",
         "save how raw examples become inputs, as JSON that csv's argument schema:FILE imposes");
+    all.one(
+        "write-manifest",
+        "FILE",
+        "list a folder's Parquet, CSV or TFRecord files as shards, with their schema, for garrison train --dataset shards,file:FILE");
+    all.many(
+        "merge",
+        "FILE",
+        "in place of NAME, with --write-manifest: join the manifests that hosts wrote, in the order of their nodes");
     all.many("plugins", "PATH", "jars and class folders with experiments of your own");
     return all.options();
   }

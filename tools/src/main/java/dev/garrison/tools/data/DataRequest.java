@@ -3,6 +3,7 @@ package dev.garrison.tools.data;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import java.nio.file.Path;
@@ -12,13 +13,20 @@ import java.util.Optional;
 /**
  * What one {@code bin/data} command line asks for.
  *
- * @param experiment whose data it is about
+ * @param experiment whose data it is about; empty for a merge
  * @param check whether to read every example
  * @param schema where to write the schema
+ * @param manifest where to write the manifest
+ * @param merged the manifests to join
  * @param plugins jars and class folders
  */
 record DataRequest(
-    PluginSpec experiment, boolean check, Optional<Path> schema, ImmutableList<Path> plugins) {
+    Optional<PluginSpec> experiment,
+    boolean check,
+    Optional<Path> schema,
+    Optional<Path> manifest,
+    List<Path> merged,
+    ImmutableList<Path> plugins) {
   private static final String NAME = "NAME";
 
   /**
@@ -32,13 +40,30 @@ record DataRequest(
     if (arguments.has("help")) {
       return Optional.empty();
     }
-    String name =
-        arguments.operand(0, NAME, "say which data, like mnist; bin/runner --list shows all");
+    List<Path> merged = arguments.all("merge").stream().map(UserPath::parse).toList();
+    Optional<Path> manifest = arguments.path("write-manifest");
+    if (!merged.isEmpty() && (manifest.isEmpty() || !arguments.operands().isEmpty())) {
+      throw UserException.option(
+          "merge",
+          "takes the place of NAME; write garrison data --merge a.json b.json --write-manifest FILE");
+    } else if (manifest.isPresent() && arguments.has("check")) {
+      throw UserException.option(
+          "check",
+          "does not go with --write-manifest; check afterwards, with garrison data shards,file:FILE --check");
+    }
+    Optional<String> name =
+        merged.isEmpty()
+            ? Optional.of(
+                arguments.operand(
+                    0, NAME, "say which data, like mnist; bin/runner --list shows all"))
+            : Optional.empty();
     return Optional.of(
         new DataRequest(
-            PluginSpec.parse(name),
+            name.map(PluginSpec::parse),
             arguments.has("check"),
             arguments.path("write-schema"),
+            manifest,
+            merged,
             RunConfig.plugins(arguments)));
   }
 }

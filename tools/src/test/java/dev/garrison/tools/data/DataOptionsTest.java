@@ -14,6 +14,8 @@ class DataOptionsTest {
             --help
             --check
             --write-schema here.json
+            --write-manifest here.json
+            --merge a.json | refused
             --plugins here
             """);
   }

@@ -14,6 +14,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.internal.python.PythonExperiment;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
@@ -139,6 +140,11 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
       throw UserException.option(
           "attack",
           "needs its workers' examples, which the server does not have; try it in one process");
+    }
+    if (experiment.train() instanceof ShardedDataset) {
+      throw UserException.option(
+          "attack",
+          "needs its workers' rows at the server, which reads no shard; choose another attack");
     }
     return run().shards.get().apply(worker);
   }

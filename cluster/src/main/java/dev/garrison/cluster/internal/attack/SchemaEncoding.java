@@ -8,8 +8,10 @@ import com.google.common.primitives.Ints;
 import dev.garrison.attacks.InputEncoding;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
@@ -153,6 +155,10 @@ record SchemaEncoding(Experiment experiment) implements InputEncoding {
   private DoubleSummaryStatistics range(int from, int to) {
     DoubleSummaryStatistics seen = new DoubleSummaryStatistics();
     Dataset train = experiment.train();
+    if (train instanceof ShardedDataset) {
+      throw new UserException(
+          "needs the range of all workers' rows, which shards do not give; try it on a sample");
+    }
     Batch example = new Batch(shape(), 1);
     for (int i = 0; i < train.size(); i++) {
       train.read(i, example, 0);

@@ -24,6 +24,10 @@ import java.util.Map;
 @Internal
 public final class ParquetTable implements AutoCloseable {
   private final Path root;
+
+  /** What the caller names in its messages. */
+  private final Path named;
+
   private final Iterator<Path> parts;
   private final Map<String, ColumnType> columns = new LinkedHashMap<>();
   private long rows;
@@ -41,6 +45,11 @@ public final class ParquetTable implements AutoCloseable {
    * @param files the file, or some of the folder's
    */
   public ParquetTable(Path root, List<Path> files) {
+    this(root, files, root);
+  }
+
+  private ParquetTable(Path root, List<Path> files, Path named) {
+    this.named = named;
     this.root = root;
     parts = files.iterator();
     for (Path path : files) {
@@ -54,6 +63,11 @@ public final class ParquetTable implements AutoCloseable {
         throw refusal(e);
       }
     }
+  }
+
+  /** Only one file of a folder. */
+  public static ParquetTable ofPart(Path root, Path file) {
+    return new ParquetTable(root, List.of(file), file);
   }
 
   private Map<String, String> partition() {
@@ -132,7 +146,7 @@ public final class ParquetTable implements AutoCloseable {
     } else {
       problem = "is a damaged Parquet file; copy or write it again";
     }
-    return new UserException((part.equals(root) ? "" : root.relativize(part) + ": ") + problem, e);
+    return new UserException((part.equals(named) ? "" : root.relativize(part) + ": ") + problem, e);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.sites;
 
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ShardedDataset;
 import java.util.stream.IntStream;
 
 /** How many examples of each class one worker has. Immutable. */
@@ -14,13 +15,20 @@ public final class ClassCounts {
 
   /** Counts the examples with these indices, which have one class each. */
   public ClassCounts(Dataset data, IntStream indices) {
+    if (data instanceof ShardedDataset sharded) {
+      counts = sharded.classSizes(indices);
+      return;
+    }
     counts = new int[data.shape().classes()];
     indices.forEach(index -> counts[(int) data.target(index)]++);
   }
 
   /** Counts all examples. */
   public static ClassCounts of(Dataset data) {
-    return new ClassCounts(data, IntStream.range(0, data.size()));
+    return new ClassCounts(
+        data,
+        IntStream.range(
+            0, data instanceof ShardedDataset sharded ? sharded.shards() : data.size()));
   }
 
   /**

@@ -100,6 +100,10 @@ final class Field {
 
   /** Whether the row's cell is missing. Ask once a row: it counts them. */
   boolean lacks(Row row) {
+    // Making text of a stored number would take longer than all else
+    if (missing.equals(MissingValues.NO_NUMBER) && !Double.isNaN(row.stored(position))) {
+      return false;
+    }
     String cell = cell(row);
     boolean lacks = !marksGaps && missing.test(cell);
     if (lacks && !isComputed()) {

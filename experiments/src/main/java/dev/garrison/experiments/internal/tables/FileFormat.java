@@ -53,4 +53,9 @@ interface FileFormat {
   Set<String> ignoredArguments();
 
   RowSource open(Path path, TableFormat given, Expectation expected, Notes notes);
+
+  /** One file of a folder with the cells in its subfolders' names, if the format has such cells. */
+  default Optional<RowSource> openPart(Path root, Path file, Notes notes) {
+    return Optional.empty();
+  }
 }

@@ -62,6 +62,9 @@ final class MissingValues {
           "#num!",
           "#null!");
 
+  /** The usual test among numbers, which no number passes. */
+  static final Predicate<String> NO_NUMBER = MissingValues::amongNumbers;
+
   private final Optional<Vocabulary> given;
   private final boolean literal;
 
@@ -89,7 +92,7 @@ final class MissingValues {
 
   /** For a column of numbers or dates. */
   Predicate<String> inNumbers() {
-    return unlessGiven(literal ? LITERAL::contains : MissingValues::amongNumbers);
+    return unlessGiven(literal ? LITERAL::contains : NO_NUMBER);
   }
 
   /**

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -42,6 +43,15 @@ final class ParquetFormat implements FileFormat {
   @Override
   public Set<String> ignoredArguments() {
     return Set.of("separator", "encoding", "skip-lines", "header:false", "sheet");
+  }
+
+  @Override
+  public Optional<RowSource> openPart(Path root, Path file, Notes notes) {
+    try {
+      return Optional.of(new ParquetRows(ParquetTable.ofPart(root, file), notes));
+    } catch (UserException e) {
+      throw notes.refusal(e.getMessage()).because(e);
+    }
   }
 
   @Override

@@ -176,6 +176,10 @@ final class TableFile implements AutoCloseable {
     return records instanceof Records;
   }
 
+  boolean isNested(int position) {
+    return records.isNested(position);
+  }
+
   /** Refuses a column that is to be used, but holds lists or the like. */
   void checkFlat(int position) {
     if (records.isNested(position)) {
@@ -245,6 +249,16 @@ final class TableFile implements AutoCloseable {
       return new TableFile(records, format, sources, numericNames, rowsAlone, mapping, notes);
     } catch (RuntimeException e) {
       records.close();
+      throw e;
+    }
+  }
+
+  /** Reads a source that states its header. */
+  static TableFile of(RowSource rows, TableFormat format, Notes notes) {
+    try {
+      return new TableFile(rows, format, List.of(), false, false, Mapping.NONE, notes);
+    } catch (RuntimeException e) {
+      rows.close();
       throw e;
     }
   }

@@ -2,6 +2,7 @@ package dev.garrison.runner.internal.scores;
 
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,7 +34,10 @@ public final class ClassShares {
   static ClassShares of(List<Dataset> sets) {
     long[] counts = new long[sets.get(0).shape().classes()];
     for (Dataset data : sets) {
-      if (Metric.BALANCED_ACCURACY.fits(data.shape()) && !(data instanceof AbsentExamples)) {
+      if (data instanceof ShardedDataset sharded) {
+        int[] sizes = sharded.classSizes(IntStream.range(0, sharded.shards()));
+        Arrays.setAll(counts, k -> counts[k] + sizes[k]);
+      } else if (Metric.BALANCED_ACCURACY.fits(data.shape()) && !(data instanceof AbsentExamples)) {
         for (int i = 0; i < data.size(); i++) {
           counts[(int) data.target(i)]++;
         }

@@ -22,6 +22,7 @@ public enum Circumstance {
   SITES_WITHOUT_TEST_DATA("sites without `--test-data`"),
   SITES_WITHOUT_SCORES("sites on a cluster, or without a single server"),
   REMOTE_WORKERS("a cluster or `--sites`"),
+  SHARDS("`--dataset shards`"),
   PEERS("`--peers`"),
   DATAGRAMS("`--udp`"),
   ASSIGNMENT("`--assignment`"),
@@ -69,6 +70,8 @@ public enum Circumstance {
       case SITES_WITHOUT_SCORES ->
           sites && (cluster || !Abilities.ofTrainer(options).declares(Feature.ONE_SERVER));
       case REMOTE_WORKERS -> real || cluster;
+      // A plugin may have this name too, so ShardConditions asks the experiment itself
+      case SHARDS -> false;
       case PEERS -> HostFlags.PEERS.isGiven(options);
       case DATAGRAMS -> HostFlags.UDP.isGiven(options);
       case ASSIGNMENT -> Flags.ASSIGNMENT.isGiven(options);

@@ -28,6 +28,9 @@ public final class Flags {
 
   private static final String NOTHING_SHARED =
       "needs examples that workers share, and sites share none; leave it out";
+  private static final String OTHER_SHARDS = "needs other workers' shards; leave it out";
+  private static final String STREAMED =
+      "chooses among all of a worker's rows, and shards are only streamed; leave it out";
   private static final String SIMULATE =
       "a server cannot make sites attack; use garrison.simulate in Python, or give a Site local_attack";
   private static final String REHEARSE =
@@ -158,7 +161,8 @@ public final class Flags {
           .orElse("distinct")
           .needs(Feature.REDUNDANCY)
           .recorded(Recorded.IF_GIVEN)
-          .refusedWith(Circumstance.SITES, NOTHING_SHARED);
+          .refusedWith(Circumstance.SITES, NOTHING_SHARED)
+          .refusedWith(Circumstance.SHARDS, OTHER_SHARDS);
   public static final RunOption<PluginSpec> STATE_AGGREGATOR =
       METHOD
           .plugin("state-aggregator", "rule for the running averages of batch normalization")
@@ -409,7 +413,8 @@ public final class Flags {
           .recorded(Recorded.when(run -> Flags.AUDIT.get(run.given) > 0))
           .refusedWith(Circumstance.PRIVACY, "has other workers use an example again")
           .refusedWith(Circumstance.DATAGRAMS, "datagrams may be lost on the way; leave out --udp")
-          .refusedWith(Circumstance.SITES, NOTHING_SHARED);
+          .refusedWith(Circumstance.SITES, NOTHING_SHARED)
+          .refusedWith(Circumstance.SHARDS, OTHER_SHARDS);
   public static final RunOption<Integer> EXCLUDE_AFTER =
       WORKERS
           .integer(
@@ -559,7 +564,8 @@ public final class Flags {
               PrivacyRequest::read,
               "differential privacy by DP-SGD in each worker, like rate:0.05,noise:1.75,clip:1,delta:1e-5; epsilon:3 in place of noise solves for it; only simulated without --sites")
           .needs(Feature.PRIVACY)
-          .adds(PrivacyRequest::stages);
+          .adds(PrivacyRequest::stages)
+          .refusedWith(Circumstance.SHARDS, STREAMED);
   public static final RunOption<Integer> WORKER_THREADS =
       WORKERS
           .integer("worker-threads", "T", 1, "TensorFlow threads per logical worker")

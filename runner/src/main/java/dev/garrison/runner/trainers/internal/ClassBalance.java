@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.internal;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.internal.Flags;
@@ -28,6 +29,7 @@ public final class ClassBalance {
   /** Whether class weights are worth suggesting, as far as sites and privacy are concerned. */
   public static boolean isAvailable(TrainerParts parts) {
     return !(parts.experiment() instanceof Tensors)
+        && !(parts.experiment().train() instanceof ShardedDataset)
         && !Flags.PRIVACY.isGiven(parts.config().options());
   }
 

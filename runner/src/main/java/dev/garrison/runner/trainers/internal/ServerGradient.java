@@ -100,6 +100,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   }
 
   private static Dataset trustedData(TrainerParts parts) {
+
     if (!(parts.experiment() instanceof Federated sites)) {
       return parts.experiment().train();
     }

@@ -26,6 +26,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Placement;
@@ -123,6 +124,7 @@ public final class WorkerPlan implements StepsPerEpoch {
             batches(parts.copies(), momentum),
             ImmutableDoubleArray.copyOf(parts.copies().code()),
             config.numerics().workerClip());
+    ShardConditions.check(parts);
     update = updateOfOptions();
     update.checkClasses(parts.experiment().train().shape(), parts.experiment().model());
     if (update.privacy().isPresent()) {
@@ -431,7 +433,7 @@ public final class WorkerPlan implements StepsPerEpoch {
     }
     int most =
         assignments().byWorker().values().stream()
-            .mapToInt(one -> one.shard().length)
+            .mapToInt(one -> ShardedDataset.examples(parts.experiment().train(), one.shard()))
             .max()
             .orElse(0);
     return batch <= most

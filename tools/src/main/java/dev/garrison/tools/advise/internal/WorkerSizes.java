@@ -2,6 +2,7 @@ package dev.garrison.tools.advise.internal;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.Comparator;
@@ -32,7 +33,10 @@ record WorkerSizes(List<Integer> sizes) {
       throw Flags.EXPERIMENT.refusal(e.getMessage()).because(e);
     }
     return new WorkerSizes(
-        Stream.of(shards).map(shard -> shard.length).sorted(Comparator.reverseOrder()).toList());
+        Stream.of(shards)
+            .map(shard -> ShardedDataset.examples(experiment.train(), shard))
+            .sorted(Comparator.reverseOrder())
+            .toList());
   }
 
   boolean areUnequal() {

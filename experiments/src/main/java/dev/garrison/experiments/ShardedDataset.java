@@ -1,0 +1,41 @@
+package dev.garrison.experiments;
+
+import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Training examples in shards, of which a process may have only some. Their partition gives each
+ * worker the numbers of its shards in place of the indices of its examples, and reading by index is
+ * refused.
+ */
+@Internal
+public interface ShardedDataset extends Dataset {
+  /** The number of examples in what a partition has assigned, for any data set. */
+  static int examples(Dataset data, int[] assigned) {
+    return data instanceof ShardedDataset sharded
+        ? IntStream.of(assigned).map(sharded::rows).sum()
+        : assigned.length;
+  }
+
+  /** The number of shards. */
+  int shards();
+
+  /** The number of examples in a shard. */
+  int rows(int shard);
+
+  /** The number of examples of each class in some shards. */
+  int[] classSizes(IntStream shards);
+
+  /**
+   * Verifies a worker's shards, and opens their endless, shuffled batches.
+   *
+   * @throws dev.garrison.core.UserException naming a shard that is missing or not the expected one
+   */
+  BatchStream batches(int[] shards, Seed seed);
+
+  /** How one worker's shards differ most from all, if that is enough to mislead a robust rule. */
+  Optional<String> skew(Map<Integer, int[]> shardsByWorker);
+}

@@ -1,0 +1,141 @@
+package dev.garrison.experiments.bundled;
+
+import com.google.common.base.Strings;
+import com.google.common.base.Suppliers;
+import dev.garrison.core.Arg;
+import dev.garrison.core.ArgGroup;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.Partition;
+import dev.garrison.experiments.datasets.CacheFolder;
+import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.SendsFiles;
+import dev.garrison.experiments.internal.shards.Manifest;
+import dev.garrison.experiments.internal.shards.ShardedExamples;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Data in many files, of which each worker reads only its own. Immutable, any thread. */
+@Plugin(
+    name = "shards",
+    summary =
+        "Parquet, CSV or TFRecord files that stream from the workers' own disks, listed in a manifest; default model logistic, for values linregnet, for images resnet18")
+@Internal
+public final class Shards implements Experiment, SendsFiles {
+  private final Options options;
+  private final Path file;
+  private final Manifest manifest;
+  private final ShardedExamples train;
+  private final Supplier<Dataset> test;
+  private final Supplier<Model> model;
+
+  /** Reads only the manifest, since a server has no shard and a node has no test file. */
+  public Shards(
+      @ArgGroup Options options,
+      @Arg(name = "file", help = "the manifest, from garrison data --write-manifest") Path file,
+      @Arg(
+              name = "test-file",
+              help =
+                  "the test examples, which only the server needs; unset: the shards can be checked, but not trained on")
+          Optional<Path> testFile,
+      @Arg(
+              name = "data-dir",
+              help =
+                  "folder of the shards; unset: $GARRISON_SHARD_DIR, else where they were when the manifest was made")
+          Optional<Path> dataDir,
+      PluginRegistry registry) {
+    if (!options.partition().equals(PluginSpec.of("iid"))) {
+      throw new UserException(
+          "shards: partition %s needs all rows in one place; leave out --partition, --class-weights, --validation-share, --early-stopping and --keep-best"
+              .formatted(options.partition()));
+    }
+    this.options = options;
+    this.file = file;
+    manifest = Manifest.read(file);
+    train =
+        new ShardedExamples(
+            manifest,
+            dataDir.or(() -> variable("GARRISON_SHARD_DIR")),
+            variable("GARRISON_SHARD_CACHE").orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")));
+    test =
+        Suppliers.memoize(
+            () ->
+                train.test(
+                    testFile.orElseThrow(
+                        () ->
+                            new UserException(
+                                "shards: argument test-file is missing; name a file of examples that are in no shard"))));
+    String usual =
+        !(manifest.schema().inputs() instanceof TableInputs)
+            ? "resnet18"
+            : train.shape().isClassification() ? "logistic" : "linregnet";
+    model =
+        new DatasetExperiment(
+                "shards",
+                usual,
+                options,
+                registry,
+                () -> new Split(train, train, Optional.empty())) {}
+            ::model;
+  }
+
+  private static Optional<Path> variable(String name) {
+    return Optional.ofNullable(Strings.emptyToNull(System.getenv(name))).map(UserPath::parse);
+  }
+
+  @Override
+  public Dataset train() {
+    return train;
+  }
+
+  @Override
+  public Dataset test() {
+    return test.get();
+  }
+
+  @Override
+  public Schema schema() {
+    return manifest.schema();
+  }
+
+  @Override
+  public Model model() {
+    return model.get();
+  }
+
+  @Override
+  public int batchSize() {
+    return options.batchSize();
+  }
+
+  @Override
+  public int evalBatchSize() {
+    return options.evalBatchSize();
+  }
+
+  @Override
+  public Partition partition() {
+    return (data, workers, seed) -> manifest.assign(workers);
+  }
+
+  @Override
+  public Optional<Path> place() {
+    return Optional.of(file);
+  }
+
+  @Override
+  public Set<String> sentArguments() {
+    return Set.of("file");
+  }
+}

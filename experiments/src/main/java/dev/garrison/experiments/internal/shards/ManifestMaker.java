@@ -1,0 +1,191 @@
+package dev.garrison.experiments.internal.shards;
+
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.Arg;
+import dev.garrison.core.ArgGroup;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.datasets.CsvChoices;
+import dev.garrison.experiments.datasets.CsvOptions;
+import dev.garrison.experiments.datasets.CsvTable;
+import dev.garrison.experiments.datasets.StreamedRecords;
+import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.tables.SampledSchema;
+import dev.garrison.experiments.internal.tables.TableOptions;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.apache.logging.log4j.LogManager;
+
+/** Makes the manifest of a folder by streaming through its files. */
+@Internal
+public final class ManifestMaker {
+  private static final int MOST_NOTES = 30;
+  private static final int USUAL_SIDE = 224;
+  private static final ImmutableList<String> NOTATION =
+      ImmutableList.of("separator", "header", "decimal", "date-order", "encoding", "skip-lines");
+
+  private ManifestMaker() {}
+
+  /** Those of the experiment csv that concern data. */
+  public record TableArguments(
+      @ArgGroup CsvChoices choices, @ArgGroup CsvOptions reading, @ArgGroup TableOptions further) {}
+
+  /** Those of the experiment imagenet that concern TFRecord files, and a schema. */
+  public record RecordArguments(
+      @Arg(name = "data-dir", help = "folder of the TFRecord files") Path folder,
+      @Arg(name = "image-size", min = 8, help = "height and width; unset: the schema's, or 224")
+          OptionalInt side,
+      @Arg(name = "augment", value = "standard", help = "standard or none") String augment,
+      @Arg(name = "schema", help = "file of a schema to impose; unset: none")
+          Optional<Path> schema) {}
+
+  /** Takes {@code csv,file:FOLDER} or {@code imagenet,data-dir:FOLDER}, with further arguments. */
+  public static Manifest of(PluginSpec data) {
+    refuse(
+        data,
+        "every row of a shard is for training; leave it out, and give test-file to the experiment shards",
+        "test-file",
+        "test-share",
+        "split",
+        "split-by",
+        "data-seed");
+    refuse(
+        data, "does not go with shards; leave it out", "mapping", "reading", "revision", "sheet");
+    return switch (data.name()) {
+      case "csv" -> table(data);
+      case "imagenet" -> records(data.bind(RecordArguments.class));
+      default ->
+          throw UserException.option(
+              "write-manifest",
+              "takes csv,file:FOLDER for Parquet and CSV files, or imagenet,data-dir:FOLDER for TFRecord files");
+    };
+  }
+
+  private static void refuse(PluginSpec data, String why, String... arguments) {
+    for (String argument : arguments) {
+      if (data.args().containsKey(argument)) {
+        throw UserException.option("write-manifest", argument + ": " + why);
+      }
+    }
+  }
+
+  private static Manifest table(PluginSpec data) {
+    TableArguments given = data.bind(TableArguments.class);
+    Path path = given.choices().file().toAbsolutePath();
+    Path folder = Files.isDirectory(path) ? path : path.getParent();
+    List<Path> files = tableFiles(path);
+    String schema =
+        SampledSchema.of(
+            CsvTable.request(given.choices(), given.reading(), given.further()),
+            given.further(),
+            given.reading().schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE),
+            folder,
+            files);
+    return survey(
+        schema,
+        NOTATION.stream()
+            .filter(data.args()::containsKey)
+            .map(key -> key + ":" + data.args().get(key))
+            .collect(Collectors.joining(",")),
+        folder,
+        files);
+  }
+
+  /** Without manifests and schemas, which may lie beside the shards. */
+  private static List<Path> tableFiles(Path path) {
+    List<Path> files = new ArrayList<>();
+    try {
+      for (Path file : PartFiles.of(path)) {
+        if (Files.size(file) == 0) {
+          LogManager.getLogger().warn("{} is empty, and is left out", file);
+        } else if (!file.toString().endsWith(".json")) {
+          files.add(file);
+        }
+      }
+    } catch (IOException e) {
+      throw new UserException(Reason.withFile(e) + "; name the folder of the shards", e);
+    } catch (UncheckedIOException | UserException e) {
+      throw new UserException(path + ": " + Reason.of(e), e);
+    }
+    if (files.isEmpty()) {
+      throw new UserException(path + ": has no Parquet or CSV file; name the folder of the shards");
+    }
+    return files;
+  }
+
+  private static Manifest records(RecordArguments given) {
+    Path folder = given.folder().toAbsolutePath();
+    List<Path> files = StreamedRecords.trainingFiles(folder);
+    if (files.isEmpty()) {
+      throw new UserException(
+          folder
+              + ": has no TFRecord files like train-00000-of-01024 or train*.tfrecord; name their folder");
+    } else if (!given.augment().matches("standard|none")) {
+      throw new UserException(
+          "imagenet: augment: expected standard or none, got " + given.augment());
+    }
+    Schema schema =
+        given
+            .schema()
+            .map(Schema::read)
+            .orElseGet(
+                () -> {
+                  IntSummaryStatistics labels = new IntSummaryStatistics();
+                  files.forEach(
+                      file -> StreamedRecords.scan(file, (offset, label) -> labels.accept(label)));
+                  return StreamedRecords.schema(
+                      given.side().orElse(USUAL_SIDE), Math.max(2, labels.getMax() + 1));
+                });
+    if (!(schema.inputs() instanceof ImageInputs images
+        && given.side().orElse(images.height()) == images.height())) {
+      throw new UserException(
+          "imagenet: the schema is not one of images of this size; leave image-size out, or give another schema");
+    }
+    return survey(
+        schema.toJson(),
+        given.augment().equals("none") ? RecordShards.NOT_AUGMENTED : "",
+        folder,
+        files);
+  }
+
+  private static Manifest survey(String json, String reading, Path folder, List<Path> files) {
+    String source = folder.toString();
+    Schema schema = Schema.parse(json, source);
+    ShardFormat format = ShardFormat.of(schema, SchemaAnnotations.parse(json, source), reading);
+    AtomicInteger notes = new AtomicInteger();
+    Executor log =
+        note -> {
+          if (notes.incrementAndGet() <= MOST_NOTES) {
+            note.run();
+          }
+        };
+    List<Shard> shards =
+        files.stream()
+            .flatMap(file -> ShardSurvey.of(format, schema.shape(), folder, file, log).stream())
+            .toList();
+    if (notes.get() > MOST_NOTES) {
+      LogManager.getLogger()
+          .warn("{} further notes on the shards are not shown", notes.get() - MOST_NOTES);
+    }
+    if (shards.stream().map(Shard::contents).distinct().count() < shards.size()) {
+      LogManager.getLogger()
+          .warn("{}: some files have the same contents, so their rows count twice", folder);
+    }
+    return new Manifest(source, json, reading, List.of(source), shards);
+  }
+}

@@ -1,0 +1,67 @@
+package dev.garrison.experiments.internal.shards;
+
+import com.google.common.primitives.Ints;
+import dev.garrison.core.Batch;
+import dev.garrison.core.DataShape;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.DoubleStream;
+
+/** Counts and averages the rows of one file, for its entry in a manifest. One thread. */
+final class ShardSurvey {
+  /** The inputs whose means a manifest has. */
+  private static final int MEANS = 100;
+
+  private final ShardFormat format;
+  private final Batch example;
+  private final int[] classes;
+  private final double[] sums;
+  private boolean averaged;
+  private int rows;
+
+  private ShardSurvey(ShardFormat format, DataShape shape) {
+    this.format = format;
+    example = new Batch(shape, 1);
+    classes = new int[shape.classes()];
+    sums = new double[Math.min(MEANS, shape.features()) + 1];
+  }
+
+  /** Empty for a file without rows. */
+  static Optional<Shard> of(
+      ShardFormat format, DataShape shape, Path folder, Path file, Executor log) {
+    String stamp = LocalShard.stampOf(file);
+    ShardSurvey seen = new ShardSurvey(format, shape);
+    format.read(folder, file, log, seen::add);
+    Shard shard =
+        new Shard(
+            folder.relativize(file).toString(),
+            0,
+            file.toFile().length(),
+            LocalShard.sha256(file),
+            seen.rows,
+            Ints.asList(seen.classes),
+            seen.averaged
+                ? DoubleStream.of(seen.sums)
+                    .mapToObj(sum -> Math.rint(100 * sum / seen.rows) / 100 + 0.0)
+                    .toList()
+                : List.of());
+    LocalShard.checkStamp(file, stamp);
+    return seen.rows == 0 ? Optional.empty() : Optional.of(shard);
+  }
+
+  private void add(double[] row) {
+    rows = Math.incrementExact(rows);
+    if (classes.length > 0) {
+      classes[(int) row[row.length - 1]]++;
+    }
+    averaged = format.preview(row, example);
+    if (averaged) {
+      for (int k = 0; k < sums.length - 1; k++) {
+        sums[k] += example.inputs()[k];
+      }
+      sums[sums.length - 1] += example.targets()[0];
+    }
+  }
+}

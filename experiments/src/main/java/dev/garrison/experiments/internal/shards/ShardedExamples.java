@@ -1,0 +1,174 @@
+package dev.garrison.experiments.internal.shards;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dev.garrison.core.Batch;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.BatchStream;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A manifest's examples. No shard is touched until a worker asks for it. Immutable, any thread. */
+@Internal
+public final class ShardedExamples implements ShardedDataset {
+  private static final int COUNTED_CLASSES = 1000;
+
+  private final Manifest manifest;
+  private final ShardStore store;
+
+  /**
+   * Takes this host's folders.
+   *
+   * @param dataDir of the shards; empty for the manifest's
+   * @param cache for their decoded copies
+   */
+  public ShardedExamples(Manifest manifest, Optional<Path> dataDir, Path cache) {
+    this.manifest = manifest;
+    store = new ShardStore(manifest, dataDir, cache);
+  }
+
+  /** Reads test examples by the same schema, and refuses those that are a shard. */
+  public Dataset test(Path path) {
+    ShardFormat format = manifest.format();
+    Dataset test = format.test(path);
+    Set<String> shards = manifest.shards().stream().map(Shard::sha256).collect(Collectors.toSet());
+    try {
+      for (Path file : format.testFiles(path)) {
+        if (Files.isRegularFile(file) && shards.contains(LocalShard.sha256(file))) {
+          throw new UserException(
+              "shards: the test file %s is also a shard; move it out of their folder, and write the manifest again"
+                  .formatted(file));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return test;
+  }
+
+  @Override
+  public DataShape shape() {
+    return manifest.schema().shape();
+  }
+
+  @Override
+  public Schema schema() {
+    return manifest.schema();
+  }
+
+  @Override
+  public SchemaAnnotations annotations() {
+    return manifest.annotations();
+  }
+
+  @Override
+  public int size() {
+    return manifest.rows();
+  }
+
+  @Override
+  public int shards() {
+    return manifest.size();
+  }
+
+  @Override
+  public int rows(int shard) {
+    return manifest.shards().get(shard).rows();
+  }
+
+  @Override
+  public int[] classSizes(IntStream shards) {
+    int[] sizes = new int[shape().classes()];
+    shards
+        .mapToObj(manifest.shards()::get)
+        .forEach(shard -> Arrays.setAll(sizes, k -> sizes[k] + shard.classes().get(k)));
+    return sizes;
+  }
+
+  @Override
+  public BatchStream batches(int[] shards, Seed seed) {
+    return manifest
+        .format()
+        .batches(
+            new WorkerRows(
+                entries(shards).stream().map(shard -> store.open(shard, false)).toList()),
+            seed);
+  }
+
+  @Override
+  public Optional<String> skew(Map<Integer, int[]> shardsByWorker) {
+    return Skew.of(
+        schema(), ImmutableMap.copyOf(Maps.transformValues(shardsByWorker, this::entries)));
+  }
+
+  private List<Shard> entries(int[] shards) {
+    return IntStream.of(shards).mapToObj(manifest.shards()::get).toList();
+  }
+
+  @Override
+  public ImmutableList<String> problems(boolean thorough) {
+    ImmutableList.Builder<String> problems = ImmutableList.builder();
+    for (Shard shard : thorough ? manifest.shards() : List.<Shard>of()) {
+      try {
+        store.open(shard, true);
+      } catch (UserException e) {
+        problems.add(e.getMessage());
+      }
+    }
+    return problems.build();
+  }
+
+  @Override
+  public DatasetFingerprint fingerprint() {
+    return new DatasetFingerprint(
+        shape().input(),
+        shape().classes(),
+        size(),
+        schema().label() instanceof Label.Classes classes ? classes.names() : List.of(),
+        IntStream.of(classSizes(IntStream.range(0, shards())))
+            .limit(COUNTED_CLASSES)
+            .boxed()
+            .toList(),
+        "",
+        manifest.digest());
+  }
+
+  @Override
+  public void read(int index, Batch batch, int slot) {
+    throw notHere();
+  }
+
+  @Override
+  public float target(int index) {
+    throw notHere();
+  }
+
+  @Override
+  public Dataset subset(int[] indices) {
+    throw notHere();
+  }
+
+  private static UserException notHere() {
+    return new UserException(
+        "shards: this needs all training rows in one process, and each worker reads only its own; try it on a sample, with csv or imagenet");
+  }
+}

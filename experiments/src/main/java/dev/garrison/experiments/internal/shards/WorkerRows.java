@@ -1,0 +1,72 @@
+package dev.garrison.experiments.internal.shards;
+
+import dev.garrison.core.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.Arrays;
+import java.util.List;
+
+/** The decoded rows of one worker's shards, one shard after the other. Immutable. */
+final class WorkerRows {
+  private final List<LocalShard> shards;
+
+  /** Each shard's first row, and then the number of all rows. */
+  private final int[] starts;
+
+  WorkerRows(List<LocalShard> shards) {
+    this.shards = shards;
+    starts = new int[shards.size() + 1];
+    for (int k = 0; k < shards.size(); k++) {
+      starts[k + 1] = starts[k] + shards.get(k).rows().size();
+    }
+  }
+
+  List<LocalShard> shards() {
+    return shards;
+  }
+
+  int size() {
+    return starts[shards.size()];
+  }
+
+  int width() {
+    return shards.get(0).rows().width();
+  }
+
+  int shardOf(int row) {
+    int found = Arrays.binarySearch(starts, row);
+    return found >= 0 ? found : -found - 2;
+  }
+
+  /**
+   * Appends blocks of rows to a buffer, with one file open at a time.
+   *
+   * @param firsts each block's first row, ascending
+   * @param length of a block, unless the rows end before
+   */
+  void read(int[] firsts, int length, ByteBuffer target) {
+    int block = 0;
+    int row = firsts[0];
+    while (row < size()) {
+      int shard = shardOf(row);
+      RowFile file = shards.get(shard).rows();
+      try (FileChannel channel = FileChannel.open(file.path())) {
+        while (row < starts[shard + 1]) {
+          int count = Math.min(length - (row - firsts[block]), starts[shard + 1] - row);
+          file.read(channel, row - starts[shard], count, target);
+          row += count;
+          if (row - firsts[block] == length) {
+            row = ++block < firsts.length ? firsts[block] : size();
+          }
+        }
+      } catch (IOException e) {
+        throw LocalShard.refusal(
+                shards.get(shard).source(),
+                "its decoded copy cannot be read: %s; delete %s, and start again"
+                    .formatted(Reason.of(e), file.path()))
+            .because(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.core.Batch;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Reads the labelled files of a table under one schema, a row at a time. Immutable. */
+@Internal
+public final class StreamedTable {
+  private final Schema schema;
+  private final SchemaAnnotations annotations;
+  private final TableFormat format;
+  private final TableInputs inputs;
+  private final RowEncoder encoder;
+
+  /** Takes the schema of a table. */
+  public StreamedTable(Schema schema, SchemaAnnotations annotations, TableFormat format) {
+    this.schema = schema;
+    this.annotations = annotations;
+    this.format = format;
+    inputs = (TableInputs) schema.inputs();
+    encoder = new RowEncoder(Set.of(), inputs);
+  }
+
+  static Optional<TableFile> part(Path root, Path path, TableFormat format, Notes notes) {
+    Optional<RowSource> rows =
+        FileFormat.of(path).flatMap(kind -> kind.openPart(root, path, notes));
+    if (rows.isEmpty() && !PartFiles.partition(root.relativize(path)).isEmpty()) {
+      notes.warn("only Parquet files get columns from their folders' names");
+    }
+    return rows.map(source -> TableFile.of(source, format, notes));
+  }
+
+  static TableFile open(Path root, Path path, TableFormat format, Schema schema, Notes notes) {
+    return part(root, path, format, notes)
+        .orElseGet(() -> Matching.open(path, format, schema, Mapping.NONE, notes));
+  }
+
+  /** The number of a row's raw values: one per column, and the label. */
+  public int width() {
+    return inputs.columns().size() + 1;
+  }
+
+  /**
+   * Hands over the raw values of each row of a file below a folder.
+   *
+   * @param log gets the calls that log what was guessed or left out
+   * @throws dev.garrison.core.UserException at the first mistake
+   */
+  public void read(Path root, Path path, Executor log, Consumer<double[]> sink) {
+    Notes notes = new Notes(path, log);
+    try (TableFile file = open(root, path, format, schema, notes)) {
+      Fields fields = fields(file);
+      RawRows reader = new RawRows(file, fields, inputs.missing(), Optional.empty());
+      long dropped = 0;
+      for (Row row = file.next(); row != null; row = file.next()) {
+        try {
+          Optional<double[]> values = reader.values(row);
+          Optional<String> overflow = values.flatMap(raw -> encoder.overflow(raw, schema.label()));
+          if (overflow.isPresent()) {
+            throw new Mistake(row, overflow::get);
+          }
+          values.ifPresent(sink);
+          dropped += values.isEmpty() ? 1 : 0;
+        } catch (Mistake e) {
+          throw notes.refusal(file.explain(row, e)).because(e);
+        }
+      }
+      if (dropped > 0) {
+        notes.warn(
+            "drops %s for missing cells: %s".formatted(Notes.count(dropped, "row"), fields.gaps()));
+      }
+      new Fields(fields.inputs(), fields.ignored())
+          .tell(notes, inputs.missing() == TableInputs.Missing.MEAN);
+      fields.compareUnits(annotations);
+    }
+  }
+
+  private Fields fields(TableFile file) {
+    Fields fields = new Matching(file, schema, annotations).fields(true);
+    file.checkConversions(fields);
+    return fields;
+  }
+
+  /** Writes raw values into a batch as an example. */
+  public void encode(double[] raw, Batch batch, int slot) {
+    encoder.write(raw, batch.inputs(), slot * encoder.width());
+    double target = raw[raw.length - 1];
+    batch.targets()[slot] =
+        schema.label() instanceof Label.Value value
+            ? value.scaling().apply(target)
+            : (float) target;
+  }
+
+  /** Reads a whole table into memory. */
+  public Dataset load(Path path) {
+    Notes notes = new Notes(path);
+    try (TableFile file = Matching.open(path, format, schema, Mapping.NONE, notes)) {
+      Fields fields = fields(file);
+      Rows rows = RawRows.read(file, fields, inputs.missing(), Optional.empty());
+      fields.compareUnits(annotations);
+      return new EncodedRows(rows, schema, annotations, notes);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.garrison.runner.trainers.internal;
+
+import com.google.common.collect.Maps;
+import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.cluster.Assignment;
+import dev.garrison.cluster.Assignments;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.runner.options.internal.Circumstance;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** What a run on shards refuses, and what it warns of. */
+@Internal
+public final class ShardConditions {
+  /** From this ratio of two workers' sizes on, equal weights distort the data noticeably. */
+  private static final int UNEQUAL = 2;
+
+  private ShardConditions() {}
+
+  static void check(TrainerParts parts) {
+    if (parts.experiment().train() instanceof ShardedDataset data) {
+      Circumstance.SHARDS.check(parts.config().options());
+      if (!parts.config().isServed()) {
+        throw Flags.TRAINER.refusal(
+            "peers evaluate on their training rows, and shards are only streamed; train with a server");
+      }
+      PluginSpec rule = parts.config().aggregator();
+      if (RunRules.asks(parts.registry(), rule, TrustedGradient.class)) {
+        throw Flags.AGGREGATOR.refusal(
+            rule.name()
+                + " needs training rows at the server, which reads no shard; choose another rule");
+      }
+      // Refuses too many workers before any node is asked
+      parts
+          .experiment()
+          .partition()
+          .assign(data, parts.config().population().workers(), parts.config().numerics().seed());
+    }
+  }
+
+  /** A line for each way in which the workers' shards may spoil the model. */
+  public static List<String> warnings(TrainerParts parts, Supplier<Assignments> assignments) {
+    if (!(parts.experiment().train() instanceof ShardedDataset data)) {
+      return List.of();
+    }
+    Map<Integer, int[]> shards =
+        Maps.transformValues(assignments.get().byWorker(), Assignment::shard);
+    List<String> warnings = new ArrayList<>();
+    if (!parts.config().aggregator().name().equals("average")) {
+      data.skew(shards)
+          .ifPresent(
+              skew ->
+                  warnings.add(
+                      "shards: "
+                          + skew
+                          + ", so the rule may discard honest workers and let liars through; deal the rows out to the files at random"));
+    }
+    IntSummaryStatistics sizes =
+        shards.values().stream()
+            .mapToInt(own -> ShardedDataset.examples(data, own))
+            .summaryStatistics();
+    if (sizes.getMax() / UNEQUAL >= sizes.getMin()
+        && Flags.WEIGHTS.unusual(parts.config().options()).isEmpty()) {
+      warnings.add(
+          "shards: workers have from %d to %d rows, but count the same; even the files out, or give --weights examples"
+              .formatted(sizes.getMin(), sizes.getMax()));
+    }
+    if (sizes.getSum() < data.size()) {
+      warnings.add(
+          "shards: %d of the %d rows are not used, because --attack forges their workers' proposals"
+              .formatted(data.size() - sizes.getSum(), data.size()));
+    }
+    return warnings;
+  }
+}

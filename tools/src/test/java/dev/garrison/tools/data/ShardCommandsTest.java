@@ -1,0 +1,98 @@
+package dev.garrison.tools.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import dev.garrison.runner.Main;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.testing.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ShardCommandsTest {
+  @TempDir Path folder;
+  private Path manifest;
+
+  private Outcome write(String arguments) {
+    return Outcome.of(
+        () ->
+            Data.run(
+                "csv,label:y,file:" + folder.resolve("d") + arguments,
+                "--write-manifest",
+                manifest.toString()));
+  }
+
+  @BeforeEach
+  void writeShards() throws IOException {
+    manifest = folder.resolve("m.json");
+    Files.createDirectory(folder.resolve("d"));
+    for (int k = 0; k < 4; k++) {
+      Files.writeString(
+          folder.resolve(k < 3 ? "d/" + k + ".csv" : "test.csv"), "x,y\n" + k + ",a\n9,b\n");
+    }
+    Outcome written = write("");
+    assertEquals(0, written.status(), written.err());
+  }
+
+  @Test
+  void aManifestIsNotReplacedByAnother() throws IOException {
+    String before = Files.readString(manifest);
+
+    assertEquals(0, write("").status());
+    assertEquals(2, write(",scale:false").status());
+    assertEquals(before, Files.readString(manifest));
+  }
+
+  @Test
+  void aMistakeIsNamedWithItsShardAndLine() throws IOException {
+    Files.writeString(folder.resolve("d/2.csv"), "x,y\n1,a\nmany,b\n");
+
+    String error = write("").err();
+    assertTrue(error.contains("2.csv: line 3: column x"), error);
+  }
+
+  @ParameterizedTest
+  @Tag("gate")
+  @ValueSource(
+      strings = {
+        "--partition sorted",
+        "--class-weights balanced",
+        "--validation-share 0.1",
+        "--early-stopping 50",
+        "--assignment subset",
+        "--audit 0.5",
+        "--privacy rate:0.5,noise:2,clip:1,delta:1e-5",
+        "--aggregator fltrust",
+        "--trainer peer-to-peer",
+        "--nb-workers 4"
+      })
+  void whatShardsCannotDoIsRefusedByName(String option) {
+    List<String> words =
+        new ArrayList<>(
+            Splitter.on(' ')
+                .splitToList(
+                    option
+                        + " --max-step 1 --checkpoint-dir -"
+                        + (option.contains("workers") ? "" : " --nb-workers 3")
+                        + (option.matches("--(aggregator|trainer).*")
+                            ? ""
+                            : " --aggregator median")));
+    words.addAll(
+        List.of(
+            "--dataset", "shards,file:" + manifest + ",test-file:" + folder.resolve("test.csv")));
+    Outcome run = Outcome.of(() -> Main.run(new StopSignal(), words.toArray(String[]::new)));
+
+    assertEquals(2, run.status(), run.err());
+    assertTrue(run.err().contains(words.get(0)) && run.err().contains("shard"), run.err());
+  }
+}
