@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
@@ -17,13 +19,15 @@ import org.apache.spark.TaskContext;
  */
 final class Child implements AutoCloseable {
   private static final int GLANCE_MILLIS = 500;
+  private static final int MOST_NOTES = 100;
 
   private final Process process;
   private final Thread reader;
+  private final Queue<String> notes = new ArrayBlockingQueue<>(MOST_NOTES);
   private volatile String outcome = "";
 
   /**
-   * @param command with {@code --end-with-stdin}
+   * @param command with {@code --end-with-stdin}, unless it ends by itself
    * @param variables beside those of this process
    */
   Child(List<String> command, Map<String, String> variables) throws IOException {
@@ -57,6 +61,8 @@ final class Child implements AutoCloseable {
               System.out.println(line);
               if (line.startsWith("result: ") || line.startsWith("error: ")) {
                 outcome = line;
+              } else if (line.startsWith("info: ") || line.startsWith("warn: ")) {
+                notes.offer(line);
               }
             });
   }
@@ -74,6 +80,11 @@ final class Child implements AutoCloseable {
   /** Its line with the result or the error, once it is closed. */
   String outcome() {
     return outcome;
+  }
+
+  /** The first lines that it logged. */
+  List<String> notes() {
+    return List.copyOf(notes);
   }
 
   /** Asks the program to end, and waits for that. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.spark.SparkFiles;
@@ -47,14 +48,16 @@ record Meeting(Path parent) {
    * Starts a rank that meets here.
    *
    * @param host what Spark calls this machine
+   * @param further variables
    */
-  Child start(int rank, int size, String host, List<String> words) throws IOException {
+  Child start(int rank, int size, String host, List<String> words, Map<String, String> further)
+      throws IOException {
     List<String> all =
         new ArrayList<>(List.of("/bin/sh", Archive.home().resolve("bin/garrison-task").toString()));
     all.addAll(words);
     all.addAll(List.of("--rendezvous", parent.toString(), "--end-with-stdin"));
-    return new Child(
-        all,
+    Map<String, String> variables = new HashMap<>(further);
+    variables.putAll(
         Map.of(
             "GARRISON_RANK",
             "" + rank,
@@ -64,6 +67,7 @@ record Meeting(Path parent) {
             JOB,
             "GARRISON_HOST",
             host));
+    return new Child(all, variables);
   }
 
   /** The files' texts; an empty one for a file that is not there. */

@@ -1,10 +1,15 @@
 package dev.garrison.spark;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
@@ -45,6 +50,7 @@ public final class Train {
     SparkConf conf = new SparkConf();
     Archive.check(conf);
     int nodes = nodes(conf);
+    Optional<TableSettings> table = TableSettings.of(conf::get, words, nodes);
     if (conf.get("spark.submit.deployMode", "").equals("cluster")) {
       Folders.checkLasting(String.join(" ", words));
     }
@@ -59,9 +65,31 @@ public final class Train {
     }
     conf.set("spark.plugins", conf.get("spark.plugins", "") + "," + Relay.class.getName())
         .set("spark.speculation", "false")
+        .setIfMissing("spark.stage.maxConsecutiveAttempts", "100")
         .setIfMissing("spark.task.maxFailures", "100");
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
-      return train(spark, nodes, words);
+      if (table.isEmpty()) {
+        return train(
+            spark,
+            nodes,
+            words,
+            tickets ->
+                List.of(
+                    spark
+                        .parallelize(tickets, nodes)
+                        .foreachAsync(ticket -> serve(ticket, nodes, words, Map.of()))));
+      }
+      SparkTable data = SparkTable.prepare(table.get());
+      List<String> all =
+          Stream.concat(words.stream(), Stream.of("--dataset", data.dataset())).toList();
+      return train(
+          spark,
+          nodes,
+          all,
+          tickets ->
+              tickets.stream()
+                  .map(ticket -> startWithShards(spark, data, ticket, nodes, all))
+                  .toList());
     }
   }
 
@@ -75,28 +103,59 @@ public final class Train {
     return Integer.parseInt(nodes);
   }
 
-  private static int train(JavaSparkContext spark, int nodes, List<String> words)
+  /**
+   * Each such node is a job of its own. Spark recomputes lost rows by repeating their stage, and
+   * would otherwise start the healthy nodes again too.
+   */
+  private static JavaFutureAction<Void> startWithShards(
+      JavaSparkContext spark,
+      SparkTable table,
+      Relay.Ticket ticket,
+      int nodes,
+      List<String> words) {
+    Columns columns = table.columns();
+    int workers = table.shards().getNumPartitions();
+    // The ticket goes as data, since every executor can fetch a task's code
+    return spark
+        .parallelize(List.of(ticket), 1)
+        .zipPartitions(
+            table.ofNode(ticket.node(), nodes),
+            (own, rows) -> {
+              try (ShardFolder folder = ShardFolder.create()) {
+                folder.writeShards(columns, rows, workers);
+                serve(own.next(), nodes, words, folder.variables());
+              }
+              return Collections.<String>emptyIterator();
+            })
+        .foreachAsync(nothing -> {});
+  }
+
+  private static int train(
+      JavaSparkContext spark,
+      int nodes,
+      List<String> words,
+      Function<List<Relay.Ticket>, List<JavaFutureAction<Void>>> startNodes)
       throws IOException, InterruptedException {
     Meeting meeting = Meeting.create();
     Relay.Desk desk = new Relay.Desk(meeting, nodes);
     Relay.open(desk);
-    JavaFutureAction<Void> tasks =
-        spark
-            .parallelize(desk.tickets(), nodes)
-            .foreachAsync(ticket -> serve(ticket, nodes, words));
-    Child server = meeting.start(0, nodes + 1, spark.getConf().get("spark.driver.host"), words);
+    List<JavaFutureAction<Void>> jobs = startNodes.apply(desk.tickets());
+    Child server =
+        meeting.start(0, nodes + 1, spark.getConf().get("spark.driver.host"), words, Map.of());
     // In place of the JVM's shutdown, in which Spark would end the nodes before the run has saved
     for (String name : List.of("INT", "TERM")) {
       Signal.handle(new Signal(name), signal -> server.close());
     }
     try (server) {
-      while (!server.awaitBriefly() && !tasks.isDone()) {}
+      while (!server.awaitBriefly() && jobs.stream().noneMatch(JavaFutureAction::isDone)) {}
     }
     desk.close();
     try {
-      tasks.get(END_SECONDS, TimeUnit.SECONDS);
+      for (JavaFutureAction<Void> job : jobs) {
+        job.get(END_SECONDS, TimeUnit.SECONDS);
+      }
     } catch (TimeoutException e) {
-      tasks.cancel(true);
+      jobs.forEach(job -> job.cancel(true));
     } catch (ExecutionException e) {
       System.err.println(
           "error: Spark has ended the nodes: "
@@ -107,12 +166,14 @@ public final class Train {
   }
 
   /** A task. It throws if its node ends before the run does, so that Spark starts it again. */
-  private static void serve(Relay.Ticket ticket, int nodes, List<String> words) throws Exception {
+  private static void serve(
+      Relay.Ticket ticket, int nodes, List<String> words, Map<String, String> variables)
+      throws Exception {
     int node = ticket.node();
     Meeting meeting = Meeting.create();
     TaskContext task = TaskContext.get();
     String host = SparkEnv.get().blockManager().blockManagerId().host();
-    try (Child child = meeting.start(node + 1, nodes + 1, host, words)) {
+    try (Child child = meeting.start(node + 1, nodes + 1, host, words, variables)) {
       while (!task.isInterrupted()) {
         boolean ended = child.awaitBriefly();
         String[] answer =

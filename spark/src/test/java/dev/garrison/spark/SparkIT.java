@@ -2,6 +2,7 @@ package dev.garrison.spark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.Resources;
 import dev.garrison.deploy.EngineSuite;
@@ -50,14 +51,16 @@ class SparkIT extends EngineSuite {
     spark.authenticate.secret %s
     spark.network.crypto.enabled true
     spark.master.rest.enabled false
-    spark.executor.cores 1
+    spark.network.timeout 600s
+        spark.executor.cores 1
     spark.executor.extraJavaOptions -XX:TieredStopAtLevel=1
     spark.ui.port %d
     """
             .formatted(UUID.randomUUID(), page));
     java =
         "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=$PWD"
-            + Stream.of("sun.nio.ch", "java.nio", "java.lang.invoke", "java.util")
+            + Stream.of(
+                    "sun.nio.ch", "java.nio", "java.lang.invoke", "java.util", "sun.util.calendar")
                 .map(name -> " --add-opens=java.base/" + name + "=ALL-UNNAMED")
                 .collect(Collectors.joining())
             + " -cp \"$SPARK_HOME/jars/*\" org.apache.spark.deploy.";
@@ -114,6 +117,62 @@ class SparkIT extends EngineSuite {
     job.await("2 of 2 runs are done");
     assertEquals(0, job.status(), job::text);
     assertNothingIsLeft();
+  }
+
+  private String onTable(String sql, String table, String words) throws IOException {
+    Files.writeString(folder.resolve("script.sql"), sql);
+    return submit(
+        2,
+        "--conf \"spark.garrison.sql=$(cat script.sql)\" --conf spark.garrison.label=y --conf spark.garrison.table="
+            + table,
+        "--aggregator median --nb-workers 4 --f 1 --lr 0.5 --evaluation-delta -1 --checkpoint-dir run "
+            + words);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5", "4"})
+  @Tag("long")
+  void aParquetFolderOutlastsAnExecutorAndAViewOfTheSameRowsResumesIt(String version)
+      throws Exception {
+    startSpark(version);
+    String rows =
+        "SELECT sin(id) AS x, md5(string(id)) AS note, date_add(DATE'2024-01-01', int(id % 50)) AS day, if(sin(id) > 0, 'up', 'down') AS y, concat('t,', id % 3) AS town FROM range(3000)";
+    Path table = folder.resolve("table");
+    RunningProgram job =
+        start(
+            onTable(
+                "CREATE TABLE t USING parquet PARTITIONED BY (town) LOCATION '"
+                    + table
+                    + "' AS "
+                    + rows,
+                table.toString(),
+                "--max-step 10000000"));
+    job.await("column note looks like an identifier");
+    job.await(": ready");
+    job.await(": ready");
+    awaitStep("run", true);
+    processes("CoarseGrainedExecutorBackend").get(0).destroyForcibly();
+    // A node is ready only with shards that have the manifest's hashes
+    job.await(": back");
+    int before = steps("run").size();
+    until("training goes on", () -> steps("run").size() > before + 20);
+    awaitStep("run", true);
+    job.terminate();
+    assertEquals(143, job.status(), job::text);
+    assertEndedInOrder("run");
+
+    long last = steps("run").stream().filter(step -> !step.skipped()).count() + 5;
+    RunningProgram view =
+        start(
+            onTable(
+                "CREATE TEMPORARY VIEW v AS " + rows + " ORDER BY x", "v", "--until-step " + last));
+    view.await("result: ");
+    assertEquals(0, view.status(), view::text);
+    String said = view.text();
+    assertTrue(said.matches("(?s).*result: step=" + last + " top1-X-acc=(0\\.9|1).*"), said);
+    assertTrue(
+        run("BIN/garrison predict run --input table --output out.csv")
+            .contains("wrote 3000 predictions"));
   }
 
   private String page(String name) throws IOException {

@@ -67,7 +67,8 @@ public final class Shards implements Experiment, SendsFiles {
         new ShardedExamples(
             manifest,
             dataDir.or(() -> variable("GARRISON_SHARD_DIR")),
-            variable("GARRISON_SHARD_CACHE").orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")));
+            variable("GARRISON_SHARD_CACHE")
+                .orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")));
     test =
         Suppliers.memoize(
             () ->

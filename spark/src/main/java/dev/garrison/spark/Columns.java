@@ -1,0 +1,87 @@
+package dev.garrison.spark;
+
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.spark.sql.types.StructField;
+
+/**
+ * The columns of Spark's table.
+ *
+ * @param strings the positions of those that hold strings
+ * @param label its position
+ */
+record Columns(List<String> names, List<Integer> strings, int label) implements Serializable {
+  private static final int MOST_CATEGORIES = 1000;
+
+  /** So many different numbers show that a column is neither a constant nor a flag. */
+  private static final int NUMBERS = 32;
+
+  private static final String STRING = "(string|char|varchar).*";
+  private static final String PLAIN =
+      "boolean|byte|short|integer|long|float|double|decimal.*|date|timestamp.*|void";
+
+  /** Refuses those that are no plain cells. */
+  static Columns of(StructField[] fields, String label) {
+    List<String> names = Stream.of(fields).map(StructField::name).toList();
+    List<Integer> strings = new ArrayList<>();
+    for (int k = 0; k < fields.length; k++) {
+      String type = fields[k].dataType().typeName();
+      if (type.matches(STRING)) {
+        strings.add(k);
+      } else if (!type.matches(PLAIN)) {
+        throw new Refusal(
+            "column %s is of type %s; flatten it, cast it or leave it out in spark.garrison.sql"
+                .formatted(names.get(k), type));
+      }
+    }
+    int position =
+        names.contains(label)
+            ? names.indexOf(label)
+            : IntStream.range(0, names.size())
+                .filter(k -> names.get(k).equalsIgnoreCase(label))
+                .findFirst()
+                .orElseThrow(
+                    () ->
+                        new Refusal(
+                            "spark.garrison.label: the table has no column \"%s\"; name one of %s"
+                                .formatted(label, String.join(", ", names))));
+    return new Columns(names, strings, position);
+  }
+
+  /** A column as Garrison's arguments name it. */
+  String argument(int position) {
+    return names.get(position).matches("\\w+") ? names.get(position) : Integer.toString(position);
+  }
+
+  /** Remembers each column's different cells, as far as a schema needs them. One thread. */
+  final class Seen {
+    private final List<Set<String>> cells =
+        Stream.<Set<String>>generate(HashSet::new).limit(names.size()).toList();
+    private final Set<Integer> words = Set.copyOf(strings);
+    private long rows;
+
+    /** Returns whether the row has a new cell. */
+    boolean add(List<String> row) {
+      rows++;
+      boolean novel = false;
+      for (int k = 0; k < row.size(); k++) {
+        if (cells.get(k).size() <= (k == label || words.contains(k) ? MOST_CATEGORIES : NUMBERS)) {
+          novel |= cells.get(k).add(row.get(k));
+        }
+      }
+      return novel;
+    }
+
+    /** Whether a column of strings holds identifiers or free text. */
+    boolean identifies(int position) {
+      int different = cells.get(position).size();
+      return position != label
+          && (different > MOST_CATEGORIES || (different > NUMBERS && different >= 0.9 * rows));
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package dev.garrison.spark;
+
+import java.io.IOException;
+import java.io.Serializable;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Spliterators;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apache.spark.SparkFiles;
+
+/** A private folder for one task's rows, which is deleted when it is closed. */
+record ShardFolder(Path path) implements AutoCloseable {
+  private static final String NOTATION =
+      ",header:true,separator:comma,decimal:point,encoding:utf-8";
+
+  /**
+   * A file's text, or why it could not be made. A task returns this, since Spark would repeat one
+   * that throws.
+   */
+  record Made(String text, List<String> notes, String error) implements Serializable {
+    /** On the driver. */
+    String orRefuse() {
+      notes.forEach(System.err::println);
+      if (!error.isEmpty()) {
+        throw new Refusal(error);
+      }
+      return text;
+    }
+  }
+
+  static ShardFolder create() throws IOException {
+    return new ShardFolder(
+        Files.createTempDirectory(Path.of(SparkFiles.getRootDirectory()), "shards-")
+            .toAbsolutePath());
+  }
+
+  /** Writes each row to the CSV file that it names. The rows of one file follow each other. */
+  void write(Columns columns, Iterator<String> rows, UnaryOperator<String> file)
+      throws IOException {
+    String row = rows.hasNext() ? rows.next() : null;
+    while (row != null) {
+      String name = file.apply(row);
+      try (Writer out =
+          Files.newBufferedWriter(path.resolve(name), StandardOpenOption.CREATE_NEW)) {
+        out.write(ShardRow.line(columns.names()));
+        do {
+          out.write(ShardRow.line(ShardRow.cells(row)));
+          row = rows.hasNext() ? rows.next() : null;
+        } while (row != null && file.apply(row).equals(name));
+      }
+    }
+  }
+
+  void writeShards(Columns columns, Iterator<String> rows, int workers) throws IOException {
+    write(columns, rows, row -> "worker-" + ShardRow.worker(row, workers) + ".csv");
+  }
+
+  /** Learns the schema from a sample, whose strings are categories unless they are identifiers. */
+  Made schema(Columns columns, Iterator<String> sample, String task) throws IOException {
+    Columns.Seen seen = columns.new Seen();
+    write(
+        columns,
+        StreamSupport.stream(Spliterators.spliteratorUnknownSize(sample, 0), false)
+            .peek(row -> seen.add(ShardRow.cells(row)))
+            .iterator(),
+        row -> "sample.csv");
+    StringBuilder arguments =
+        new StringBuilder(
+            ",missing:mean,identifiers:drop,task:"
+                + task
+                + ",label:"
+                + columns.argument(columns.label()));
+    columns.strings().stream()
+        .collect(
+            Collectors.groupingBy(
+                k -> seen.identifies(k) ? "drop" : "category",
+                Collectors.mapping(columns::argument, Collectors.joining("+"))))
+        .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
+    Made schema = make("schema", List.of(table() + arguments));
+    Stream<String> dropped =
+        columns.strings().stream()
+            .filter(seen::identifies)
+            .map(
+                k ->
+                    "warn: column %s looks like an identifier or free text, and is left out"
+                        .formatted(columns.names().get(k)));
+    return new Made(
+        schema.text(), Stream.concat(dropped, schema.notes().stream()).toList(), schema.error());
+  }
+
+  /** The manifest of the shards here. */
+  Made part(String schema) throws IOException {
+    return make(
+        "part",
+        List.of(
+            table() + ",schema:(" + Files.writeString(path.resolve("given.json"), schema) + ")"));
+  }
+
+  /** Joins the parts, and returns the manifest's file. */
+  Path merge(List<Made> parts) throws IOException {
+    List<String> files = new ArrayList<>();
+    for (Made part : parts) {
+      files.add(
+          Files.writeString(path.resolve(files.size() + ".json"), part.orRefuse()).toString());
+    }
+    return Files.writeString(path.resolve("manifest.json"), make("merge", files).orRefuse());
+  }
+
+  private String table() {
+    return "csv,file:(" + path + ")" + NOTATION;
+  }
+
+  private Made make(String what, List<String> operands) throws IOException {
+    Path file = path.resolve(what + ".json");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "bash",
+                "-p",
+                Archive.home().resolve("bin/launch").toString(),
+                "deploy",
+                "dev.garrison.deploy.task.ManifestMain",
+                what,
+                file.toString()));
+    command.addAll(operands);
+    Child child = new Child(command, Map.of());
+    child.close();
+    List<String> notes = child.notes().stream().map(this::anonymous).toList();
+    return switch (child.status()) {
+      case 0 -> new Made(Files.readString(file), notes, "");
+      case 2 ->
+          new Made(
+              "", notes, anonymous(child.outcome()).replaceFirst("^(error: )?", "Spark's table: "));
+      default ->
+          throw new IOException(
+              "making the %s ended with status %d %s"
+                  .formatted(what, child.status(), child.outcome()));
+    };
+  }
+
+  /** A message without this folder's name, which means nothing to the user. */
+  private String anonymous(String line) {
+    return line.replace("csv: " + path + ": ", "").replace("csv: " + path + "/", "");
+  }
+
+  /** Tells a node where its shards are. */
+  Map<String, String> variables() {
+    return Map.of(
+        "GARRISON_SHARD_DIR",
+        path.toString(),
+        "GARRISON_SHARD_CACHE",
+        path.resolve("decoded").toString());
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (Stream<Path> all = Files.walk(path)) {
+      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}
