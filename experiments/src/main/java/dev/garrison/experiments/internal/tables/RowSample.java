@@ -34,6 +34,7 @@ final class RowSample {
   private final List<Set<String>> seen = new ArrayList<>();
   private final Map<Integer, Kind> kinds = new HashMap<>();
   private final TableFile first;
+  private final PeriodicCollection garbage = new PeriodicCollection();
   private final List<String> names;
   private final int size;
 
@@ -77,6 +78,7 @@ final class RowSample {
         .forEach(k -> file.statedKind(k).ifPresent(kind -> kinds.putIfAbsent(k, kind)));
     kinds.forEach((k, kind) -> codes.set(k, codes.get(k) || kind == Kind.CATEGORY));
     for (Row row = file.next(); row != null; row = file.next()) {
+      garbage.after(row);
       if (isNovel(row)) {
         novel.add(row);
       } else if (candidates++ < size) {

@@ -22,6 +22,7 @@ public final class StreamedTable {
   private final TableFormat format;
   private final TableInputs inputs;
   private final RowEncoder encoder;
+  private final PeriodicCollection garbage = new PeriodicCollection();
 
   /** Takes the schema of a table. */
   public StreamedTable(Schema schema, SchemaAnnotations annotations, TableFormat format) {
@@ -64,6 +65,7 @@ public final class StreamedTable {
       RawRows reader = new RawRows(file, fields, inputs.missing(), Optional.empty());
       long dropped = 0;
       for (Row row = file.next(); row != null; row = file.next()) {
+        garbage.after(row);
         try {
           Optional<double[]> values = reader.values(row);
           Optional<String> overflow = values.flatMap(raw -> encoder.overflow(raw, schema.label()));
