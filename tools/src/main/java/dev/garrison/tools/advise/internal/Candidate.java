@@ -4,6 +4,7 @@ import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
@@ -64,7 +65,16 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
 
   /** Reads a user's defence. A plugin of the user's keeps its name, even if that is our prefix. */
   static Candidate parse(String text, PluginRegistry registry) {
-    return parse(text, word -> registry.knows(PreAggregator.KIND, word));
+    Candidate defence = parse(text, word -> registry.knows(PreAggregator.KIND, word));
+    String last = Iterables.getLast(defence.chain);
+    if ((isPrefix(last) || registry.knows(PreAggregator.KIND, last))
+        && !registry.knows(Aggregator.KIND, last)) {
+      throw UserException.option(
+          "defences",
+          "\"%s\" needs a rule after it; put each defence in quotes, like '%s median'"
+              .formatted(last, last));
+    }
+    return defence;
   }
 
   private static Candidate parse(String text, Predicate<String> isPlugin) {
@@ -75,10 +85,7 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
     List<String> prefixes =
         words.stream()
             .limit(words.size() - 1L)
-            .takeWhile(
-                word ->
-                    (word.equals(WEIGHTED) || Recipe.named(word).isPresent())
-                        && !isPlugin.test(word))
+            .takeWhile(word -> isPrefix(word) && !isPlugin.test(word))
             .toList();
     return new Candidate(
         words.subList(prefixes.size(), words.size()),
@@ -86,6 +93,10 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
         prefixes.stream()
             .flatMap(word -> Recipe.named(word).stream())
             .collect(Sets.toImmutableEnumSet()));
+  }
+
+  private static boolean isPrefix(String word) {
+    return word.equals(WEIGHTED) || Recipe.named(word).isPresent();
   }
 
   /** The options of {@code garrison train}, without the weights. */

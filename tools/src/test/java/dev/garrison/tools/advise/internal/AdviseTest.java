@@ -158,6 +158,8 @@ class AdviseTest {
       --f 1 --checkpoint-dir x | keeps no files
       --f 1 --trainer peer-to-peer | the rules of servers
       --f 1 --defences nothing | --defences
+      --f 1 --defences balanced median | put each defence in quotes
+      --f 1 --defences nnm median | put each defence in quotes
       --f 1 --backdoor columns:9,target:0 | there is no column "9"
       --f 1 --metric rmse | no such score
       --f 1 --metric f1 | balanced-accuracy
