@@ -7,6 +7,7 @@ import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.tools.internal.StandardAttacks;
 import java.util.ArrayList;
@@ -46,7 +47,16 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
     List<String> named = new ArrayList<>(request.attacks().orElse(ImmutableList.of()));
     Set<String> sets = new HashSet<>(request.attacks().isEmpty() ? Set.of(ALL) : Set.of());
     for (String set : List.of(ALL, STANDARD)) {
-      if (!registry.knows(Attack.KIND, set) && named.remove(set)) {
+      if (registry.knows(Attack.KIND, set)) {
+        continue;
+      }
+      if (named.stream().anyMatch(attack -> attack.startsWith(set + ","))) {
+        throw UserException.option(
+            "attacks",
+            "the set \"%s\" takes no arguments; put them after an attack, like '%s,hidden-backdoor,columns:(age=99),target:yes'"
+                .formatted(set, set));
+      }
+      if (named.remove(set)) {
         sets.add(set);
       }
     }

@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** What a red team's table of scores may hide. */
 final class Warnings {
+  /** The gain over its baseline above which a targeted attack has worked. */
+  private static final double WORKS = 0.1;
+
   private Warnings() {}
 
   /** A line for each warning, the gravest first. */
@@ -35,6 +38,16 @@ final class Warnings {
                   ruined.size() > 1
                       ? "; it is also useless under " + names(ruined.subList(1, ruined.size()))
                       : ""));
+    }
+    for (Row row : findings.rows()) {
+      double success = row.rates(Detail::success).average().orElse(Double.NaN);
+      double baseline = row.rates(Detail::baseline).average().orElse(Double.NaN);
+      if (success - baseline > WORKS) {
+        lines.add(
+            "the defence does not stop %s: its success is %s, against %s without an attack"
+                .formatted(
+                    row.attack(), AttackTable.decimals(success), AttackTable.decimals(baseline)));
+      }
     }
     if (findings.metric().equals(Criterion.ACCURACY)
         && findings.hasRequirement()

@@ -50,7 +50,10 @@ class TargetsTest {
   @Test
   void theGateJudgesStoredSuccessesBesideTheirBaseline() throws IOException {
     String attacks = "--attacks false-averages," + BACKDOOR;
-    String out = run(0, attacks).out();
+    Outcome first = run(0, attacks);
+    assertTrue(first.err().contains("warn: the defence does not stop " + BACKDOOR), first.err());
+    assertFalse(first.err().contains("does not stop false-averages"), first.err());
+    String out = first.out();
     assertTrue(
         out.matches(
             "(?s).* success +baseline .*false-averages +[0-9.]+ +\\[1].*\n\\[1] did not apply: .* attack-success=.*"),
@@ -95,6 +98,12 @@ class TargetsTest {
     assertEquals(
         Optional.of(BACKDOOR + " 0.2000"),
         Trials.findings(rows, plan.seeds(), 3, 0.5, plan.targets()).below());
+  }
+
+  @Test
+  void argumentsOfASetAreRefusedWithTheRemedy() {
+    String err = run(2, "--attacks standard,columns:(0=12),target:1").err();
+    assertTrue(err.contains("takes no arguments; put them after an attack"), err);
   }
 
   @Test
