@@ -21,6 +21,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.runner.training.RunObserver;
 import dev.garrison.runner.training.Training;
 import dev.garrison.tools.common.Defences;
 import dev.garrison.tools.internal.Assessments;
@@ -179,7 +180,9 @@ final class Preset {
     for (Recipe recipe : Recipe.values()) {
       if (classes && !recipe.option.isGiven(shared)) {
         try {
-          Training.prepare(registry, config(Candidate.parse(recipe + " average")), stop, 0).close();
+          RunConfig probe = config(Candidate.parse(recipe + " average"));
+          // Unlike prepare, this prints no warnings, which would be about the plain average
+          Training.observed(registry, probe, stop, new RunObserver() {}).close();
           usable.add(recipe);
         } catch (UserException e) {
           notes.add("No defence was tried with %s (%s).".formatted(recipe.option, e.getMessage()));
