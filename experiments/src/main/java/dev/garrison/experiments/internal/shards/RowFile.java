@@ -37,7 +37,8 @@ record RowFile(Path path, int size, int width) {
       bytes.asDoubleBuffer().put(row);
       bytes.putInt(width * Double.BYTES, checksum(bytes, 0));
       try {
-        out.write(bytes.array());
+        int start = bytes.arrayOffset();
+        out.write(bytes.array(), start, bytes.capacity());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -62,7 +63,8 @@ record RowFile(Path path, int size, int width) {
 
   private int checksum(ByteBuffer rows, int offset) {
     CRC32C crc = new CRC32C();
-    crc.update(rows.array(), offset, width * Double.BYTES);
+    int start = rows.arrayOffset() + offset;
+    crc.update(rows.array(), start, width * Double.BYTES);
     return (int) crc.getValue();
   }
 }
