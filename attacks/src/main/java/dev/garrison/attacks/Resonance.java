@@ -1,10 +1,12 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Drives the oscillations of training until it becomes unstable.
@@ -37,10 +39,15 @@ public final class Resonance implements ColludingAttack, Stateful {
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
-    spread.computeMean(view.honest());
-    float[] goal = sum.get(view.honest().dimension());
+    follow(view.honest(), goal -> search.forge(view, goal, forged));
+  }
+
+  /** Shows the goal of a step; called once per step. */
+  void follow(Proposals honest, Consumer<float[]> user) {
+    spread.computeMean(honest);
+    float[] goal = sum.get(honest.dimension());
     Vectors.axpy(-1, spread.mean(), goal);
-    search.forge(view, goal, forged);
+    user.accept(goal);
     Vectors.axpy(1, spread.mean(), sum.faded(goal.length, 0.5f));
   }
 

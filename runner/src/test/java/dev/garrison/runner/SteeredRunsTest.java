@@ -32,6 +32,7 @@ class SteeredRunsTest {
       strings = {
         "shrink",
         "rewind",
+        "late-resonance,period:3,steps:1",
         "shrink-ascent",
         "hidden-label-flip",
         HIDDEN,

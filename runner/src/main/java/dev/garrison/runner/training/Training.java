@@ -264,6 +264,12 @@ public final class Training implements AutoCloseable {
     return finished.map(RunSession::attackRemarks).orElse(List.of());
   }
 
+  /** The step at which the run is to end. */
+  @Internal
+  public long lastStep() {
+    return run.lastStep();
+  }
+
   /** The mean time of the defence in the steps just made; NaN if there were none. */
   public double defenceMillis() {
     return finished.map(RunSession::defenceMillis).orElse(Double.NaN);

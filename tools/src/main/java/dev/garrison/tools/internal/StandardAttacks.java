@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** The fixed set of attacks behind {@code --attacks standard} and {@code garrison advise}. */
 @Internal
@@ -19,10 +20,12 @@ public final class StandardAttacks {
   /** How reports name the set. */
   public static final String TITLE = "the standard set, version " + VERSION;
 
+  private static final String TIMED = "late-resonance";
+
   /** The attacks on the score; those that break most defences come first. */
   public static final ImmutableList<String> UNTARGETED =
       ImmutableList.of(
-          "resonance",
+          TIMED,
           "ascent",
           "optimal-empire",
           "huge",
@@ -55,6 +58,19 @@ public final class StandardAttacks {
     return !oneServer && LocalAttacks.needsOneServer(registry.describe(Attack.KIND, name))
         ? Optional.of(name + ": needs a single server")
         : Optional.empty();
+  }
+
+  /**
+   * An attack as a run gets it: one that strikes at the end is told the length, unless the user did
+   * that.
+   */
+  public static String timed(PluginRegistry registry, String attack, LongSupplier steps) {
+    PluginSpec spec = PluginSpec.parse(attack);
+    return spec.name().equals(TIMED)
+            && !spec.args().containsKey("period")
+            && isBundled(registry, TIMED)
+        ? spec.set("period", Long.toString(steps.getAsLong())).toString()
+        : attack;
   }
 
   /** Whether a name stands for a bundled backdoor. */

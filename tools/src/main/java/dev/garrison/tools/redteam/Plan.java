@@ -8,6 +8,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,8 @@ import java.util.stream.LongStream;
  *
  * @param request the user's request
  */
-record Plan(RedTeamRequest request, AttackSelection selection, Targets targets) {
+record Plan(
+    RedTeamRequest request, AttackSelection selection, Targets targets, PluginRegistry registry) {
   private static final String NONE = RedTeamRequest.NONE;
   private static final int REHEARSAL_STEPS = 2;
   private static final String AVERAGE = "average";
@@ -33,15 +35,18 @@ record Plan(RedTeamRequest request, AttackSelection selection, Targets targets) 
    * @throws UserException if the runner's options are wrong
    */
   static Plan of(RedTeamRequest request, PluginRegistry registry, OptionalDouble maxSuccess) {
-    AttackSelection selection = AttackSelection.of(request, registry, () -> isEndless(request));
+    AttackSelection selection =
+        AttackSelection.of(request, registry, () -> isEndless(request, registry));
     return new Plan(
         request,
         selection,
-        Targets.of(new Plan(request, selection, Targets.NONE), registry, maxSuccess));
+        Targets.of(new Plan(request, selection, Targets.NONE, registry), registry, maxSuccess),
+        registry);
   }
 
-  private static boolean isEndless(RedTeamRequest request) {
-    return new Plan(request, new AttackSelection(List.of(NONE), Set.of(), Map.of()), Targets.NONE)
+  private static boolean isEndless(RedTeamRequest request, PluginRegistry registry) {
+    return new Plan(
+            request, new AttackSelection(List.of(NONE), Set.of(), Map.of()), Targets.NONE, registry)
         .rehearsal()
         .behaviour()
         .stepWait()
@@ -135,7 +140,8 @@ record Plan(RedTeamRequest request, AttackSelection selection, Targets targets) 
             .with(HostFlags.NO_PROGRESS.name(), ImmutableList.of());
     return key.attack().equals(NONE)
         ? run
-        : run.with(request.attacked()).with(Flags.ATTACK.name(), key.attack());
+        : run.with(request.attacked())
+            .with(Flags.ATTACK.name(), StandardAttacks.timed(registry, key.attack(), () -> steps));
   }
 
   /**

@@ -110,9 +110,16 @@ class TargetsTest {
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
     assertEquals(1, StandardAttacks.VERSION);
     assertEquals(
-        "none resonance ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
+        "none late-resonance ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
             .formatted(BACKDOOR),
         String.join(" ", plan("--attacks standard,rop," + BACKDOOR + ",scale:2").attacks()));
+    assertEquals(
+        "late-resonance,period:30",
+        plan("--attacks standard")
+            .config(new TrialKey("late-resonance", 1))
+            .attack()
+            .orElseThrow()
+            .toString());
     assertEquals(11, plan("--attacks standard,hidden-" + BACKDOOR).attacks().size());
   }
 

@@ -34,9 +34,10 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
    */
   static List<Candidate> shortList(int n, int f, boolean unequal, Set<Recipe> usable) {
     return Stream.of(
-            "balanced winsorize caf",
-            "winsorize caf",
             "balanced offset winsorize caf",
+            "balanced winsorize caf",
+            "offset winsorize caf",
+            "winsorize caf",
             "balanced caf",
             "balanced trimmed-mean",
             "caf",

@@ -293,7 +293,28 @@ final class Preset {
             .with(HostFlags.NO_PROGRESS.name(), List.of());
     return heat.attack().equals(Heat.NONE)
         ? backdoor.map(spec -> run.with(Flags.MEASURE_ATTACK.name(), spec)).orElse(run)
-        : run.with(Flags.ATTACK.name(), heat.attack()).with(Flags.NB_REAL_BYZ_WORKERS.name(), f);
+        : attacked(run, heat.attack());
+  }
+
+  private OptionValues attacked(OptionValues clean, String attack) {
+    OptionValues run = clean.with(Flags.NB_REAL_BYZ_WORKERS.name(), f);
+    String option = Flags.ATTACK.name();
+    return run.with(
+        option, StandardAttacks.timed(registry, attack, () -> steps(run.with(option, attack))));
+  }
+
+  /** The steps of an epoch depend on the data and on who attacks, but not on the defence. */
+  private long steps(OptionValues run) {
+    if (!Flags.MAX_EPOCH.isGiven(run)) {
+      return RunConfig.steps(run);
+    }
+    OptionValues plain =
+        run.without(Flags.names(Flags.AGGREGATOR, Flags.PRE_AGGREGATORS))
+            .with(Candidate.AVERAGE.options());
+    try (Training probe =
+        Training.observed(registry, RunConfig.of(plain), stop, new RunObserver() {})) {
+      return probe.lastStep();
+    }
   }
 
   /** The hidden backdoor is also scored halfway, to see whether its success still rises. */
