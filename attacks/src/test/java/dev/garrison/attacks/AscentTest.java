@@ -2,22 +2,13 @@ package dev.garrison.attacks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
-import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.Average;
-import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.Weights;
 import org.junit.jupiter.api.Test;
 
-class AscentTest extends ColludingAttackContract {
+class AscentTest extends SteeredAttackContract {
   @Override
   String spec() {
     return "ascent,evaluations:5";
-  }
-
-  @Override
-  Aggregator defence(Cohort cohort) {
-    return new Average(cohort, Weights.equal());
   }
 
   @Test

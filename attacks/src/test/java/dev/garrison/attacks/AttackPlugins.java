@@ -25,10 +25,16 @@ final class AttackPlugins {
   }
 
   static Attack create(String spec, Seed seed, DataShape shape, Attacker attacker) {
+    return create(spec, seed, shape, attacker, new ToyModel());
+  }
+
+  static Attack create(
+      String spec, Seed seed, DataShape shape, Attacker attacker, KnownModel model) {
     Bindings bindings =
         Bindings.none()
             .with(ParameterRanges.class, ParameterRanges.whole())
             .with(Seed.class, seed)
+            .with(KnownModel.class, model)
             .with(Attacker.class, attacker)
             .with(InputEncoding.class, new PlainEncoding(shape))
             .with(DataShape.class, shape);

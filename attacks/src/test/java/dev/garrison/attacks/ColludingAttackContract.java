@@ -27,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class ColludingAttackContract {
   private static final long ROWS_SEED = 20261120;
 
+  /** Has the dimension of the latest view. */
+  final ToyModel model = new ToyModel();
+
   /** The attack as a user names it. */
   abstract String spec();
 
@@ -50,7 +53,8 @@ abstract class ColludingAttackContract {
   }
 
   final ColludingAttack attack(Seed seed) {
-    return (ColludingAttack) AttackPlugins.create(spec(), seed, AttackPlugins.CLASSES);
+    return (ColludingAttack)
+        AttackPlugins.create(spec(), seed, AttackPlugins.CLASSES, new Attacker(0, 1), model);
   }
 
   @ParameterizedTest
@@ -171,6 +175,7 @@ abstract class ColludingAttackContract {
   }
 
   private AdversaryView view(long step, int h, int b, int d) {
+    model.resize(d);
     SplittableRandom random = new SplittableRandom(ROWS_SEED + step);
     float[][] rows = new float[h][d];
     for (float[] row : rows) {

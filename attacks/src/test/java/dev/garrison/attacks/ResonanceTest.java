@@ -3,22 +3,15 @@ package dev.garrison.attacks;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
-import dev.garrison.aggregators.Weights;
 import org.junit.jupiter.api.Test;
 
-class ResonanceTest extends ColludingAttackContract {
+class ResonanceTest extends SteeredAttackContract {
   @Override
   String spec() {
     return "resonance,evaluations:5";
-  }
-
-  @Override
-  Aggregator defence(Cohort cohort) {
-    return new Average(cohort, Weights.equal());
   }
 
   @Test
