@@ -109,6 +109,11 @@ record Advice(
                   metric.isShare() ? "points" : "in " + metric,
                   best.worstAttack()));
     }
+    if (best.worstAttack().endsWith("resonance")) {
+      warnings.add(
+          "A rate that falls toward the end usually defeats %s; see the recommendation in docs/defences.md."
+              .formatted(best.worstAttack()));
+    }
     ranking.forEach(one -> useless(one, Heat.NONE).ifPresent(warnings::add));
     warnings.addAll(harm(best));
     if (clean.useless().isEmpty()) {

@@ -34,8 +34,8 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
    */
   static List<Candidate> shortList(int n, int f, boolean unequal, Set<Recipe> usable) {
     return Stream.of(
-            "balanced offset winsorize caf",
             "balanced winsorize caf",
+            "balanced offset winsorize caf",
             "offset winsorize caf",
             "winsorize caf",
             "balanced caf",

@@ -137,7 +137,7 @@ class GridTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"recommendation.json, 2142", "recipes.json, 510"})
+  @CsvSource({"recommendation.json, 2346", "recipes.json, 444", "falling-rate.json, 111"})
   void theRecommendationStudiesHaveTheRunsThatTheManualCounts(String name, int runs) {
     Grid grid = Grid.read(Path.of("../examples/recommendation", name), false, false);
     assertEquals(runs, grid.cells().size() * grid.seeds().size());
