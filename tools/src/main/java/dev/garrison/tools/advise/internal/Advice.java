@@ -83,7 +83,9 @@ record Advice(
           "No finalist beats a constant answer, so there is no advice. Try more steps, another --lr or another --model.");
     } else if (best.passes(preset.options().maxSuccess())) {
       lines.add(
-          "Check the choice with garrison redteam --attacks standard and the same options. To train with it:\n");
+          "Check the choice with garrison redteam --attacks standard --metric "
+              + metric.label()
+              + " and the same options. To train with it:\n");
       lines.add("garrison train " + ShellWords.join(preset.command(best.defence()).words()));
     } else {
       lines.add("No finalist was shown to meet --max-attack-success, so there is no advice.");
