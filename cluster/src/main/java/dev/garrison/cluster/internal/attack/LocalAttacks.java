@@ -5,6 +5,8 @@ import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.attacks.Attacker;
 import dev.garrison.attacks.ColludingAttack;
+import dev.garrison.attacks.HiddenBackdoor;
+import dev.garrison.attacks.HiddenLabelFlip;
 import dev.garrison.attacks.InputEncoding;
 import dev.garrison.attacks.KnownModel;
 import dev.garrison.attacks.LocalAttack;
@@ -19,6 +21,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.python.PythonExperiment;
 import java.util.Collections;
 import java.util.List;
@@ -93,12 +96,20 @@ public final class LocalAttacks {
       PluginRegistry registry, PluginSpec spec, Experiment experiment, int attackers) {
     if (ColludingAttack.class.isAssignableFrom(
         registry.describe(Attack.KIND, spec.name()).type())) {
-      registry.create(
-          Attack.KIND,
-          spec,
-          bindings(experiment, new Seed(0), new Attacker(0, 0))
-              .with(ParameterRanges.class, ParameterRanges.whole())
-              .with(KnownModel.class, new ColludersModel(experiment)));
+      Attack built =
+          registry.create(
+              Attack.KIND,
+              spec,
+              bindings(experiment, new Seed(0), new Attacker(0, 0))
+                  .with(ParameterRanges.class, ParameterRanges.whole())
+                  .with(KnownModel.class, new ColludersModel(experiment)));
+      if (attackers > 0
+          && experiment.train() instanceof ShardedDataset
+          && (built instanceof HiddenLabelFlip || built instanceof HiddenBackdoor)) {
+        throw new UserException(
+            spec.name()
+                + ": needs training rows at the server, which reads no shard; try it on a sample that fits in memory");
+      }
       return;
     }
     LocalAttack attack =
