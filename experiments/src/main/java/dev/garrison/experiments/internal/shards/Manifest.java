@@ -19,8 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,6 +58,14 @@ public final class Manifest {
       throw new UserException(
           "%s: has more than the limit of %d rows; leave shards out"
               .formatted(source, Integer.MAX_VALUE));
+    }
+    Set<String> listed = new HashSet<>();
+    for (Shard shard : shards) {
+      if (!listed.add(shard.part() + "/" + shard.name())) {
+        throw new UserException(
+            "%s: lists the shard %s twice; keep one of the two entries"
+                .formatted(source, Escape.oneLine(shard.name())));
+      }
     }
   }
 

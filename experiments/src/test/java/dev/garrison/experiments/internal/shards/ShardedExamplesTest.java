@@ -199,6 +199,8 @@ class ShardedExamplesTest {
     assertRefused("is also in", () -> Manifest.merge(List.of(a, a)));
     Files.writeString(a, first.toJson().replace("part-0", "../part-0"));
     assertRefused("a path below", () -> Manifest.read(a));
+    Files.writeString(a, first.toJson().replace("part-1", "part-0"));
+    assertRefused("lists the shard part-0.csv twice", () -> Manifest.read(a));
   }
 
   @Test
