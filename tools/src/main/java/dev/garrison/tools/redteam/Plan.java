@@ -123,6 +123,14 @@ record Plan(
                             ", ", "The attacking sites are ", "; --byzantine-ids chooses them.")));
   }
 
+  /** A sentence on which scores are those of personal models, if any are. */
+  Optional<String> personalModels() {
+    return Flags.PERSONAL.isGiven(request.shared())
+        ? Optional.of(
+            "The scores of single sites, and so of the worst site, are those of their personal models. All other scores are the joint model's.")
+        : Optional.empty();
+  }
+
   /** Whether the runs have a server's defence other than the plain average. */
   boolean hasDefence() {
     RunConfig config = rehearsal();

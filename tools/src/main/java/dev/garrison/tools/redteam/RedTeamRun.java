@@ -108,6 +108,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     this.conclusion = new Verdict(plan, "bin/redteam " + words);
     this.kept = new KeptTrials(plan, registry);
     this.engine = engine;
+    plan.personalModels().ifPresent(notes::add);
     plan.attackingSites().ifPresent(notes::add);
     this.trials = new ArrayList<>(kept.found());
     Set<TrialKey> done = trials.stream().map(Trial::key).collect(Collectors.toSet());

@@ -125,6 +125,15 @@ class JudgingTest {
         "warn: --byzantine-ids: ignored");
   }
 
+  @Tag("gate")
+  @Test
+  void theScoresOfPersonalModelsAreCalledSo() throws IOException {
+    assertHas(
+        run(0, UnevenData.sites(folder) + " --aggregator average --attacks none --personal").out(),
+        "those of their personal models");
+    assertHas(read("redteam.html"), "those of their personal models");
+  }
+
   @Test
   void aRunThatSkippedMostStepsMeetsNoRequirement() {
     assertHas(
