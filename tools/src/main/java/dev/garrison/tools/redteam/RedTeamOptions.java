@@ -89,6 +89,7 @@ final class RedTeamOptions {
     refuse(reasons, "redirect standard output, like > out.txt", HostFlags.STDOUT_TO);
     refuse(reasons, "redirect standard error, like 2> err.txt", HostFlags.STDERR_TO);
     refuse(reasons, THIS_MACHINE, HostFlags.CLIENT);
+    refuse(reasons, "only real Python sites read them; leave it out", HostFlags.SITE_SETTINGS);
     refuse(reasons, RUNNERS_WORK, HostFlags.TRACE, HostFlags.CHECK_DATA, HostFlags.END_WITH_STDIN);
     return ImmutableMap.copyOf(reasons);
   }
