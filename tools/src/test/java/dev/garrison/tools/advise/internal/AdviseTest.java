@@ -50,7 +50,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence +worst +sd +under +clean +backdoor +baseline +ms +attacks +seeds",
-            "median .* 16 +1",
+            "median .* 11 +1",
             "average .*",
             ">>>>",
             "Clean runs chose the learning rate .*",
