@@ -10,22 +10,29 @@ import shutil
 import subprocess
 import sys
 from collections import defaultdict
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from statistics import mean
+from typing import Any
 
 HERE = Path(__file__).resolve().parent
 HOSPITALS = "cleveland", "hungarian", "switzerland", "va"
 FOLDS = 3
 SCORES = "top1-X-acc", "balanced-accuracy", "auc"
 BASELINES = "baseline-accuracy", "baseline-balanced-accuracy", "baseline-auc"
+OVER_HOSPITALS: list[Callable[[Iterable[float]], float]] = [min, mean, mean]
+
+Json = dict[str, Any]
+Tables = dict[str, list[str]]
+Results = dict[str, dict[str, dict[str, list[list[float]]]]]
 
 
-def garrison(*words):
+def garrison(*words: str) -> None:
     if status := subprocess.call([HERE.parents[1] / "bin/garrison", *words], stdout=sys.stderr):
         sys.exit(status)
 
 
-def write_schema(tables):
+def write_schema(tables: Tables) -> None:
     """All folds share one scaling, which does not depend on the labels."""
     shutil.copy(HERE / "mapping.json", "folds")
     if not Path("folds/schema.json").exists():
@@ -38,7 +45,7 @@ def write_schema(tables):
         garrison("site", "merge", *summaries, "--f", "1", "--out", "folds/schema.json")
 
 
-def write_fold(name, rows, seed, fold):
+def write_fold(name: str, rows: list[str], seed: int, fold: int) -> str:
     """Writes a stratified split, and returns it as a site's data."""
     draws = random.Random(f"{name} {seed}")
     rows = sorted(rows, key=lambda row: (float(row.rpartition(",")[2]) > 0, draws.random()))
@@ -49,7 +56,7 @@ def write_fold(name, rows, seed, fold):
     return f"csv,file:{stem}.csv,test-file:{stem}-test.csv,mapping:folds/mapping.json"
 
 
-def sweep(plan, tables, seed, processes):
+def sweep(plan: Json, tables: Tables, seed: int, processes: str) -> list[Json]:
     """Makes the runs of one repeat. The attacker has a fifth seat, with the Hungarian rows."""
     cases = []
     for fold in range(FOLDS):
@@ -61,12 +68,12 @@ def sweep(plan, tables, seed, processes):
     grid = plan["shared"] | {"schema": "folds/schema.json", "seeds": [seed], "cases": cases}
     Path(f"hospitals-{seed}.json").write_text(json.dumps(grid, indent=1))
     garrison("sweep", f"hospitals-{seed}.json", "--processes", processes)
-    return json.loads(Path(f"runs/sweeps/hospitals-{seed}/sweep.json").read_text())["entries"]
+    return list(json.loads(Path(f"runs/sweeps/hospitals-{seed}/sweep.json").read_text())["entries"])
 
 
-def results(runs):
+def results(runs: Iterable[Json]) -> Results:
     """Each fold's scores, by recipe, attack and hospital."""
-    found = defaultdict(lambda: defaultdict(lambda: defaultdict(list)))
+    found: Results = defaultdict(lambda: defaultdict(lambda: defaultdict(list)))
     for run in runs:
         cell = run["cell"]["values"]
         label, attack = cell["label"], cell.get("attack", "none")
@@ -85,24 +92,24 @@ def results(runs):
     return found
 
 
-def show(found):
+def show(found: Results) -> None:
     print("| model | worst hospital's accuracy | balanced accuracy | AUC | most harmful |")
     print("|---|---|---|---|---|")
     for recipe, attacks in found.items():
         cells, harmful = [], []
-        for score, combine in enumerate((min, mean, mean)):
+        for score, combine in enumerate(OVER_HOSPITALS):
             values = {
                 attack: 100 * combine(mean(f[score] for f in folds) for folds in sites.values())
                 for attack, sites in attacks.items()
             }
             cells.append(f"{values.pop('none'):.1f}")
             if values:
-                harmful.append(min(values, key=values.get))
+                harmful.append(min(values, key=values.__getitem__))
                 cells[-1] += f" / {values[harmful[-1]]:.1f}"
         print("|", " | ".join([recipe, *cells, "; ".join(harmful)]), "|")
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("data", type=Path, help="the folder with the four processed.*.data")
     parser.add_argument("--seeds", type=int, nargs="+", default=range(1, 6), help="one per repeat")

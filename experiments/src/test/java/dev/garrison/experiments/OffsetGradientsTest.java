@@ -8,6 +8,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.internal.sites.ClassCounts;
+import dev.garrison.experiments.models.Cnn;
 import dev.garrison.experiments.models.JvmLogistic;
 import dev.garrison.experiments.models.Mlp;
 import java.util.stream.IntStream;
@@ -22,7 +23,7 @@ class OffsetGradientsTest {
   private static final Seed SEED = new Seed(8);
 
   static Stream<Model> models() {
-    return Stream.of(new JvmLogistic(), new Mlp("4"));
+    return Stream.of(new JvmLogistic(), new Mlp("4", Cnn.Init.HE));
   }
 
   @ParameterizedTest
