@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -68,7 +69,9 @@ final class ModelSelection {
                                     .withRemedy(
                                         parts.experiment() instanceof Federated
                                             ? "sites keep theirs, so leave it out"
-                                            : "give --validation-share 0.1")));
+                                            : parts.experiment().train() instanceof ShardedDataset
+                                                ? "shards have none, so leave it out"
+                                                : "give --validation-share 0.1")));
     return new ModelSelection(
         options,
         loss,
