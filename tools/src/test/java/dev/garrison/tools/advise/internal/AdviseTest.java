@@ -129,7 +129,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence .*",
-            "median .* 14 +1",
+            "median .* 8 +1",
             "average .*",
             ">>>>",
             "Ranked by rmse, where less is better; a constant answer scores .*",
