@@ -1,12 +1,11 @@
 package dev.garrison.cluster.internal.attack;
 
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.attacks.Attacker;
 import dev.garrison.attacks.ColludingAttack;
-import dev.garrison.attacks.HiddenBackdoor;
-import dev.garrison.attacks.HiddenLabelFlip;
 import dev.garrison.attacks.InputEncoding;
 import dev.garrison.attacks.KnownModel;
 import dev.garrison.attacks.LocalAttack;
@@ -28,6 +27,11 @@ import java.util.List;
 
 /** Builds local attacks with all that they may ask for. */
 public final class LocalAttacks {
+  /** By name, so that a change to these attacks does not outdate every run of a sweep. */
+  private static final ImmutableSet<String> READING_ROWS =
+      ImmutableSet.of(
+          "dev.garrison.attacks.HiddenLabelFlip", "dev.garrison.attacks.HiddenBackdoor");
+
   private LocalAttacks() {}
 
   /**
@@ -105,7 +109,7 @@ public final class LocalAttacks {
                   .with(KnownModel.class, new ColludersModel(experiment)));
       if (attackers > 0
           && experiment.train() instanceof ShardedDataset
-          && (built instanceof HiddenLabelFlip || built instanceof HiddenBackdoor)) {
+          && READING_ROWS.contains(built.getClass().getName())) {
         throw new UserException(
             spec.name()
                 + ": needs training rows at the server, which reads no shard; try it on a sample that fits in memory");
