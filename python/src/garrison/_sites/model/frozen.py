@@ -23,7 +23,7 @@ def floats(tensor: Any) -> Iterator[Vector]:
 
 
 def hash_of(tensor: Any) -> bytes:
-    """As docs/site-protocol.md defines it."""
+    """As docs/protocol.md defines it."""
     digest = hashlib.sha256()
     for chunk in floats(tensor):
         digest.update(np.where(np.isnan(chunk), np.float32(np.nan), chunk).astype("<f4").data)

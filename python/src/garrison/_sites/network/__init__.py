@@ -1,1 +1,1 @@
-"""The site's end of docs/site-protocol.md."""
+"""The site's end of docs/protocol.md."""

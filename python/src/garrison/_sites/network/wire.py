@@ -1,4 +1,4 @@
-"""The frames of docs/site-protocol.md."""
+"""The frames of docs/protocol.md."""
 
 import struct
 from collections.abc import Iterable, Iterator

@@ -2,7 +2,7 @@ package dev.garrison.cluster.internal.federation;
 
 import dev.garrison.core.internal.Internal;
 
-/** The names that server and site negotiate; docs/site-protocol.md defines them. */
+/** The names that server and site negotiate; docs/protocol.md defines them. */
 public final class SiteFeatures {
   /** The first version of the protocol that has them. */
   public static final int PROTOCOL = 2;

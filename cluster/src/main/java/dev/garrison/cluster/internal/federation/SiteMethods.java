@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The calls that a server offers to sites; docs/site-protocol.md describes them. */
+/** The calls that a server offers to sites; docs/protocol.md describes them. */
 public final class SiteMethods {
   /** The version of the protocol. */
   public static final int PROTOCOL = 1;

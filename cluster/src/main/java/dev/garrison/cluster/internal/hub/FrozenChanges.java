@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads which frozen tensors a site has changed, as docs/site-protocol.md defines it. */
+/** Reads which frozen tensors a site has changed, as docs/protocol.md defines it. */
 final class FrozenChanges {
   private static final String PREFIX = "changed frozen tensors: ";
 
