@@ -54,7 +54,7 @@ class UnequalSitesTest {
 
   private static void assertInManual(String row) throws IOException {
     System.out.println(row);
-    assertTrue(Files.readAllLines(Path.of("../docs/liars.md")).contains(row), row);
+    assertTrue(Files.readAllLines(Path.of("../docs/scores.md")).contains(row), row);
   }
 
   @ParameterizedTest

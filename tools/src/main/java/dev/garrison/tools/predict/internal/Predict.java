@@ -39,7 +39,7 @@ public final class Predict {
   private static final String HEADER =
       "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data.\n\nOptions:";
   private static final String FOOTER =
-      "\nThe CSV has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/predicting.md.";
+      "\nThe CSV has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/running.md.";
 
   private Predict() {}
 
