@@ -78,7 +78,7 @@ class GeneratedPagesIT {
           """
           # Attacks
 
-          An attack decides what the simulated Byzantine workers send. [Targeted attacks](backdoors.md) have a score of their own.
+          An attack decides what the simulated Byzantine workers send. [Targeted attacks](defences.md#backdoors) have a score of their own.
           See [which attacks to test](defences.md#which-attacks-to-test).
           """;
       String ofOthers =
