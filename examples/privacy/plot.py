@@ -1,0 +1,70 @@
+"""Draws accuracy against epsilon from the CSV table of privacy.json. It needs matplotlib."""
+
+import argparse
+import csv
+from pathlib import Path
+
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+
+TITLES = {
+    "MNIST 10 x 6000": "Ten sites with 6,000 images each",
+    "MNIST 10 x 600": "Ten sites with 600 images each",
+    "four hospitals": "Four hospitals",
+}
+
+
+def lowest(rows: list[dict[str, str]]) -> dict[float, float]:
+    """The lowest mean accuracy at each epsilon, in percent."""
+    return {
+        epsilon: min(100 * float(row["mean"]) for row in rows if float(row["epsilon"]) == epsilon)
+        for epsilon in sorted({float(row["epsilon"]) for row in rows})
+    }
+
+
+def draw(axes: Axes, rows: list[dict[str, str]]) -> None:
+    clean = lowest([row for row in rows if row["attack"] == "none"])
+    attacked = lowest([row for row in rows if row["attack"] != "none"])
+    for curve, label, style, colour, offset in (
+        (clean, "without an attack", "o-", "#0072b2", (-6, 7)),
+        (attacked, "under the worst attack", "s--", "#d55e00", (2, -15)),
+    ):
+        axes.plot(list(curve), list(curve.values()), style, color=colour, label=label)
+        for point in curve.items():
+            axes.annotate(
+                f"{point[1]:.0f}", point, offset, textcoords="offset points", color=colour
+            )
+    constant = 100 * float(rows[0]["constant answer"])
+    axes.axhline(constant, color="grey", linestyle=":", label="a constant answer")
+    axes.set(xscale="log", xlabel="ε (less is more private)", ylim=(-10, 100), xmargin=0.12)
+    axes.set_xticks(list(clean), [f"{epsilon:g}" for epsilon in clean])
+    axes.minorticks_off()
+    axes.spines[["top", "right"]].set_visible(False)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("table", type=Path, help="from: garrison sweep query privacy --as csv")
+    table = parser.parse_args().table
+    if not table.is_file():
+        parser.error(f"{table}: no such file")
+    with table.open(encoding="utf-8") as file:
+        rows = [row for row in csv.DictReader(file) if row.get("aggregator") == "caf"]
+    needed = ("label", "attack", "epsilon", "mean", "constant answer")
+    if not rows or not all(row.get(column) for row in rows for column in needed):
+        parser.error(f"{table}: results are missing; finish the sweep, and query all of it")
+
+    labels = list(dict.fromkeys(row["label"] for row in rows))
+    figure = Figure(figsize=(9, 3.8), layout="constrained")
+    panels = figure.subplots(1, len(labels), sharey=True, squeeze=False)[0]
+    for axes, label in zip(panels, labels, strict=True):
+        draw(axes, [row for row in rows if row["label"] == label])
+        axes.set_title(TITLES.get(label, label), fontsize=11)
+    panels[0].set_ylabel("Test accuracy (%)")
+    figure.suptitle("Private training with winsorize and caf", fontweight="bold")
+    figure.legend(handles=panels[0].lines, loc="outside lower center", ncols=3, frameon=False)
+    figure.savefig(table.with_suffix(".png"), dpi=150)
+
+
+if __name__ == "__main__":
+    main()
