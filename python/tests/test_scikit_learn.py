@@ -19,7 +19,7 @@ def test_a_linear_model_learns(federation, monkeypatch):
     y = (x.sum(1) > 0).astype(int)
     exec(initial, {})
     finish(federation.garrison(invite))
-    read_until(server := federation.garrison(train), "listening for sites")
+    read_until(server := federation.garrison(train.removesuffix("&")), "listening for sites")
     exec(site, names := {"x": x[:300], "y": y[:300], "x_test": x[300:], "y_test": y[300:]})
     accuracy = float(result(finish(server))["top1-X-acc"])
     assert accuracy == names["model"].score(x[300:], y[300:]) > 0.9
