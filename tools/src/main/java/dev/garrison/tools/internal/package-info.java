@@ -1,2 +1,2 @@
-/** Shared by the tools. Not for users: it may change in any release. */
+/** Shared by the tools. Not for users, although its released public types stay. */
 package dev.garrison.tools.internal;
