@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
 /**
@@ -38,6 +39,7 @@ public final class PluginRegistry implements AutoCloseable {
   private final Map<PluginKind<?>, Map<String, Class<?>>> byName;
   private final Map<PluginKind<?>, Map<String, Class<?>>> byAnyName;
   private final List<UnlinkedPlugin> unlinked;
+  private final List<String> uncompiled;
 
   private PluginRegistry(Collection<PluginKind<?>> kinds, URLClassLoader loader) {
     this.kinds = ImmutableList.copyOf(kinds);
@@ -46,6 +48,7 @@ public final class PluginRegistry implements AutoCloseable {
     this.watcher = type -> {};
     this.provided = Bindings.none();
     this.unlinked = new ArrayList<>();
+    this.uncompiled = new ArrayList<>();
     this.byName = new HashMap<>();
     this.byAnyName = new HashMap<>();
     for (PluginKind<?> kind : kinds) {
@@ -62,6 +65,7 @@ public final class PluginRegistry implements AutoCloseable {
     this.loader = other.loader;
     this.loadsClasses = loadsClasses;
     this.unlinked = other.unlinked;
+    this.uncompiled = other.uncompiled;
     this.byName = other.byName;
     this.byAnyName = other.byAnyName;
   }
@@ -118,6 +122,7 @@ public final class PluginRegistry implements AutoCloseable {
     URLClassLoader loader =
         new URLClassLoader(urls.toArray(URL[]::new), PluginRegistry.class.getClassLoader());
     PluginRegistry registry = new PluginRegistry(kinds, loader);
+    places.forEach(place -> UncompiledSources.problem(place).ifPresent(registry.uncompiled::add));
     try {
       for (PluginKind<?> kind : kinds) {
         for (Class<?> type : BundledPlugins.beside(kind.type())) {
@@ -136,10 +141,12 @@ public final class PluginRegistry implements AutoCloseable {
   }
 
   /**
-   * One line for each plugin of the user's that cannot be linked, with the cause and the remedy.
+   * One line for each plugin of the user's that cannot be linked, and for each folder of uncompiled
+   * sources, with the cause and the remedy.
    */
   public List<String> problems() {
-    return unlinked.stream().map(UnlinkedPlugin::message).toList();
+    return Stream.concat(unlinked.stream().map(UnlinkedPlugin::message), uncompiled.stream())
+        .toList();
   }
 
   /** The kinds, in the order given. */
@@ -285,9 +292,10 @@ public final class PluginRegistry implements AutoCloseable {
         NearestName.of(name, byAnyName.get(kind).keySet())
             .map(match -> "did you mean \"" + match + "\"? ")
             .orElse("");
+    String remedy =
+        uncompiled.isEmpty() ? "available: " + String.join(", ", available) : uncompiled.get(0);
     throw new UserException(
-        "unknown %s \"%s\"; %savailable: %s"
-            .formatted(kind.name(), name, nearest, String.join(", ", available)));
+        "unknown %s \"%s\"; %s%s".formatted(kind.name(), name, nearest, remedy));
   }
 
   /** By name or alias. */
@@ -324,7 +332,12 @@ public final class PluginRegistry implements AutoCloseable {
             .withRemedy(KerasFiles.REMEDY);
       }
       throw new UserException(
-          kind.name() + " class \"" + name + "\" cannot be loaded; is its jar in --plugins?", e);
+          kind.name()
+              + " class \""
+              + name
+              + "\" cannot be loaded; "
+              + (uncompiled.isEmpty() ? "is its jar in --plugins?" : uncompiled.get(0)),
+          e);
     }
     if (!type.isAnnotationPresent(Plugin.class) || !kind.type().isAssignableFrom(type)) {
       throw new UserException(name + ": not a @Plugin that implements " + kind.type().getName());
@@ -390,7 +403,9 @@ public final class PluginRegistry implements AutoCloseable {
       return place.toUri().toURL();
     } catch (IOException e) {
       throw new UserException(
-          "--plugins " + place + ": not a jar or class folder: " + Reason.of(e), e);
+          UncompiledSources.problem(place)
+              .orElse("--plugins " + place + ": not a jar or class folder: " + Reason.of(e)),
+          e);
     }
   }
 }

@@ -299,6 +299,32 @@ class PluginPlacesTest {
   }
 
   @Test
+  void sourcesWithoutClassesGetAHintToCompileThem() throws IOException {
+    Path source = Files.createDirectories(temp.resolve("org/example")).resolve("Hey.java");
+    Files.writeString(source, Compiler.greeting("Hey", "hey"));
+    String hint =
+        "--plugins %s: has Java source but no compiled class; compile it with javac -d FOLDER as in docs/plugins.md, and give that folder";
+    assertRefused(hint.formatted(source), source);
+    try (PluginRegistry registry = load(temp)) {
+      assertEquals(List.of(hint.formatted(temp)), registry.problems());
+      assertEquals("hello world", text(registry, "hello"));
+      for (String name : List.of("hey", "org.example.Hey")) {
+        String said = assertThrows(UserException.class, () -> text(registry, name)).getMessage();
+        assertTrue(said.endsWith(hint.formatted(temp)), said);
+      }
+    }
+  }
+
+  @Test
+  void sourcesBesideTheirClassesAreNoProblem() throws IOException {
+    Path folder = compile("Hey", Compiler.greeting("Hey", "hey"));
+    Files.writeString(folder.resolve("Hey.java"), Compiler.greeting("Hey", "hey"));
+    try (PluginRegistry registry = load(folder)) {
+      assertEquals(List.of(), registry.problems());
+    }
+  }
+
+  @Test
   void aPlaceThatIsNotThereIsRefused() {
     Path nowhere = temp.resolve("nowhere");
     assertRefused(
