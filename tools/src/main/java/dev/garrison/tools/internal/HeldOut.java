@@ -4,7 +4,9 @@ import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.bundled.Shards;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.Set;
@@ -23,6 +25,10 @@ public final class HeldOut {
           Stream.concat(options.all(args).stream(), Stream.of("validation:" + share)).toList());
     }
     PluginSpec experiment = registry.spelled(Experiment.KIND, RunConfig.experiment(options));
+    if (registry.describe(Experiment.KIND, experiment.name()).type() == Shards.class) {
+      throw new UserException(
+          "shards are only streamed, so no rows can be held out; leave out the grid's \"tune\" and \"validation\", or tune on a sample, with csv or imagenet");
+    }
     PluginSpec partition =
         PluginSpec.of("holdout")
             .set("share", share)

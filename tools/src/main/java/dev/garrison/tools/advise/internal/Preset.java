@@ -14,6 +14,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.scores.ClassShares;
 import dev.garrison.runner.internal.scores.Metric;
@@ -84,6 +85,10 @@ final class Preset {
         RunRules.inOption(
             Flags.EXPERIMENT.name(),
             () -> Experiment.create(registry, plain.experiment(), plain.numerics().seed()));
+    if (experiment.train() instanceof ShardedDataset) {
+      throw Flags.EXPERIMENT.refusal(
+          "advise holds out validation rows, and shards are only streamed; give it a sample that fits in memory, with csv or imagenet");
+    }
     classes = experiment.train().shape().isClassification();
     stratified = experiment.train().shape().targets() == 1 && !Flags.SITE_DATA.isGiven(shared);
     sizes = WorkerSizes.of(experiment, plain);

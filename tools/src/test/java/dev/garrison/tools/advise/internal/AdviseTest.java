@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
@@ -172,6 +174,17 @@ class AdviseTest {
   void refusesInOneLine(String options, String reason) {
     String said = advise(2, DATA + "--nb-workers 7 " + options).err();
     assertTrue(said.contains(reason) && said.lines().count() == 1, said);
+  }
+
+  @Test
+  void asksForASampleInPlaceOfShards(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("0.csv"), "x,y\n1,a\n9,b\n");
+    Path manifest =
+        Files.writeString(
+            folder.resolve("m.json"),
+            ManifestMaker.of(PluginSpec.parse("csv,label:y,file:" + folder)).toJson());
+    String said = advise(2, "--nb-workers 3 --f 1 --dataset shards,file:" + manifest).err();
+    assertTrue(said.contains("give it a sample") && said.lines().count() == 1, said);
   }
 
   @Test
