@@ -1,9 +1,6 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.ColumnBlocks;
-import dev.garrison.aggregators.kernels.ColumnSorter;
-import dev.garrison.aggregators.kernels.SortedColumns;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.kernels.ColumnClamp;
 import dev.garrison.core.Plugin;
 import java.util.stream.IntStream;
 
@@ -18,8 +15,8 @@ import java.util.stream.IntStream;
  * weights do not matter. A row with a non-finite value stays as it is and spends one of the f.
  *
  * <p>Inputs are not modified: the results are this object's own, valid until the next call.
- * Parallel over blocks of columns, one call at a time. Cost: a sorting network, three readings and
- * one writing of n·d floats.
+ * Parallel over blocks of columns, one call at a time. Cost: a sorting network, one reading and one
+ * writing of n·d floats.
  *
  * <p>Errors: {@link NotEnoughProposalsException} if too few finite rows came.
  *
@@ -36,9 +33,7 @@ import java.util.stream.IntStream;
 public final class Winsorize implements PreAggregator {
   private final Requirement requirement = Requirement.of(Winsorize.class);
   private final int declaredF;
-  private final ColumnSorter sorter = new ColumnSorter(new Bounds());
-  private float[] low = {};
-  private float[] high = {};
+  private final ColumnClamp columns = new ColumnClamp();
   private float[][] own = {};
 
   /** Needs n ≥ 2f + 1. */
@@ -50,44 +45,34 @@ public final class Winsorize implements PreAggregator {
   @Override
   public Proposals apply(Proposals proposals) {
     float[][] rows = proposals.rows();
-    int[] kept = IntStream.range(0, rows.length).filter(i -> Vectors.allFinite(rows[i])).toArray();
-    int f = Math.max(0, declaredF - (rows.length - kept.length));
-    requirement.checkStep(kept.length, f);
-    if (f == 0) {
-      return proposals;
-    }
-    int d = proposals.dimension();
-    if (low.length != d || own.length < kept.length) {
-      low = new float[d];
-      high = new float[d];
-      own = new float[rows.length][d];
-    }
-    float[][] finite = IntStream.of(kept).mapToObj(i -> rows[i]).toArray(float[][]::new);
-    sorter.combine(finite, f, low);
-    ColumnBlocks.forEach(
-        d,
-        (from, to, block) -> {
-          for (int i = 0; i < finite.length; i++) {
-            Vectors.clamp(finite[i], low, high, own[i], from, to);
-          }
-        });
-    for (int i = 0; i < kept.length; i++) {
-      rows[kept[i]] = own[i];
+    // Rows are usually finite, and the clamping notices if they are not
+    boolean done =
+        declaredF > 0
+            && rows.length > 2 * declaredF
+            && clamp(rows, IntStream.range(0, rows.length).toArray(), declaredF);
+    if (!done) {
+      boolean[] finite = FiniteRows.find(proposals);
+      int[] kept = IntStream.range(0, rows.length).filter(i -> finite[i]).toArray();
+      int f = Math.max(0, declaredF - (rows.length - kept.length));
+      requirement.checkStep(kept.length, f);
+      if (f == 0) {
+        return proposals;
+      }
+      clamp(rows, kept, f);
     }
     return proposals.withRows(rows).madeOf(proposals, weights -> weights);
   }
 
-  /** Gives the lower bound, and notes the upper one. Of finite rows, {@code at} is the column. */
-  private final class Bounds implements ColumnSorter.Combiner {
-    @Override
-    public void combine(SortedColumns sorted, int f, float[] out, int at) {
-      sorted.mean(f, f + 1, out, at);
-      sorted.mean(sorted.count() - f - 1, sorted.count() - f, high, at);
+  /** Replaces the rows of these numbers by clamped copies, unless one of them is not finite. */
+  private boolean clamp(float[][] rows, int[] kept, int f) {
+    if (own.length < rows.length || own[0].length != rows[0].length) {
+      own = new float[rows.length][rows[0].length];
     }
-
-    @Override
-    public int margin(int n, int f) {
-      return f;
+    float[][] chosen = IntStream.of(kept).mapToObj(i -> rows[i]).toArray(float[][]::new);
+    boolean finite = columns.clamp(chosen, f, own);
+    for (int i = 0; finite && i < kept.length; i++) {
+      rows[kept[i]] = own[i];
     }
+    return finite;
   }
 }

@@ -32,4 +32,19 @@ class WinsorizeTest extends PreAggregatorContract {
     assertArrayEquals(
         new float[][] {{Float.NaN, 9}, {2, 30}, {2, 30}, {3, 20}, {3, 20}}, out.rows());
   }
+
+  @Test
+  void aValueThatIsNotFiniteInTheLastBlockCountsForAllColumns() {
+    float[][] rows = new float[5][10_000];
+    for (int i = 0; i < rows.length; i++) {
+      Arrays.fill(rows[i], (float) i);
+    }
+    rows[0][9_999] = Float.POSITIVE_INFINITY;
+
+    Proposals out = new Winsorize(new Cohort(5, 2)).apply(Proposals.of(rows));
+
+    assertArrayEquals(
+        new double[] {0, 2, 2, 3, 3},
+        Arrays.stream(out.rows()).mapToDouble(row -> row[0]).toArray());
+  }
 }

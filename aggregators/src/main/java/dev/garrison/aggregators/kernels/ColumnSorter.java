@@ -127,7 +127,7 @@ public final class ColumnSorter {
   }
 
   /** Reads long stretches of row after row, which the memory delivers faster than short ones. */
-  private static boolean allFinite(float[][] rows, int from, int to) {
+  static boolean allFinite(float[][] rows, int from, int to) {
     boolean finite = true;
     for (float[] row : rows) {
       finite &= Vectors.kernels().allFinite(row, from, to);
