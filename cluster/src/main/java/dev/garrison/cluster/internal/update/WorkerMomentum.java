@@ -42,8 +42,9 @@ public record WorkerMomentum(@Arg(name = "beta", help = "share of the old moment
     }
     float add = 1 - beta;
     for (int i = 0; i < velocity.length; i++) {
-      velocity[i] = beta * velocity[i] + add * update[i];
+      float value = beta * velocity[i] + add * update[i];
+      velocity[i] = value;
+      update[i] = value;
     }
-    System.arraycopy(velocity, 0, update, 0, update.length);
   }
 }
