@@ -1,10 +1,10 @@
 package dev.garrison.attacks;
 
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 
 /**
  * Sends independent normal values.
@@ -49,9 +49,10 @@ public final class RandomRows implements ColludingAttack {
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     long step = view.honest().step();
-    IntStream.range(0, forged.length)
-        .parallel()
-        .forEach(row -> draw(seed.derive("random", step, row).random(), forged[row]));
+    ColumnBlocks.forEach(
+        forged.length,
+        1,
+        (row, next, block) -> draw(seed.derive("random", step, row).random(), forged[row]));
   }
 
   private void draw(SplittableRandom random, float[] row) {
