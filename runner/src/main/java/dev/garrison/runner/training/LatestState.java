@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 final class LatestState implements AutoCloseable {
   /** Keeping states takes at most one part in this many of the run's time. */
-  private static final long SHARE = 50;
+  private static final long SHARE = 200;
 
   private final Trainer trainer;
   private final ModelSelection selection;
