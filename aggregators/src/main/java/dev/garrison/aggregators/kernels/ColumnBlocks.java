@@ -57,7 +57,7 @@ public final class ColumnBlocks {
 
   /** Returns when all blocks are done; what a body throws is thrown here. */
   public static void forEach(int d, int columns, Body body) {
-    Work work = new Work(d, columns, count(d, columns), body, new AtomicInteger());
+    Work work = new Work(d, columns, body);
     Helpers.share(work.blocks, work::run);
   }
 
@@ -98,11 +98,34 @@ public final class ColumnBlocks {
         });
   }
 
-  /** Blocks that threads take one by one. */
-  private record Work(int d, int columns, int blocks, Body body, AtomicInteger next) {
+  /**
+   * Blocks that threads take one by one: the caller from the first on, and helpers from the last
+   * on. So a core meets the same columns in the next pass, and finds some in its own cache.
+   */
+  private static final class Work {
+    private final int d;
+    private final int columns;
+    private final int blocks;
+    private final Body body;
+    private final Thread caller = Thread.currentThread();
+    private final AtomicInteger left;
+    private final AtomicInteger back;
+    private int front;
+
+    Work(int d, int columns, Body body) {
+      this.d = d;
+      this.columns = columns;
+      this.blocks = count(d, columns);
+      this.body = body;
+      this.left = new AtomicInteger(blocks);
+      this.back = new AtomicInteger(blocks);
+    }
+
     void run() {
       long start = System.nanoTime();
-      for (int block = next.getAndIncrement(); block < blocks; block = next.getAndIncrement()) {
+      boolean first = Thread.currentThread().equals(caller);
+      while (left.getAndDecrement() > 0) {
+        int block = first ? front++ : back.decrementAndGet();
         int from = block * columns;
         body.accept(from, from + Math.min(columns, d - from), block);
       }
