@@ -5,12 +5,15 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.core.Timeline;
 import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -19,14 +22,22 @@ import java.util.concurrent.atomic.AtomicReference;
  * the training loop calls {@link #check}. Called by the training loop.
  */
 final class Background implements AutoCloseable {
-  private final ExecutorService thread;
+  /** How long a job of {@link #submitSoon} waits for others. */
+  private static final Duration GATHERING = Duration.ofMillis(50);
+
+  private final String name;
+  private final ScheduledThreadPoolExecutor thread;
+  private final Queue<Runnable> gathered = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
   private final AtomicInteger pending = new AtomicInteger();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
   Background(String name) {
+    this.name = name;
     this.thread =
-        Executors.newSingleThreadExecutor(
-            new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build());
+        new ScheduledThreadPoolExecutor(
+            1, new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build());
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
   /** Number of submitted jobs that have not finished. */
@@ -72,6 +83,31 @@ final class Background implements AutoCloseable {
   }
 
   /**
+   * Queues a short job without waking the thread for it alone, which would cost more than the job.
+   * It runs before every later job, and does not count as pending.
+   */
+  void submitSoon(Runnable job) {
+    check();
+    gathered.add(job);
+    if (!scheduled.getAndSet(true)) {
+      Future<?> unused =
+          thread.schedule(
+              () -> {
+                scheduled.set(false);
+                runGathered();
+              },
+              GATHERING.toNanos(),
+              TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void runGathered() {
+    for (Runnable job = gathered.poll(); job != null; job = gathered.poll()) {
+      attempt(job);
+    }
+  }
+
+  /**
    * Waits until all jobs submitted so far are done, for at most {@code most}. Does not report
    * failed jobs. Any thread.
    */
@@ -82,7 +118,12 @@ final class Background implements AutoCloseable {
   /** The same after one more job, whose failure is kept for {@link #check}. */
   void settle(Runnable job, Duration most) {
     try {
-      Future<?> after = thread.submit(() -> attempt(job));
+      Future<?> after =
+          thread.submit(
+              () -> {
+                runGathered();
+                attempt(job);
+              });
       Uninterruptibles.getUninterruptibly(after, most);
     } catch (RejectedExecutionException | TimeoutException e) {
       // The thread has ended or takes too long: stop waiting.
@@ -92,21 +133,19 @@ final class Background implements AutoCloseable {
   }
 
   private void run(Runnable job) {
-    long start = System.nanoTime();
     try {
-      attempt(
-          () -> {
-            job.run();
-            Timeline.note(Thread.currentThread().getName(), start);
-          });
+      runGathered();
+      attempt(job);
     } finally {
       done();
     }
   }
 
   private void attempt(Runnable job) {
+    long start = System.nanoTime();
     try {
       job.run();
+      Timeline.note(name, start);
     } catch (Throwable e) {
       // Errors too: a job that ran out of memory must not count as done.
       failure.compareAndSet(null, e);
@@ -138,6 +177,7 @@ final class Background implements AutoCloseable {
   public void close() {
     thread.shutdown();
     Uninterruptibles.awaitTerminationUninterruptibly(thread);
+    runGathered();
     check();
   }
 }

@@ -191,10 +191,10 @@ final class RunRecorder implements AutoCloseable {
     trend.step(row.meanHonestLoss());
     attack.step(row);
     workers.add(row);
-    metrics.ifPresent(file -> background.submit(() -> append(file, row)));
+    metrics.ifPresent(file -> background.submitSoon(() -> append(file, row)));
     stats.ifPresent(recorder -> recorder.step(report));
     if (!report.disagreements().isEmpty()) {
-      disagreements.ifPresent(file -> background.submit(() -> append(file, report)));
+      disagreements.ifPresent(file -> background.submitSoon(() -> append(file, report)));
     }
     if (System.nanoTime() - workersWritten >= WORKERS_EVERY) {
       writeWorkers();
@@ -203,7 +203,7 @@ final class RunRecorder implements AutoCloseable {
     if (summaries.isPresent() && due) {
       // Computed here, since the rows exist only until the next step
       Map<String, Float> values = SummaryScalars.of(report, details.get());
-      background.submit(() -> summarize(summaries.get(), report.step(), values));
+      background.submitSoon(() -> summarize(summaries.get(), report.step(), values));
       summaryTrigger.done(report.step());
     }
   }

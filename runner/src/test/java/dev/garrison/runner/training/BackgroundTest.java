@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,5 +60,31 @@ class BackgroundTest {
       assertEquals(0, background.pending());
     }
     assertEquals(List.of(), done);
+  }
+
+  @Test
+  void gatheredJobsRunBeforeLaterOnesAndAtTheEnd() {
+    List<Integer> done = new ArrayList<>();
+    try (Background background = new Background("test")) {
+      background.submitSoon(() -> done.add(1));
+      background.submit(() -> done.add(2));
+      background.awaitFewer(1);
+      background.submitSoon(() -> done.add(3));
+      background.settle(() -> done.add(4), Duration.ofMinutes(1));
+      assertEquals(List.of(1, 2, 3, 4), done);
+      background.submitSoon(() -> done.add(5));
+    }
+    assertEquals(List.of(1, 2, 3, 4, 5), done);
+  }
+
+  @Test
+  void aGatheredJobRunsAlthoughNoOtherFollows() throws Exception {
+    try (Background background = new Background("test")) {
+      for (int turn = 0; turn < 2; turn++) {
+        CompletableFuture<String> thread = new CompletableFuture<>();
+        background.submitSoon(() -> thread.complete(Thread.currentThread().getName()));
+        assertEquals("test", thread.get(1, TimeUnit.MINUTES));
+      }
+    }
   }
 }
