@@ -32,6 +32,7 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +40,9 @@ import java.util.function.Supplier;
  * affects only the speed, not the results.
  */
 public final class InProcessPool implements WorkerPool {
+  /** A step's gradients that take less than this are done before another thread could help. */
+  private static final long SHORT_STEP_NANOS = 200_000;
+
   private final ImmutableList<LogicalWorker> workers;
   private final ImmutableIntArray batches;
   private final RowBuffers<Payload> rows;
@@ -50,6 +54,9 @@ public final class InProcessPool implements WorkerPool {
   private final StepTimeout timeout;
   private final WorkerTallies tallies;
   private final Map<Integer, WorkerStep> running = new HashMap<>();
+
+  /** The time that all threads together spent on the last step's gradients. */
+  private final AtomicLong workNanos = new AtomicLong(SHORT_STEP_NANOS);
 
   /**
    * @param registry builds the attacks
@@ -195,11 +202,13 @@ public final class InProcessPool implements WorkerPool {
   private void computeHere(List<WorkerStep> tasks) {
     Queue<WorkerStep> left = new ConcurrentLinkedQueue<>(tasks);
     Helpers.share(
-        Math.min(parallelism, tasks.size()),
+        workNanos.getAndSet(0) < SHORT_STEP_NANOS ? 1 : Math.min(parallelism, tasks.size()),
         () -> {
+          long start = System.nanoTime();
           for (WorkerStep task = left.poll(); task != null; task = left.poll()) {
             task.run();
           }
+          workNanos.addAndGet(System.nanoTime() - start);
         });
   }
 
