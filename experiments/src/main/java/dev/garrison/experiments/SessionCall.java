@@ -1,6 +1,10 @@
 package dev.garrison.experiments;
 
+import com.google.common.base.Throwables;
+import dev.garrison.core.internal.Internal;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.List;
 import org.bytedeco.javacpp.FloatPointer;
 import org.bytedeco.javacpp.Pointer;
@@ -15,15 +19,19 @@ import org.tensorflow.internal.c_api.TF_Session;
 import org.tensorflow.internal.c_api.TF_Status;
 import org.tensorflow.internal.c_api.TF_Tensor;
 import org.tensorflow.internal.c_api.global.tensorflow;
+import org.tensorflow.types.TFloat32;
 
 /**
  * A run of a session with fixed feeds and fetches of floats, through TensorFlow's C interface. A
  * {@link Session.Runner} allocates its native arguments anew each time, which a small model
  * notices. One thread at a time; the session is not closed meanwhile.
  */
-final class SessionCall implements AutoCloseable {
+@Internal
+public final class SessionCall implements AutoCloseable {
   private static final Field SESSION = field(Session.class, "nativeHandle");
   private static final Field TENSOR = field(RawTensor.class, "tensorHandle");
+  private static final Method FROM_HANDLE = method("fromHandle", TF_Tensor.class);
+  private static final Method AS_TYPED = method("asTypedTensor");
 
   private final Session session;
   private final TF_Output feeds;
@@ -34,7 +42,8 @@ final class SessionCall implements AutoCloseable {
   private final TF_Tensor[] results;
 
   /** Feeds and fetches are found in the session's graph by their names. */
-  SessionCall(Session session, Graph graph, List<Operand<?>> feeds, List<Operand<?>> fetches) {
+  public SessionCall(
+      Session session, Graph graph, List<Operand<?>> feeds, List<Operand<?>> fetches) {
     this.session = session;
     this.feeds = find(graph, feeds);
     this.fetches = find(graph, fetches);
@@ -59,7 +68,7 @@ final class SessionCall implements AutoCloseable {
    */
   void run(Tensor... tensors) {
     int count = (int) fed.capacity();
-    for (int k = 0; k < count; k++) {
+    for (int k = 0; k < Math.min(count, tensors.length); k++) {
       fed.put(k, handle(TENSOR, tensors[k].asRawTensor()));
     }
     tensorflow.TF_SessionRun(
@@ -78,6 +87,37 @@ final class SessionCall implements AutoCloseable {
     status.throwExceptionIfNotOK();
     for (int k = 0; k < results.length; k++) {
       results[k] = new TF_Tensor(fetched.get(k));
+    }
+  }
+
+  /**
+   * Computes a call's only result from some tensors and a vector, which is its last feed.
+   *
+   * @param vector copied to memory that is freed again, unless the graph keeps it
+   * @return closed by the caller
+   */
+  public TFloat32 apply(float[] vector, Tensor... tensors) {
+    TF_Tensor copy =
+        tensorflow.TF_AllocateTensor(
+            tensorflow.TF_FLOAT, new long[] {vector.length}, 1, (long) Float.BYTES * vector.length);
+    try {
+      Pointer values = Pointer.isNull(copy) ? null : tensorflow.TF_TensorData(copy);
+      if (Pointer.isNull(values)) {
+        throw new OutOfMemoryError("TensorFlow cannot allocate " + vector.length + " floats");
+      }
+      new FloatPointer(values).put(vector);
+      fed.put(tensors.length, copy);
+      run(tensors);
+      TF_Tensor result = results[0].withDeallocator();
+      results[0] = null;
+      return (TFloat32) AS_TYPED.invoke(FROM_HANDLE.invoke(null, result));
+    } catch (InvocationTargetException e) {
+      Throwables.throwIfUnchecked(e.getCause());
+      throw new IllegalStateException(e);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError(FROM_HANDLE.toString(), e);
+    } finally {
+      tensorflow.TF_DeleteTensor(copy);
     }
   }
 
@@ -109,6 +149,16 @@ final class SessionCall implements AutoCloseable {
       field.setAccessible(true);
       return field;
     } catch (NoSuchFieldException e) {
+      throw new IllegalStateException("this version of TensorFlow Java has other internals", e);
+    }
+  }
+
+  private static Method method(String name, Class<?>... parameters) {
+    try {
+      Method method = RawTensor.class.getDeclaredMethod(name, parameters);
+      method.setAccessible(true);
+      return method;
+    } catch (NoSuchMethodException e) {
       throw new IllegalStateException("this version of TensorFlow Java has other internals", e);
     }
   }

@@ -1,12 +1,16 @@
 package dev.garrison.runner.optimizers;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ObjectArrays;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.SessionCall;
 import dev.garrison.runner.internal.SessionConfig;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
@@ -45,15 +49,12 @@ public final class ServerGraph implements AutoCloseable {
   private final ImmutableSortedMap<String, Op> assignSlots;
   private final ImmutableSortedMap<String, Op> resetSlots;
 
-  private final Placeholder<TFloat32> gradient;
-  private final Placeholder<TFloat32> learningRate;
-  private final ImmutableSortedMap<String, Placeholder<TFloat32>> scalars;
-  private final Op update;
-  private final Operand<TFloat32> updated;
+  private final SessionCall updating;
 
   // Fed at every step; the graph does not keep fed tensors after a session run.
   private final TFloat32 learningRateTensor;
-  private final Map<String, TFloat32> scalarTensors = new HashMap<>();
+  private final Map<String, TFloat32> scalarTensors = new TreeMap<>();
+  private final TFloat32[] fed;
 
   /**
    * Builds the graph. Call {@link #initialize} or {@link #restore} next.
@@ -89,13 +90,15 @@ public final class ServerGraph implements AutoCloseable {
                 tf.assignVariableOp(
                     slot, tf.fill(tf.array(dimension), tf.constant(optimizer.slots().get(name)))));
 
-    gradient = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(dimension)));
-    learningRate = tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
-    scalars =
+    Placeholder<TFloat32> gradient =
+        tf.placeholder(TFloat32.class, Placeholder.shape(Shape.of(dimension)));
+    Placeholder<TFloat32> learningRate =
+        tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar()));
+    ImmutableSortedMap<String, Placeholder<TFloat32>> scalars =
         derive(
             optimizer.scalars(1),
             (name, value) -> tf.placeholder(TFloat32.class, Placeholder.shape(Shape.scalar())));
-    update =
+    Op update =
         optimizer.apply(
             tf,
             new Update(
@@ -104,11 +107,20 @@ public final class ServerGraph implements AutoCloseable {
                 gradient,
                 learningRate,
                 ImmutableMap.<String, Operand<TFloat32>>copyOf(scalars)));
-    updated = tf.withControlDependencies(update).readVariableOp(parameters, TFloat32.class);
+    Operand<TFloat32> updated =
+        tf.withControlDependencies(update).readVariableOp(parameters, TFloat32.class);
 
     learningRateTensor = TFloat32.scalarOf(0f);
     scalars.keySet().forEach(name -> scalarTensors.put(name, TFloat32.scalarOf(0f)));
     session = new Session(graph, SessionConfig.of(threads));
+    fed = ObjectArrays.concat(scalarTensors.values().toArray(TFloat32[]::new), learningRateTensor);
+    List<Operand<?>> feeds =
+        ImmutableList.<Operand<?>>builder()
+            .addAll(scalars.values())
+            .add(learningRate)
+            .add(gradient)
+            .build();
+    updating = new SessionCall(session, graph, feeds, List.of(updated));
   }
 
   /**
@@ -169,20 +181,8 @@ public final class ServerGraph implements AutoCloseable {
       throw new IllegalArgumentException("step: counted from 1, got " + step);
     }
     learningRateTensor.setFloat(rate);
-    Session.Runner runner = session.runner().feed(learningRate, learningRateTensor);
-    optimizer
-        .scalars(step)
-        .forEach(
-            (name, value) -> {
-              TFloat32 tensor = scalarTensors.get(name);
-              tensor.setFloat(value);
-              runner.feed(scalars.get(name), tensor);
-            });
-    // Not kept between steps, when the workers' gradients need the memory
-    try (TFloat32 copy = TFloat32.tensorOf(Shape.of(dimension))) {
-      copy.asRawTensor().data().asFloats().write(aggregated);
-      return only(runner.feed(gradient, copy).fetch(updated));
-    }
+    optimizer.scalars(step).forEach((name, value) -> scalarTensors.get(name).setFloat(value));
+    return new Parameters(updating.apply(aggregated, fed));
   }
 
   /** The current parameters, owned by the caller. */
@@ -211,6 +211,7 @@ public final class ServerGraph implements AutoCloseable {
 
   @Override
   public void close() {
+    updating.close();
     session.close();
     graph.close();
     learningRateTensor.close();
