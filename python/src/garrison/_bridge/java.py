@@ -19,7 +19,7 @@ _OPTIONS = [
     "-XX:CompileCommand=quiet",
     *(
         f"-XX:CompileCommand=dontinline,{_KERNELS}::{loop}"
-        for loop in ("allFinite", "add*", "*code", "squaredDistance*")
+        for loop in ("allFinite", "clampAndProject", "add*", "*code", "squaredDistance*")
     ),
 ]
 _VARIABLES = ("GARRISON_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")

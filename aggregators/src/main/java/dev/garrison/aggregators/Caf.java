@@ -36,7 +36,7 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class Caf implements Aggregator {
+public final class Caf implements Aggregator, DistanceRule {
   private final MeasuredRows rows;
   private final RowGeometry geometry = new RowGeometry();
 

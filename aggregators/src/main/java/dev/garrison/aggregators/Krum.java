@@ -30,7 +30,7 @@ import dev.garrison.core.Plugin;
     paper = "Blanchard et al. 2017, Machine Learning with Adversaries, NeurIPS")
 @Requires(perF = 2, plus = 3)
 @RotationEquivariant
-public final class Krum implements Aggregator {
+public final class Krum implements Aggregator, DistanceRule {
   private final MeasuredRows rows;
 
   /**

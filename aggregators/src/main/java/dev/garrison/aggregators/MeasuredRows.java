@@ -1,7 +1,10 @@
 package dev.garrison.aggregators;
 
+import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.algorithms.RowGeometry;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The finite rows of one step and the distances between them, for rules that select by distance.
@@ -10,6 +13,7 @@ import dev.garrison.aggregators.kernels.PairwiseDistances;
 final class MeasuredRows {
   private final FiniteRows rows;
   private final PairwiseDistances distances = new PairwiseDistances();
+  private Optional<Distances> assumed = Optional.empty();
 
   /**
    * @param rule class of the rule, for its name and requirement
@@ -33,8 +37,7 @@ final class MeasuredRows {
    * @throws NotEnoughProposalsException if too few are finite
    */
   void measure(Proposals step) {
-    step.measure(distances);
-    rows.select(step, distances::isFinite);
+    take(step, step::measure);
   }
 
   /**
@@ -42,8 +45,15 @@ final class MeasuredRows {
    * apart.
    */
   void measureInFloat(Proposals step) {
-    step.measureInFloat(distances);
-    rows.select(step, distances::isFinite);
+    take(step, step::measureInFloat);
+  }
+
+  private void take(Proposals step, Consumer<PairwiseDistances> measuring) {
+    assumed = step.assumed();
+    if (assumed.isEmpty()) {
+      measuring.accept(distances);
+    }
+    rows.select(step, i -> assumed.isPresent() || distances.isFinite(i));
   }
 
   /** Number of finite rows. */
@@ -68,7 +78,9 @@ final class MeasuredRows {
 
   /** ‖x_i − x_j‖². */
   double squaredDistance(int i, int j) {
-    return distances.squared(rows.index(i), rows.index(j));
+    return assumed.isPresent()
+        ? assumed.get().squared(i, j)
+        : distances.squared(rows.index(i), rows.index(j));
   }
 
   /** All finite rows, in order. */

@@ -33,7 +33,7 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class MinimumDiameterAveraging implements Aggregator, LongSearch {
+public final class MinimumDiameterAveraging implements Aggregator, DistanceRule, LongSearch {
   private final Cohort cohort;
   private final MeasuredRows rows;
 

@@ -34,7 +34,7 @@ import java.util.OptionalInt;
     paper = "Blanchard et al. 2017, Machine Learning with Adversaries, NeurIPS")
 @Requires(perF = 2, plus = 3)
 @RotationEquivariant
-public final class MultiKrum implements Aggregator {
+public final class MultiKrum implements Aggregator, DistanceRule {
   private final MeasuredRows rows;
   private final int m;
 

@@ -66,6 +66,10 @@ public final class Pipeline implements Aggregator {
     return Requirement.of(rule.getClass()).holds(n, seen.f());
   }
 
+  ImmutableList<PreAggregator> before() {
+    return before;
+  }
+
   /** The rule behind the pre-aggregators. */
   public Aggregator rule() {
     return rule;

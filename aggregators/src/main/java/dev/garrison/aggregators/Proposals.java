@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,7 @@ public final class Proposals {
   private final int dimension;
   private final long step;
   private Supplier<Optional<PairwiseDistances>> known = Optional::empty;
+  private Optional<Distances> assumed = Optional.empty();
   private Optional<Change> change = Optional.empty();
 
   private Optional<Influence> ofBundledRule = Optional.empty();
@@ -256,6 +258,15 @@ public final class Proposals {
   /** What {@link #changesOnly} has promised. */
   Optional<Change> change() {
     return change;
+  }
+
+  /** Makes a {@link DistanceRule} take these finite distances instead of those of the rows. */
+  void assume(Distances distances) {
+    assumed = Optional.of(distances);
+  }
+
+  Optional<Distances> assumed() {
+    return assumed;
   }
 
   /** Has the rows' distances measured. */

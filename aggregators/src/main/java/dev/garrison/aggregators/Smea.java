@@ -36,7 +36,7 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class Smea implements Aggregator, LongSearch {
+public final class Smea implements Aggregator, DistanceRule, LongSearch {
   private final Cohort cohort;
   private final MeasuredRows rows;
   private final RowGeometry geometry = new RowGeometry();

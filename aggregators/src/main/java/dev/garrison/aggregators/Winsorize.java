@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnClamp;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.internal.Internal;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +31,7 @@ import java.util.stream.IntStream;
         "Dixon 1960, Simplified Estimation from Censored Normal Samples, Annals of Mathematical Statistics")
 @Requires(perF = 2, plus = 1)
 @KeepsOutliers(onlyAtZeroF = true)
-public final class Winsorize implements PreAggregator {
+public final class Winsorize implements PreAggregator, ClampingStep {
   private final Requirement requirement = Requirement.of(Winsorize.class);
   private final int declaredF;
   private final ColumnClamp columns = new ColumnClamp();
@@ -40,6 +41,12 @@ public final class Winsorize implements PreAggregator {
   public Winsorize(Cohort cohort) {
     requirement.check(cohort);
     this.declaredF = cohort.f();
+  }
+
+  @Internal
+  @Override
+  public int clamped() {
+    return declaredF;
   }
 
   @Override

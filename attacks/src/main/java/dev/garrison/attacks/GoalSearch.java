@@ -22,7 +22,8 @@ import java.util.Optional;
  * a result of zero. If the goal is zero or not finite, the attackers send the honest mean.
  *
  * <p>It remembers nothing between steps. One call at a time; the same bits for every number of
- * threads. Cost: one run of the defence for each evaluation, O(hd), and eight vectors.
+ * threads. Cost: at most one run of the defence for each evaluation, O(hd), and up to twelve
+ * vectors.
  */
 public final class GoalSearch {
   /** The factor beyond the strongest or weakest row of a shape at which the next is tried. */
@@ -78,20 +79,22 @@ public final class GoalSearch {
     if (result.length != row.length) {
       result = new float[row.length];
     }
-    Rehearsal rehearsal = new Rehearsal(view, row, 0, row.length);
-    List<Trial> opening = opening();
+    GoalTrials trials = new GoalTrials(view, shapes, row, result);
     List<Trial> tried = new ArrayList<>();
-    for (int k = 0; k < evaluations; k++) {
-      Optional<Trial> next =
-          k < opening.size() ? Optional.of(opening.get(k)) : mostPromising(tried);
-      if (next.isEmpty()) {
-        break;
+    List<Trial> next = opening().stream().limit(evaluations).toList();
+    while (!next.isEmpty()) {
+      List<Trial> now = next;
+      double[] progress =
+          trials.progress(
+              now.size(),
+              (k, from, to) -> shapes.write(now.get(k).shape, now.get(k).strength, row, from, to));
+      for (int k = 0; k < progress.length; k++) {
+        tried.add(new Trial(now.get(k).shape, now.get(k).strength, progress[k]));
       }
-      shapes.write(next.get().shape, next.get().strength, row);
-      double progress = rehearsal.run(result) ? shapes.progress(result) : 0;
-      tried.add(
-          new Trial(
-              next.get().shape, next.get().strength, Double.isFinite(progress) ? progress : 0));
+      next =
+          tried.size() < evaluations
+              ? mostPromising(tried).map(List::of).orElse(List.of())
+              : List.of();
     }
     return Collections.max(tried, Comparator.comparingDouble(Trial::progress));
   }

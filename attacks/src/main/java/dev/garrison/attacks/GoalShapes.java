@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
@@ -63,10 +64,6 @@ final class GoalShapes {
       return false;
     }
     allocate(goal.length);
-    double inverse = 1 / length;
-    for (int c = 0; c < goal.length; c++) {
-      unit[c] = (float) (goal[c] * inverse);
-    }
     int h = rows.length;
     norms.compute(rows);
     medianNorm = Math.sqrt(norms.squared(ordered(h, norms::squared)[h / 2]));
@@ -74,13 +71,20 @@ final class GoalShapes {
     if (radius == 0) {
       radius = medianNorm;
     }
-    findEdge(rows);
-    borrowSigns(rows[ordered(h, products::squared)[0]]);
+    float[] central = rows[ordered(h, products::squared)[0]];
     int[] leaning = ordered(h, products::product);
-    Arrays.fill(side, 0);
-    for (int i = h / 2; i < h; i++) {
-      Vectors.axpy(1f / (h - h / 2), rows[leaning[i]], side);
-    }
+    ColumnBlocks.forEach(
+        goal.length,
+        (from, to, block) -> {
+          normalize(goal, 1 / length, from, to);
+          findRange(rows, from, to);
+          findEdge(from, to);
+          borrowSigns(central, from, to);
+          Arrays.fill(side, from, to, 0);
+          for (int i = h / 2; i < h; i++) {
+            Vectors.axpy(1f / (h - h / 2), rows[leaning[i]], side, from, to);
+          }
+        });
     return true;
   }
 
@@ -103,29 +107,40 @@ final class GoalShapes {
         .toArray();
   }
 
-  private void findEdge(float[][] rows) {
-    System.arraycopy(rows[0], 0, low, 0, low.length);
-    System.arraycopy(rows[0], 0, high, 0, high.length);
-    for (float[] row : rows) {
-      widen(low, high, row);
-    }
-    float[] mean = mean();
-    for (int c = 0; c < edge.length; c++) {
-      edge[c] = unit[c] == 0 ? 0 : (unit[c] > 0 ? high[c] : low[c]) - mean[c];
+  private void normalize(float[] goal, double inverse, int from, int to) {
+    for (int c = from; c < to; c++) {
+      unit[c] = (float) (goal[c] * inverse);
     }
   }
 
-  private static void widen(float[] low, float[] high, float[] row) {
-    for (int c = 0; c < row.length; c++) {
+  private void findRange(float[][] rows, int from, int to) {
+    System.arraycopy(rows[0], from, low, from, to - from);
+    System.arraycopy(rows[0], from, high, from, to - from);
+    for (int i = 1; i < rows.length; i++) {
+      widen(low, high, rows[i], from, to);
+    }
+  }
+
+  private void findEdge(int from, int to) {
+    float[] mean = mean();
+    // A branch on the sign would be mispredicted half of the time
+    float[][] bySign = {high, low};
+    for (int c = from; c < to; c++) {
+      edge[c] = unit[c] == 0 ? 0 : bySign[Float.floatToRawIntBits(unit[c]) >>> 31][c] - mean[c];
+    }
+  }
+
+  private static void widen(float[] low, float[] high, float[] row, int from, int to) {
+    for (int c = from; c < to; c++) {
       low[c] = Math.min(low[c], row[c]);
       high[c] = Math.max(high[c], row[c]);
     }
   }
 
-  private void borrowSigns(float[] row) {
+  private void borrowSigns(float[] row, int from, int to) {
     float small = (float) (0.5 / Math.sqrt(row.length));
     float trace = medianNorm > 0 ? (float) (TRACE / medianNorm) : 0;
-    for (int c = 0; c < row.length; c++) {
+    for (int c = from; c < to; c++) {
       signed[c] = Math.abs(unit[c]) > small ? unit[c] : trace * row[c];
     }
   }
@@ -134,23 +149,33 @@ final class GoalShapes {
     return spread.mean();
   }
 
+  float[] unit() {
+    return unit;
+  }
+
   /** Writes the row of a shape and strength. */
   void write(Shape shape, double strength, float[] row) {
+    write(shape, strength, row, 0, row.length);
+  }
+
+  /** Writes its columns [from, to). Any thread. */
+  void write(Shape shape, double strength, float[] row, int from, int to) {
     float length = (float) (strength * radius);
     switch (shape) {
-      case ALONG -> move(mean(), length, unit, row);
+      case ALONG -> move(mean(), length, unit, row, from, to);
       case BOXED -> {
-        move(mean(), length, unit, row);
-        Vectors.clamp(row, low, high, row, 0, row.length);
+        move(mean(), length, unit, row, from, to);
+        Vectors.clamp(row, low, high, row, from, to);
       }
-      case EDGE -> move(mean(), (float) strength, edge, row);
-      case NORMED -> Vectors.scale((float) (strength * medianNorm), signed, row, 0, row.length);
-      case SIDED -> move(side, length, unit, row);
+      case EDGE -> move(mean(), (float) strength, edge, row, from, to);
+      case NORMED -> Vectors.scale((float) (strength * medianNorm), signed, row, from, to);
+      case SIDED -> move(side, length, unit, row, from, to);
     }
   }
 
-  private static void move(float[] start, float factor, float[] direction, float[] row) {
-    for (int c = 0; c < row.length; c++) {
+  private static void move(
+      float[] start, float factor, float[] direction, float[] row, int from, int to) {
+    for (int c = from; c < to; c++) {
       row[c] = start[c] + factor * direction[c];
     }
   }

@@ -6,6 +6,7 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.CoordinateWise;
 import dev.garrison.aggregators.LongSearch;
 import dev.garrison.aggregators.Pipeline;
+import dev.garrison.aggregators.ProjectedTrials;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RotationEquivariant;
 import dev.garrison.core.Stateful;
@@ -29,6 +30,7 @@ public final class KnownDefence implements Aggregator {
    */
   private final Optional<Supplier<Aggregator>> copies;
 
+  private final Optional<ProjectedTrials> projected;
   private long runs;
   private final Set<String> remarks = new LinkedHashSet<>();
 
@@ -37,6 +39,7 @@ public final class KnownDefence implements Aggregator {
    */
   public KnownDefence(Aggregator defence) {
     this.defence = defence;
+    this.projected = ProjectedTrials.of(defence);
     this.twin = Optional.empty();
     this.copies = Optional.empty();
   }
@@ -50,6 +53,7 @@ public final class KnownDefence implements Aggregator {
    */
   public KnownDefence(Aggregator defence, Supplier<Aggregator> another) {
     this.defence = defence;
+    this.projected = ProjectedTrials.of(defence);
     this.copies =
         Pipeline.statefulParts(defence).isEmpty() ? Optional.empty() : Optional.of(another);
     this.twin =
@@ -115,6 +119,16 @@ public final class KnownDefence implements Aggregator {
   /** Whether the {@link #twin} needs nothing of the rows but their inner products. */
   boolean isRotationEquivariant() {
     return Pipeline.isRotationEquivariant(defence);
+  }
+
+  /** Faster trials for a search that needs only one inner product of the result. */
+  Optional<ProjectedTrials> projected() {
+    return projected;
+  }
+
+  /** Counts one of those trials as a run. */
+  void countRun() {
+    runs++;
   }
 
   /** The rule alone, without the pre-aggregators before it. */

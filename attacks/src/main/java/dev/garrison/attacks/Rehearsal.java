@@ -33,6 +33,10 @@ final class Rehearsal {
     all.changesOnly(forged, from, to);
   }
 
+  Proposals proposals() {
+    return all;
+  }
+
   /**
    * Runs the defence.
    *

@@ -30,6 +30,24 @@ interface Kernels {
   MatrixKernels matrices();
 
   /**
+   * Clamps values of x between their bounds, writes them to the front of {@code out}, and returns
+   * their inner product with the direction. NaN stays NaN.
+   *
+   * @param from in x and in the direction
+   * @param length a multiple of {@link #LANES}
+   */
+  float clampAndProject(
+      float[] x,
+      float[] direction,
+      int from,
+      float[] low,
+      float[] high,
+      int boundsFrom,
+      float[] out,
+      int length,
+      float[] scratch);
+
+  /**
    * ‖a − b‖² over {@code length} elements, a multiple of {@link #LANES}, in float: overflow gives
    * +∞, a non-finite element gives +∞ or NaN.
    */

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Arrays;
+
 /** Plain Java, for a JVM without {@code jdk.incubator.vector}. */
 final class ScalarKernels implements Kernels {
   /** The bits of a float's exponent; all set means NaN or infinite. */
@@ -27,6 +29,40 @@ final class ScalarKernels implements Kernels {
   @Override
   public MatrixKernels matrices() {
     return matrices;
+  }
+
+  @Override
+  public float clampAndProject(
+      float[] x,
+      float[] direction,
+      int from,
+      float[] low,
+      float[] high,
+      int boundsFrom,
+      float[] out,
+      int length,
+      float[] scratch) {
+    return clampAndProjectAny(x, direction, from, low, high, boundsFrom, out, length, scratch);
+  }
+
+  /** The same for any length. */
+  static float clampAndProjectAny(
+      float[] x,
+      float[] direction,
+      int from,
+      float[] low,
+      float[] high,
+      int boundsFrom,
+      float[] out,
+      int length,
+      float[] scratch) {
+    Arrays.fill(scratch, 0, LANES, 0);
+    for (int k = 0; k < length; k++) {
+      float raised = x[from + k] < low[boundsFrom + k] ? low[boundsFrom + k] : x[from + k];
+      out[k] = high[boundsFrom + k] < raised ? high[boundsFrom + k] : raised;
+      scratch[k % LANES] += out[k] * direction[from + k];
+    }
+    return Kernels.fold(scratch, 0);
   }
 
   @Override

@@ -60,4 +60,21 @@ final class Segments {
     }
     return Kernels.fold(scratch, 0);
   }
+
+  /** As {@link Kernels#clampAndProject}, over one segment. */
+  static float clampAndProject(
+      float[] x,
+      float[] direction,
+      int from,
+      float[] low,
+      float[] high,
+      int boundsFrom,
+      float[] out,
+      int length) {
+    return length < Kernels.LANES
+        ? ScalarKernels.clampAndProjectAny(
+            x, direction, from, low, high, boundsFrom, out, length, scratch())
+        : Vectors.kernels()
+            .clampAndProject(x, direction, from, low, high, boundsFrom, out, length, scratch());
+  }
 }

@@ -60,6 +60,44 @@ final class VectorKernels implements Kernels {
   }
 
   @Override
+  public float clampAndProject(
+      float[] x,
+      float[] direction,
+      int from,
+      float[] low,
+      float[] high,
+      int boundsFrom,
+      float[] out,
+      int length,
+      float[] scratch) {
+    FloatVector zero = FloatVector.zero(FLOATS);
+    for (int lane = 0; lane < LANES; lane += 2 * WIDTH) {
+      FloatVector sum0 = zero;
+      FloatVector sum1 = zero;
+      // Java's min and max take several instructions each, to order NaN and the zeros
+      for (int k = lane; k < length; k += LANES) {
+        FloatVector x0 = FloatVector.fromArray(FLOATS, x, from + k);
+        FloatVector low0 = FloatVector.fromArray(FLOATS, low, boundsFrom + k);
+        FloatVector high0 = FloatVector.fromArray(FLOATS, high, boundsFrom + k);
+        x0 = x0.blend(low0, x0.compare(VectorOperators.LT, low0));
+        x0 = x0.blend(high0, high0.compare(VectorOperators.LT, x0));
+        x0.intoArray(out, k);
+        sum0 = x0.mul(FloatVector.fromArray(FLOATS, direction, from + k)).add(sum0);
+        FloatVector x1 = FloatVector.fromArray(FLOATS, x, from + k + WIDTH);
+        FloatVector low1 = FloatVector.fromArray(FLOATS, low, boundsFrom + k + WIDTH);
+        FloatVector high1 = FloatVector.fromArray(FLOATS, high, boundsFrom + k + WIDTH);
+        x1 = x1.blend(low1, x1.compare(VectorOperators.LT, low1));
+        x1 = x1.blend(high1, high1.compare(VectorOperators.LT, x1));
+        x1.intoArray(out, k + WIDTH);
+        sum1 = x1.mul(FloatVector.fromArray(FLOATS, direction, from + k + WIDTH)).add(sum1);
+      }
+      zero.add(sum0).intoArray(scratch, lane);
+      zero.add(sum1).intoArray(scratch, lane + WIDTH);
+    }
+    return Kernels.fold(scratch, 0);
+  }
+
+  @Override
   public float squaredDistance(
       float[] a, int aFrom, float[] b, int bFrom, int length, float[] scratch) {
     // Up to four strips at a time, so that no addition waits for the one before

@@ -1,0 +1,70 @@
+package dev.garrison.attacks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Pipeline;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.Rules;
+import dev.garrison.aggregators.Winsorize;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GoalTrialsTest {
+  private static final int D = ColumnBlocks.COLUMNS + 75;
+  private static final Cohort COHORT = new Cohort(7, 2);
+
+  private static double[] progress(float[][] honest, Aggregator defence) {
+    AdversaryView view = Views.of(Proposals.of(honest), COHORT, defence);
+    GoalShapes shapes = new GoalShapes();
+    shapes.prepare(Proposals.of(honest[0], honest[1], honest[2]), honest[3]);
+    // The last two overflow the distances, and the row itself
+    double[] strengths = {0.4, 2, 1e25, 1e40};
+    GoalShapes.Shape[] all = GoalShapes.Shape.values();
+    float[] row = new float[D];
+    double[] progress =
+        new GoalTrials(view, shapes, row, new float[D])
+            .progress(
+                all.length * strengths.length,
+                (k, from, to) ->
+                    shapes.write(all[k % all.length], strengths[k / all.length], row, from, to));
+    assertEquals(progress.length, view.defence().runs());
+    return progress;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "caf,false,0",
+    "caf,true,0",
+    "caf,false,NaN",
+    "caf,true,Infinity",
+    "krum,false,0",
+    "multi-krum,true,0",
+    "smea,false,0",
+    "mda,false,0"
+  })
+  void projectedTrialsAgreeWithRunsOfTheWholeDefence(String rule, boolean winsorized, float value) {
+    SplittableRandom random = new SplittableRandom(1);
+    float[][] honest = new float[5][D];
+    for (float[] row : honest) {
+      for (int c = 0; c < D; c++) {
+        row[c] = (float) (0.3 + random.nextGaussian());
+      }
+    }
+    honest[4][9] = value;
+    Aggregator defence =
+        new Pipeline(winsorized ? List.of(new Winsorize(COHORT)) : List.of(), Rules.of(rule, 7, 2));
+    assertTrue(new KnownDefence(defence).projected().isPresent());
+    double[] expected = progress(honest, defence::aggregate);
+    double[] found = progress(honest, defence);
+    for (int k = 0; k < found.length; k++) {
+      // The rounding of sums in float
+      assertEquals(expected[k], found[k], 1e-6 * Math.abs(expected[k]));
+    }
+  }
+}
