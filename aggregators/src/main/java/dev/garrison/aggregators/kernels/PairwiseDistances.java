@@ -122,7 +122,6 @@ public final class PairwiseDistances {
     if (partial.length < blocks * pairs) {
       partial = new double[blocks * pairs];
     }
-    Arrays.fill(partial, 0, blocks * pairs, 0);
     ColumnBlocks.forEach(
         d,
         columns,
@@ -231,6 +230,7 @@ public final class PairwiseDistances {
   }
 
   private void block(float[][] rows, int from, int to, int at) {
+    Arrays.fill(partial, at, at + pairs, 0);
     DistancePanels.Pairs sums = (i, j, distance) -> partial[at + pair(i, j)] += distance;
     for (int start = from, length; start < to; start += length) {
       length = Segments.length(start, to);

@@ -7,7 +7,8 @@ import jdk.incubator.vector.VectorSpecies;
 
 /**
  * With {@code jdk.incubator.vector}. A panel has one strip of lanes after the other, each as wide
- * as a vector. One strip stays in the first-level cache while those of other panels pass by.
+ * as a vector. A piece of one strip stays in the first-level cache while those of other panels pass
+ * by.
  *
  * <p>The loops run at least once. With a path around them, JDK 17 often spills the sums, at half
  * the speed.
@@ -24,8 +25,16 @@ final class VectorDistanceKernels implements DistanceKernels {
   private static final int STRIPS = LANES / WIDTH;
   private static final int STRIP = PANEL / STRIPS;
 
-  /** Loaded after a loop. A zero from before it would hold a register, and sums would spill. */
-  private static final float[] ZEROS = new float[WIDTH];
+  /**
+   * Floats of a strip that one loop reads. Two such pieces fit into a first-level cache of 32 KB.
+   */
+  private static final int PIECE = 3072;
+
+  /**
+   * The first sums. Also loaded after a loop. A zero from before it would hold a register, and sums
+   * would spill.
+   */
+  private static final float[] ZEROS = new float[ROWS * ROW];
 
   @Override
   public int rows() {
@@ -63,35 +72,45 @@ final class VectorDistanceKernels implements DistanceKernels {
       float[][] sums) {
     int used = ROWS * length / STRIPS;
     for (int strip = 0; strip < STRIPS; strip++) {
-      int from = origin + strip * STRIP;
-      for (int b = first; b < end; b++) {
-        if (direct) {
-          differences(panels, from + a * PANEL, from + b * PANEL, used, sums[b], strip * WIDTH);
-        } else {
-          products(panels, from + a * PANEL, from + b * PANEL, used, sums[b], strip * WIDTH);
+      int lane = strip * WIDTH;
+      for (int done = 0; done < used; done += PIECE) {
+        int from = origin + strip * STRIP + done;
+        int piece = Math.min(PIECE, used - done);
+        for (int b = first; b < end; b++) {
+          float[] before = done == 0 ? ZEROS : sums[b];
+          if (direct) {
+            differences(panels, from + a * PANEL, from + b * PANEL, piece, before, sums[b], lane);
+          } else {
+            products(panels, from + a * PANEL, from + b * PANEL, piece, before, sums[b], lane);
+          }
         }
       }
     }
   }
 
-  private static void products(float[] panels, int a, int b, int length, float[] sums, int lane) {
-    FloatVector zero = FloatVector.zero(FLOATS);
-    FloatVector sum00 = zero;
-    FloatVector sum01 = zero;
-    FloatVector sum02 = zero;
-    FloatVector sum03 = zero;
-    FloatVector sum10 = zero;
-    FloatVector sum11 = zero;
-    FloatVector sum12 = zero;
-    FloatVector sum13 = zero;
-    FloatVector sum20 = zero;
-    FloatVector sum21 = zero;
-    FloatVector sum22 = zero;
-    FloatVector sum23 = zero;
-    FloatVector sum30 = zero;
-    FloatVector sum31 = zero;
-    FloatVector sum32 = zero;
-    FloatVector sum33 = zero;
+  private static void products(
+      float[] panels, int a, int b, int length, float[] before, float[] sums, int lane) {
+    FloatVector sum00 = FloatVector.fromArray(FLOATS, before, lane);
+    FloatVector sum01 = FloatVector.fromArray(FLOATS, before, lane + LANES);
+    FloatVector sum02 = FloatVector.fromArray(FLOATS, before, lane + 2 * LANES);
+    FloatVector sum03 = ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * LANES) : sum00;
+    FloatVector sum10 = FloatVector.fromArray(FLOATS, before, lane + ROW);
+    FloatVector sum11 = FloatVector.fromArray(FLOATS, before, lane + ROW + LANES);
+    FloatVector sum12 = FloatVector.fromArray(FLOATS, before, lane + ROW + 2 * LANES);
+    FloatVector sum13 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + ROW + 3 * LANES) : sum00;
+    FloatVector sum20 = FloatVector.fromArray(FLOATS, before, lane + 2 * ROW);
+    FloatVector sum21 = FloatVector.fromArray(FLOATS, before, lane + 2 * ROW + LANES);
+    FloatVector sum22 = FloatVector.fromArray(FLOATS, before, lane + 2 * ROW + 2 * LANES);
+    FloatVector sum23 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 2 * ROW + 3 * LANES) : sum00;
+    FloatVector sum30 = ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW) : sum00;
+    FloatVector sum31 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + LANES) : sum00;
+    FloatVector sum32 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 2 * LANES) : sum00;
+    FloatVector sum33 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 3 * LANES) : sum00;
     int k = a;
     int gap = b - a;
     do {
@@ -145,24 +164,28 @@ final class VectorDistanceKernels implements DistanceKernels {
   }
 
   private static void differences(
-      float[] panels, int a, int b, int length, float[] sums, int lane) {
-    FloatVector zero = FloatVector.zero(FLOATS);
-    FloatVector sum00 = zero;
-    FloatVector sum01 = zero;
-    FloatVector sum02 = zero;
-    FloatVector sum03 = zero;
-    FloatVector sum10 = zero;
-    FloatVector sum11 = zero;
-    FloatVector sum12 = zero;
-    FloatVector sum13 = zero;
-    FloatVector sum20 = zero;
-    FloatVector sum21 = zero;
-    FloatVector sum22 = zero;
-    FloatVector sum23 = zero;
-    FloatVector sum30 = zero;
-    FloatVector sum31 = zero;
-    FloatVector sum32 = zero;
-    FloatVector sum33 = zero;
+      float[] panels, int a, int b, int length, float[] before, float[] sums, int lane) {
+    FloatVector sum00 = FloatVector.fromArray(FLOATS, before, lane);
+    FloatVector sum01 = FloatVector.fromArray(FLOATS, before, lane + LANES);
+    FloatVector sum02 = FloatVector.fromArray(FLOATS, before, lane + 2 * LANES);
+    FloatVector sum03 = ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * LANES) : sum00;
+    FloatVector sum10 = FloatVector.fromArray(FLOATS, before, lane + ROW);
+    FloatVector sum11 = FloatVector.fromArray(FLOATS, before, lane + ROW + LANES);
+    FloatVector sum12 = FloatVector.fromArray(FLOATS, before, lane + ROW + 2 * LANES);
+    FloatVector sum13 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + ROW + 3 * LANES) : sum00;
+    FloatVector sum20 = FloatVector.fromArray(FLOATS, before, lane + 2 * ROW);
+    FloatVector sum21 = FloatVector.fromArray(FLOATS, before, lane + 2 * ROW + LANES);
+    FloatVector sum22 = FloatVector.fromArray(FLOATS, before, lane + 2 * ROW + 2 * LANES);
+    FloatVector sum23 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 2 * ROW + 3 * LANES) : sum00;
+    FloatVector sum30 = ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW) : sum00;
+    FloatVector sum31 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + LANES) : sum00;
+    FloatVector sum32 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 2 * LANES) : sum00;
+    FloatVector sum33 =
+        ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 3 * LANES) : sum00;
     int k = a;
     int gap = b - a;
     do {
