@@ -34,6 +34,7 @@ final class GradientSessions implements AutoCloseable {
   private final Optional<KernelChecks> checks;
   private final Optional<HostAndPort> server;
   private final Map<Integer, GraphSession> sessions = new HashMap<>();
+  private final Map<GraphSession, Optional<SharedWeights>> sharedWeights = new HashMap<>();
   private final Map<Integer, Optional<ClippingGraph>> clippingGraphs = new HashMap<>();
   private final Map<Integer, GraphSession> clippingSessions = new HashMap<>();
 
@@ -65,13 +66,23 @@ final class GradientSessions implements AutoCloseable {
 
   /** For one thread at a time; closed before this. */
   synchronized OffsetGradients gradients(int batchSize) {
-    return gradients(sessions.computeIfAbsent(batchSize, this::choose), batchSize);
+    GraphSession session = sessions.computeIfAbsent(batchSize, this::choose);
+    if (tuned && server.isEmpty()) {
+      sharedWeights.computeIfAbsent(session, in -> SharedWeights.of(in, model.parameters()));
+    }
+    return gradients(session, batchSize);
   }
 
   private OffsetGradients gradients(GraphSession in, int batchSize) {
+    Optional<SharedWeights> shared = sharedWeights.getOrDefault(in, Optional.empty());
     OffsetGradients gradients =
         new GraphGradients(
-            model, in.graph(), in.session(), use.readLock(), new BatchTensors(data, batchSize));
+            model,
+            in.graph(),
+            in.session(),
+            use.readLock(),
+            new BatchTensors(data, batchSize),
+            shared);
     if (model.hasOffsets()) {
       gradients.setOffsets(new float[data.classes()]);
     }
@@ -213,6 +224,7 @@ final class GradientSessions implements AutoCloseable {
   public synchronized void close() {
     use.writeLock().lock();
     try {
+      sharedWeights.values().forEach(shared -> shared.ifPresent(SharedWeights::close));
       sessions.values().forEach(GraphSession::close);
       clippingSessions.values().forEach(GraphSession::close);
       clippingGraphs.values().forEach(graph -> graph.ifPresent(ClippingGraph::close));

@@ -130,6 +130,14 @@ public final class SessionCall implements AutoCloseable {
     return length;
   }
 
+  /** Makes another call's results the last feeds of the next {@link #run}. */
+  void feedLast(SessionCall earlier) {
+    long first = fed.capacity() - earlier.results.length;
+    for (int k = 0; k < earlier.results.length; k++) {
+      fed.put(first + k, earlier.results[k]);
+    }
+  }
+
   /** Frees the results. */
   void release() {
     for (int k = 0; k < results.length && results[k] != null; k++) {

@@ -115,6 +115,11 @@ class GradientCheckTest {
 
   private static Gradients gradients(ModelGraph model, GraphSession in) {
     return new GraphGradients(
-        model, in.graph(), in.session(), new ReentrantLock(), new BatchTensors(DATA, BATCH));
+        model,
+        in.graph(),
+        in.session(),
+        new ReentrantLock(),
+        new BatchTensors(DATA, BATCH),
+        Optional.empty());
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tuning;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.tensorflow.Graph;
 import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
@@ -25,6 +27,9 @@ import org.tensorflow.proto.NodeDef;
  * machine. Any thread.
  */
 public final class TunedGraph {
+  private static final ImmutableSet<String> SUMS = ImmutableSet.of("AddN", "AccumulateNV2");
+  private static final Pattern CALLS = Pattern.compile(".*(Call|If|While|Case)|(?!_Mkl).*_.*");
+
   private TunedGraph() {}
 
   /** Whether this platform's TensorFlow has the kernels. */
@@ -46,8 +51,10 @@ public final class TunedGraph {
     scratch.importGraphDef(sized);
     Ops tf = Ops.create(scratch).withSubScope("tuned");
     Map<String, Operand<?>> replacements = new HashMap<>();
+    KeptTiles tiles = new KeptTiles(!dependsOnOrder(scratch));
     for (NodeDef node : sized.getNodeList()) {
-      replacement(tf, node, scratch).ifPresent(value -> replacements.put(node.getName(), value));
+      replacement(tf, node, scratch, tiles)
+          .ifPresent(value -> replacements.put(node.getName(), value));
     }
     GraphDef.Builder tuned = PlainKernels.whereFaulty(scratch).toBuilder();
     for (NodeDef.Builder node : tuned.getNodeBuilderList()) {
@@ -64,7 +71,8 @@ public final class TunedGraph {
     return tuned.build();
   }
 
-  private static Optional<? extends Operand<?>> replacement(Ops tf, NodeDef node, Graph graph) {
+  private static Optional<? extends Operand<?>> replacement(
+      Ops tf, NodeDef node, Graph graph, KeptTiles tiles) {
     GraphOperation op = graph.operation(node.getName());
     if (node.getOp().equals("Shape") && !op.input(0).shape().hasUnknownDimension()) {
       return Optional.of(tf.dtypes.cast(tf.constant(op.input(0).shape()), op.output(0).type()));
@@ -73,7 +81,18 @@ public final class TunedGraph {
       // Every gradient begins with this
       return Optional.of(tf.dtypes.cast(tf.constant(1), op.output(0).type()));
     }
-    return Winograd.of(tf, node, op);
+    return Winograd.of(tf, node, op, tiles);
+  }
+
+  /**
+   * Whether another order of the operations could change a bit. A sum of three or more terms begins
+   * with one whose memory is free by then, and a function may hide such a sum.
+   */
+  static boolean dependsOnOrder(Graph graph) {
+    return Streams.stream(graph.operations())
+        .anyMatch(
+            op ->
+                SUMS.contains(op.type()) ? op.numInputs() > 2 : CALLS.matcher(op.type()).matches());
   }
 
   private static GraphDef withLengths(GraphDef.Builder graph, Map<String, Long> lengths) {

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tensorflow.Graph;
 import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
@@ -27,8 +28,8 @@ final class Winograd {
   /** Floats of a transformed tensor. Larger ones would cost memory, and fall out of the cache. */
   private static final long MAXIMUM_SIZE = 6 << 20;
 
-  /** Floats of transformed images that are kept for the gradient; more are transformed again. */
-  private static final long MAXIMUM_KEPT = 300_000;
+  private static final String EARLY = "WinogradEarly";
+  private static final String LATE = "WinogradLate";
 
   private final Ops tf;
   private final ToomCook matrices;
@@ -56,14 +57,14 @@ final class Winograd {
   }
 
   /** What replaces an operation; empty if it is another kind, or nothing is gained. */
-  static Optional<Operand<TFloat32>> of(Ops tf, NodeDef node, GraphOperation op) {
+  static Optional<Operand<TFloat32>> of(Ops tf, NodeDef node, GraphOperation op, KeptTiles memory) {
     return switch (node.getOp()) {
       case "Conv2D" ->
           plan(tf, node, op.input(0).shape(), op.input(1).shape())
               .map(plan -> plan.forward(input(op, 0), input(op, 1)));
       case "Conv2DBackpropFilter" ->
           plan(tf, node, op.input(0).shape(), op.output(0).shape())
-              .map(plan -> plan.byFilter(input(op, 0), input(op, 2)));
+              .map(plan -> plan.byFilter(input(op, 0), input(op, 2), memory));
       case "Conv2DBackpropInput" ->
           plan(tf, node, op.output(0).shape(), op.input(1).shape())
               .map(plan -> plan.byImages(input(op, 1), input(op, 2)));
@@ -118,9 +119,10 @@ final class Winograd {
     return tf.reshape(tf.gather(rows, tf.constant(places), tf.constant(0)), tf.constant(outputs));
   }
 
-  private Operand<TFloat32> byFilter(Operand<TFloat32> x, Operand<TFloat32> slopes) {
+  private Operand<TFloat32> byFilter(
+      Operand<TFloat32> x, Operand<TFloat32> slopes, KeptTiles memory) {
     // TensorFlow finds that the forward pass has these tiles, and keeps them, unless they must wait
-    boolean kept = points * images.get(3) * tiles <= MAXIMUM_KEPT;
+    boolean kept = memory.tryKeep(points * images.get(3) * tiles);
     Operand<TFloat32> again = kept ? x : tf.withControlDependencies(slopes).identity(x);
     Operand<TFloat32> products = times(ofImages(again), true, ofSlopes(slopes), false);
     return tf.reshape(back(matrices.ofFilter(), products), tf.constant(filter));
@@ -147,8 +149,20 @@ final class Winograd {
 
   /** Waits for its partner, or TensorFlow would transform all filters first and keep them. */
   private Operand<TFloat32> ofFilter(Operand<TFloat32> weights, Operand<TFloat32> partner) {
-    Ops later = tf.withControlDependencies(partner);
+    Ops own = tf.withSubScope("filter");
+    transform(own.withName(EARLY), matrices.ofFilter(), weights, (int) filter.get(2));
+    Ops later = own.withControlDependencies(partner).withName(LATE);
     return transform(later, matrices.ofFilter(), weights, (int) filter.get(2));
+  }
+
+  /**
+   * If an operation transforms a filter, its copy for {@link WeightForms}, which waits for nothing.
+   */
+  static Optional<GraphOperation> earlyFilter(Graph graph, GraphOperation op) {
+    String name = op.name();
+    return name.endsWith(LATE)
+        ? Optional.ofNullable(graph.operation(name.replace(LATE, EARLY)))
+        : Optional.empty();
   }
 
   /** Returns points × rows × channels. */
