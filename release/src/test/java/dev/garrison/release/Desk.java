@@ -58,6 +58,7 @@ record Desk(Path folder) {
         .environment()
         .merge("PATH", java + "/bin:" + ROOT.resolve("bin"), (old, bin) -> bin + ":" + old);
     builder.environment().put("GARRISON_HOME", ROOT.toString());
+    builder.environment().put("XDG_CONFIG_HOME", folder.resolve(".config").toString());
     return builder;
   }
 
