@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGraphics2D;
-import org.jfree.chart.ChartUtils;
 import org.jfree.chart.text.TextUtils;
 import org.w3c.dom.Element;
 
@@ -33,7 +32,7 @@ final class Formats {
     int width = figure.width();
     int height = figure.height();
     try {
-      return ChartUtils.encodeAsPNG(
+      return Png.of(
           figure.chart().createBufferedImage(PIXELS * width, PIXELS * height, width, height, null));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
