@@ -11,12 +11,14 @@ public final class Matrices {
   /** C ← A·Bᵀ, where A is rows × depth, and B is columns × depth. */
   public static void timesTransposed(
       float[] a, float[] b, float[] c, int rows, int depth, int columns) {
-    Vectors.kernels().matrices().timesTransposed(a, b, c, rows, depth, columns);
+    Vectors.productsFor((long) rows * depth * columns)
+        .timesTransposed(a, b, c, rows, depth, columns);
   }
 
   /** C ← Aᵀ·B, where A is depth × rows, and B is depth × columns. */
   public static void transposedTimes(
       float[] a, float[] b, float[] c, int rows, int depth, int columns) {
-    Vectors.kernels().matrices().transposedTimes(a, b, c, rows, depth, columns);
+    Vectors.productsFor((long) rows * depth * columns)
+        .transposedTimes(a, b, c, rows, depth, columns);
   }
 }

@@ -9,13 +9,19 @@ final class ScalarMatrixKernels implements MatrixKernels {
     float[] lanes = new float[LANES];
     for (int i = 0; i < rows; i++) {
       for (int j = 0; j < columns; j++) {
-        Arrays.fill(lanes, 0);
-        for (int p = 0; p < depth - depth % LANES; p++) {
-          lanes[p % LANES] += a[i * depth + p] * b[j * depth + p];
-        }
-        c[i * columns + j] = MatrixKernels.finish(lanes, 0, a, i * depth, b, j * depth, depth);
+        c[i * columns + j] = product(a, i * depth, b, j * depth, depth, lanes);
       }
     }
+  }
+
+  private static float product(float[] a, int aAt, float[] b, int bAt, int depth, float[] lanes) {
+    Arrays.fill(lanes, 0);
+    for (int p = 0; p <= depth - LANES; p += LANES) {
+      for (int lane = 0; lane < LANES; lane++) {
+        lanes[lane] += a[aAt + p + lane] * b[bAt + p + lane];
+      }
+    }
+    return MatrixKernels.finish(lanes, 0, a, aAt, b, bAt, depth);
   }
 
   @Override
@@ -23,11 +29,14 @@ final class ScalarMatrixKernels implements MatrixKernels {
     Arrays.fill(c, 0, rows * columns, 0);
     for (int i = 0; i < rows; i++) {
       for (int p = 0; p < depth; p++) {
-        float left = a[p * rows + i];
-        for (int j = 0; j < columns; j++) {
-          c[i * columns + j] += left * b[p * columns + j];
-        }
+        addTimes(a[p * rows + i], b, p * columns, c, i * columns, columns);
       }
+    }
+  }
+
+  private static void addTimes(float factor, float[] b, int bAt, float[] c, int cAt, int length) {
+    for (int j = 0; j < length; j++) {
+      c[cAt + j] += factor * b[bAt + j];
     }
   }
 

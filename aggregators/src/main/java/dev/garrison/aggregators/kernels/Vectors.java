@@ -15,8 +15,16 @@ public final class Vectors {
 
   private static final class Holder {
     static final Kernels KERNELS = KernelChoice.choose();
-    static final TieredKernels TIERED =
-        new TieredKernels(KERNELS, Long.getLong("garrison.scalar-terms", 0));
+    static final long TERMS = Long.getLong("garrison.scalar-terms", 0);
+    static final TieredKernels TIERED = new TieredKernels(KERNELS, TERMS);
+
+    // These loops take the longest to compile, and a rule would use up their terms in a few steps
+    static final TieredKernels PIXELS = new TieredKernels(KERNELS, 2 * TERMS);
+    static final TieredKernels PRODUCTS = new TieredKernels(KERNELS, 12 * TERMS);
+  }
+
+  static MatrixKernels productsFor(long terms) {
+    return Holder.PRODUCTS.nextGradually(terms).matrices();
   }
 
   /** For loops that every run has; the launcher says how many terms stay scalar. */
@@ -128,7 +136,10 @@ public final class Vectors {
   /** Writes (b − less) / divisor for {@code length} unsigned bytes b. */
   public static void fromBytes(
       byte[] bytes, int from, float less, float divisor, float[] out, int at, int length) {
-    kernelsFor(length).matrices().fromBytes(bytes, from, less, divisor, out, at, length);
+    Holder.PIXELS
+        .nextGradually(length)
+        .matrices()
+        .fromBytes(bytes, from, less, divisor, out, at, length);
   }
 
   /** Adds {@code length} elements of one array to those of another. */
