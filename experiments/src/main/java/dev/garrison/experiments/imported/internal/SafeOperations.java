@@ -1,17 +1,26 @@
 package dev.garrison.experiments.imported.internal;
 
-import com.google.common.collect.ImmutableMap;
+import static org.tensorflow.internal.c_api.global.tensorflow.TF_GetCode;
+import static org.tensorflow.internal.c_api.global.tensorflow.TF_GraphGetOpDef;
+import static org.tensorflow.internal.c_api.global.tensorflow.TF_OK;
+
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.garrison.core.UserException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bytedeco.javacpp.PointerScope;
 import org.tensorflow.TensorFlow;
+import org.tensorflow.internal.c_api.TF_Buffer;
+import org.tensorflow.internal.c_api.TF_Graph;
+import org.tensorflow.internal.c_api.TF_Status;
 import org.tensorflow.proto.DataType;
 import org.tensorflow.proto.FunctionDef;
 import org.tensorflow.proto.GraphDef;
@@ -23,8 +32,8 @@ import org.tensorflow.proto.OpDef;
  * the network, keep values from one call to the next, or draw without a seed.
  */
 public final class SafeOperations {
-  private static final ImmutableMap<String, OpDef> KNOWN =
-      Maps.uniqueIndex(TensorFlow.registeredOpList().getOpList(), OpDef::getName);
+  /** Asking for it also loads the library. */
+  private static final String VERSION = TensorFlow.version();
 
   /** Called stateful by TensorFlow, but only because of what they may contain, or may stop. */
   private static final ImmutableSet<String> HARMLESS =
@@ -51,6 +60,7 @@ public final class SafeOperations {
   private static final Pattern TENSOR_LIST = Pattern.compile("(Empty)?TensorList.*");
 
   private final Set<String> functions;
+  private final Map<String, Optional<OpDef>> known = new HashMap<>();
 
   private SafeOperations(Set<String> functions) {
     this.functions = functions;
@@ -89,11 +99,11 @@ public final class SafeOperations {
 
   private Optional<String> objection(NodeDef node) {
     String name = node.getOp();
-    OpDef operation = KNOWN.get(name);
+    OpDef operation = known.computeIfAbsent(name, SafeOperations::definition).orElse(null);
     if (operation == null) {
       return functions.contains(name)
           ? Optional.empty()
-          : Optional.of("is unknown to TensorFlow " + TensorFlow.version());
+          : Optional.of("is unknown to TensorFlow " + VERSION);
     } else if (VARIABLE.matcher(name).matches()) {
       return Optional.of("has a variable: make it a part of parameters or state");
     } else if (operation.getIsStateful() && !HARMLESS.contains(name)) {
@@ -111,6 +121,22 @@ public final class SafeOperations {
             chosenTypes(node).filter(type -> cannotPass(type, name)))
         .findFirst()
         .map(type -> "works on values of type " + type.name());
+  }
+
+  /** Asks the C interface, since the Java one only lists all operations, which takes long. */
+  private static Optional<OpDef> definition(String name) {
+    try (PointerScope scope = new PointerScope()) {
+      TF_Status status = TF_Status.newStatus();
+      TF_Buffer buffer = TF_Buffer.newBuffer();
+      TF_GraphGetOpDef(TF_Graph.newGraph(), name, buffer, status);
+      // C ends a name at a zero byte
+      return TF_GetCode(status) == TF_OK
+          ? Optional.of(OpDef.parseFrom(buffer.copyData()))
+              .filter(one -> one.getName().equals(name))
+          : Optional.empty();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static boolean hasAddress(NodeDef node) {
