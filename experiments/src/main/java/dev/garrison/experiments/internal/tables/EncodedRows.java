@@ -15,8 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Rows that are encoded as they are read, so a category takes one value in memory. Immutable. */
+/**
+ * A table's rows. Those of a large one are encoded as they are read, so a category takes one value
+ * in memory. Immutable.
+ */
 final class EncodedRows implements Dataset {
+  private static final int MOST_STORED_INPUTS = 1 << 21;
+
   private final Rows examples;
   private final List<double[]> rows;
   private final DataShape shape;
@@ -24,6 +29,9 @@ final class EncodedRows implements Dataset {
   private final SchemaAnnotations annotations;
   private final RowEncoder encoder;
   private final TableFindings findings;
+
+  /** The inputs of all rows; empty if they are too many. */
+  private final float[] stored;
 
   /** Takes the rows of {@link RawRows} over, with words numbered as in the schema. */
   EncodedRows(Rows examples, Schema schema, SchemaAnnotations annotations, Notes notes) {
@@ -34,10 +42,15 @@ final class EncodedRows implements Dataset {
     shape = schema.shape();
     label = schema.label();
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, notes));
+    long inputs = (long) rows.size() * encoder.width();
+    stored = new float[inputs <= MOST_STORED_INPUTS ? (int) inputs : 0];
     for (int i = 0; i < rows.size(); i++) {
       Optional<String> overflow = encoder.overflow(rows.get(i), label);
       if (overflow.isPresent()) {
         throw notes.refusal(overflow.get());
+      }
+      if (stored.length > 0) {
+        encoder.write(rows.get(i), stored, i * encoder.width());
       }
     }
   }
@@ -63,7 +76,12 @@ final class EncodedRows implements Dataset {
 
   @Override
   public void read(int index, Batch batch, int slot) {
-    encoder.write(rows.get(index), batch.inputs(), slot * encoder.width());
+    int width = encoder.width();
+    if (stored.length > 0) {
+      System.arraycopy(stored, index * width, batch.inputs(), slot * width, width);
+    } else {
+      encoder.write(rows.get(index), batch.inputs(), slot * width);
+    }
     batch.targets()[slot] = target(index);
   }
 
