@@ -119,13 +119,11 @@ final class CrossValidation {
     return trial;
   }
 
-  /** The run's update: a worker's momentum, and then Adam without its own. */
   private static void fit(
       float[] weights, Recipe recipe, Dataset rows, GradientComputer lane, Batch batch) {
     float[] gradient = new float[weights.length];
-    double[] momentum = new double[weights.length];
-    double[] squares = new double[weights.length];
-    int decayed = weights.length - Math.max(1, rows.shape().classes());
+    TrialOptimizer optimizer =
+        new TrialOptimizer(recipe, weights.length, Math.max(1, rows.shape().classes()));
     // A linear model has to get as far as in the run's many more steps
     double initialRate = recipe.rate() * (recipe.isNet() ? 1 : 3);
     try (BatchSampler batches =
@@ -143,12 +141,7 @@ final class CrossValidation {
             initialRate
                 * StrictMath.pow(0.5, (double) recipe.halvings() * step / STEPS)
                 * Math.sqrt(1 - StrictMath.pow(0.999, step));
-        for (int k = 0; k < weights.length; k++) {
-          momentum[k] += 0.1 * (gradient[k] + Math.copySign(recipe.l1(), weights[k]) - momentum[k]);
-          double update = momentum[k] + (k < decayed ? recipe.weightDecay() * weights[k] : 0);
-          squares[k] += 0.001 * (update * update - squares[k]);
-          weights[k] -= (float) (rate * update / (Math.sqrt(squares[k]) + 1e-6));
-        }
+        optimizer.step(weights, gradient, rate);
       }
     }
   }
