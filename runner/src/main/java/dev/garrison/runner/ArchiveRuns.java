@@ -1,0 +1,63 @@
+package dev.garrison.runner;
+
+import com.google.common.base.Splitter;
+import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.TrainedModel;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Does the usual short tasks once, so that bin/share-classes can archive the classes they load. */
+final class ArchiveRuns {
+  private ArchiveRuns() {}
+
+  /** Takes a folder for the runs. */
+  public static void main(String[] words) throws IOException, InterruptedException {
+    Terminal.writeToItDirectly();
+    StopSignal stop = StopSignal.install();
+    Path folder = Files.createDirectories(Path.of(words[0]));
+    train(
+        stop,
+        List.of("--dataset", "digits"),
+        "--nb-workers 7 --f 1 --nb-real-byz-workers 1 --attack random --aggregator multi-krum --max-step 2",
+        folder.resolve("images"));
+    Path table = Files.write(folder.resolve("table.csv"), rows());
+    Path run = folder.resolve("table");
+    train(stop, List.of(table.toString()), "--label label --max-step 100", run);
+    try (TrainedModel model = TrainedModel.load(run)) {
+      model.writeCsv(table, "", Writer.nullWriter());
+    }
+    System.exit(0);
+  }
+
+  private static void train(StopSignal stop, List<String> data, String options, Path folder)
+      throws InterruptedException {
+    List<String> words = new ArrayList<>(data);
+    words.addAll(Splitter.on(' ').splitToList(options));
+    words.addAll(List.of("--checkpoint-dir", folder.toString()));
+    int status = Main.run(stop, words.toArray(String[]::new));
+    if (status != 0) {
+      System.exit(status);
+    }
+  }
+
+  /** Has enough rows for cross-validation to need few folds. */
+  private static List<String> rows() {
+    List<String> rows = new ArrayList<>(List.of("id,count,size,colour,label"));
+    for (int k = 0; k < 10_000; k++) {
+      rows.add(
+          String.join(
+              ",",
+              "row-" + k,
+              Integer.toString(k % 37),
+              k % 50 == 7 ? "" : Double.toString(k % 101 / 4.0),
+              k % 3 == 0 ? "red" : "blue",
+              k % 37 + k % 23 > 30 ? "yes" : "no"));
+    }
+    return rows;
+  }
+}
