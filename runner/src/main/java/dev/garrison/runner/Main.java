@@ -2,7 +2,6 @@ package dev.garrison.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.base.Throwables;
 import dev.garrison.core.Failure;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
@@ -17,6 +16,7 @@ import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.internal.ShortForm;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.client.RemoteRun;
+import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.LogTimes;
 import dev.garrison.runner.internal.NamedFileStream;
 import dev.garrison.runner.internal.Terminal;
@@ -36,10 +36,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
-import org.apache.logging.log4j.LogManager;
 
 /**
  * The runner program: trains an experiment under a gradient aggregation rule. Exit status 0 if the
@@ -92,7 +89,8 @@ public final class Main {
         return elsewhere(client.request(), stop);
       }
       try (PluginRegistry registry = plugins(request)) {
-        return act(request, registry, stop);
+        return act(
+            request, form.map(some -> registry.providing(some.readings())).orElse(registry), stop);
       }
     } catch (UserException e) {
       return userError(TypedNames.in(e, words));
@@ -113,25 +111,8 @@ public final class Main {
                   || request.action() instanceof Request.Version);
       return PluginRegistry.load(needless ? List.of() : Kinds.ALL, request.plugins());
     }
-    CompletableFuture<?> libraries =
-        CompletableFuture.allOf(
-            CompletableFuture.runAsync(Devices::tensorFlowVersion),
-            CompletableFuture.runAsync(() -> LogManager.getLogger(Main.class)));
-    try {
-      return PluginRegistry.load(Kinds.ALL, request.plugins());
-    } finally {
-      // A process must not end while it loads a native library
-      await(libraries);
-    }
-  }
-
-  private static void await(CompletableFuture<?> work) {
-    try {
-      work.join();
-    } catch (CompletionException e) {
-      Throwables.throwIfUnchecked(e.getCause());
-      throw e;
-    }
+    return Libraries.tensorFlowDuring(
+        () -> Libraries.log4jDuring(() -> PluginRegistry.load(Kinds.ALL, request.plugins())));
   }
 
   private static int act(Request request, PluginRegistry registry, StopSignal stop)

@@ -9,6 +9,7 @@ import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.internal.SendsFiles;
+import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.schema.Schema;
 import java.util.Set;
@@ -36,7 +37,10 @@ public final class Csv extends DatasetExperiment implements SendsFiles {
       @ArgGroup CsvOptions reading,
       @ArgGroup TableOptions further,
       PluginRegistry registry) {
-    this(options, registry, Suppliers.memoize(() -> CsvTable.read(choices, reading, further)));
+    this(
+        options,
+        registry,
+        Suppliers.memoize(() -> CsvTable.read(choices, reading, further, TableCache.of(registry))));
   }
 
   /**

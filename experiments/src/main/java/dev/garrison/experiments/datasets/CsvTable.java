@@ -7,6 +7,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserText;
 import dev.garrison.experiments.internal.tables.Kind;
 import dev.garrison.experiments.internal.tables.Table;
+import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
@@ -46,8 +47,15 @@ public final class CsvTable {
 
   /** Reads the table with further options. */
   public static CsvTable read(CsvChoices choices, CsvOptions options, TableOptions further) {
+    return read(choices, options, further, new TableCache());
+  }
+
+  /** The same, unless the cache has the table. */
+  @Internal
+  public static CsvTable read(
+      CsvChoices choices, CsvOptions options, TableOptions further, TableCache cache) {
     return new CsvTable(
-        Table.load(
+        cache.load(
             request(choices, options, further),
             further,
             options.schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE)),

@@ -20,6 +20,7 @@ import org.tensorflow.Session;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.train.Restore;
+import org.tensorflow.proto.ConfigProto;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt64;
 import org.tensorflow.types.TString;
@@ -37,10 +38,10 @@ final class CheckpointTensors {
   /** Names of the tensors that are stored in addition to the vectors. */
   static final ImmutableSet<String> RESERVED = ImmutableSet.of(STEP, RUN, NAMES);
 
-  private final int threads;
+  private final ConfigProto config;
 
   CheckpointTensors(int threads) {
-    this.threads = threads;
+    config = SessionConfig.of(threads);
   }
 
   /**
@@ -65,7 +66,7 @@ final class CheckpointTensors {
 
   private void write(Path prefix, Map<String, TType> tensors) {
     try (Graph graph = Graphs.empty();
-        Session session = new Session(graph, SessionConfig.of(threads))) {
+        Session session = new Session(graph, config)) {
       Ops tf = Ops.create(graph);
       Session.Runner runner = session.runner();
       List<Operand<?>> operands = new ArrayList<>();
@@ -90,7 +91,7 @@ final class CheckpointTensors {
    */
   Checkpoint read(Path prefix) {
     try (Graph graph = Graphs.empty();
-        Session session = new Session(graph, SessionConfig.of(threads))) {
+        Session session = new Session(graph, config)) {
       Ops tf = Ops.create(graph);
       long step;
       String run;

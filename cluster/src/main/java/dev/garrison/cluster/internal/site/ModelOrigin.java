@@ -22,7 +22,6 @@ import org.apache.logging.log4j.Logger;
 /** Tells a member which run the model in a home is of, and whether the home joined a later one. */
 @Internal
 public final class ModelOrigin {
-  private static final Logger LOG = LogManager.getLogger();
 
   static final String REMEDY = "ask the operator to send it with --deliver-to, and join again";
 
@@ -42,7 +41,9 @@ public final class ModelOrigin {
     try {
       tell(LogSummary.readFile(home.resolve(SiteLog.FILE)).events());
     } catch (IOException | UncheckedIOException | UserException e) {
-      LOG.warn("the model's run is unknown, since the home's log cannot be read: {}", Reason.of(e));
+      log()
+          .warn(
+              "the model's run is unknown, since the home's log cannot be read: {}", Reason.of(e));
     }
   }
 
@@ -50,19 +51,20 @@ public final class ModelOrigin {
     Optional<Event> saved =
         Streams.findLast(events.stream().filter(event -> event.kind().equals("model")));
     if (saved.isEmpty()) {
-      LOG.warn("the model's run is unknown, since the home's log does not mention the model");
+      log().warn("the model's run is unknown, since the home's log does not mention the model");
       return;
     }
     Event model = saved.get();
-    LOG.info("the home's model is of {}, saved at {}", name(model), time(model));
+    log().info("the home's model is of {}, saved at {}", name(model), time(model));
     laterRun(events, model)
         .ifPresent(
             later ->
-                LOG.warn(
-                    "this model may be outdated: the home joined {} at {}, and does not hold its final model; once that run is complete, {}",
-                    name(later),
-                    time(later),
-                    REMEDY));
+                log()
+                    .warn(
+                        "this model may be outdated: the home joined {} at {}, and does not hold its final model; once that run is complete, {}",
+                        name(later),
+                        time(later),
+                        REMEDY));
   }
 
   /** The last task since the model was saved, or else a run that began after the model's. */
@@ -86,5 +88,10 @@ public final class ModelOrigin {
 
   private static Instant time(Event event) {
     return event.time().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** No constant, so that a prediction can start Log4j later, while TensorFlow loads. */
+  private static Logger log() {
+    return LogManager.getLogger(ModelOrigin.class);
   }
 }

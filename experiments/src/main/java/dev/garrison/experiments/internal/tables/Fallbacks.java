@@ -17,14 +17,13 @@ import org.apache.logging.log4j.LogManager;
 final class Fallbacks {
   private Fallbacks() {}
 
-  static Table load(TableRequest request, TableOptions options, SchemaAnnotations annotations) {
+  static UnloggedTable read(
+      TableRequest request, TableOptions options, SchemaAnnotations annotations) {
     TableLoader first = new TableLoader(request, options, Set.of());
     try {
-      Table table = first.load(annotations);
-      first.log();
-      return table;
+      return first.unlogged(annotations);
     } catch (UserException refusal) {
-      Optional<Table> table =
+      Optional<UnloggedTable> table =
           !guessesCells(request)
               ? Optional.empty()
               : first.mistakes().isEmpty()
@@ -59,7 +58,7 @@ final class Fallbacks {
   }
 
   /** A second attempt may be needed for the columns that fail in the test file. */
-  private static Optional<Table> withWords(
+  private static Optional<UnloggedTable> withWords(
       TableRequest request, TableOptions options, TableLoader failed, Map<String, String> earlier) {
     Map<String, String> mistakes = new LinkedHashMap<>(earlier);
     mistakes.putAll(failed.mistakes());
@@ -73,12 +72,10 @@ final class Fallbacks {
             next.warn(
                 "each different cell of column %s is read as a category or class, as under reading:literal, because of %s"
                     .formatted(Escape.excerpt(name), mistake)));
-    Optional<Table> table = attempt(next);
-    table.ifPresent(read -> next.log());
-    return table.or(() -> withWords(request, options, next, mistakes));
+    return attempt(next).or(() -> withWords(request, options, next, mistakes));
   }
 
-  private static Optional<Table> literally(
+  private static Optional<UnloggedTable> literally(
       TableRequest request, TableOptions options, TableLoader failed, UserException refusal) {
     if (!isOfFirstVersion(request, options) || FileFormat.of(request.file()).isPresent()) {
       return Optional.empty();
@@ -87,10 +84,7 @@ final class Fallbacks {
     next.warn(
         "is read as under reading:literal, since the usual reading fails: "
             + refusal.getMessage().replace("csv: " + request.file() + ": ", ""));
-    Optional<Table> table =
-        attempt(next).filter(read -> isSound(next.guesses().orElseThrow(), failed));
-    table.ifPresent(read -> next.log());
-    return table;
+    return attempt(next).filter(read -> isSound(next.guesses().orElseThrow(), failed));
   }
 
   /**
@@ -109,9 +103,9 @@ final class Fallbacks {
   }
 
   /** The user hears the first refusal, which is about the reading that they asked for. */
-  private static Optional<Table> attempt(TableLoader loader) {
+  private static Optional<UnloggedTable> attempt(TableLoader loader) {
     try {
-      return Optional.of(loader.load(SchemaAnnotations.NONE));
+      return Optional.of(loader.unlogged(SchemaAnnotations.NONE));
     } catch (UserException e) {
       LogManager.getLogger().debug("another reading fails too", e);
       return Optional.empty();

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Goes through a table without a schema, and decides what becomes of each column. */
 final class Inference {
+  static final String NO_DATES = "no input column holds dates, so calendar:true is ignored";
+
   private static final Pattern INDEX =
       Pattern.compile(
           "(?i)index|idx|id|level_0|row[ _.]?(id|num|number|names?)?|#|no\\.?|nr\\.?|\\.\\.\\.1");
@@ -197,7 +199,7 @@ final class Inference {
       }
     }
     if (parts.isEmpty()) {
-      notes.info("no input column holds dates, so calendar:true is ignored");
+      notes.info(NO_DATES);
     }
     return parts;
   }

@@ -19,13 +19,21 @@ import org.apache.logging.log4j.Logger;
 /** Tells the user, once each, what was guessed or left out in one file. One thread. */
 final class Notes {
   private static final Logger LOG = LogManager.getLogger();
-  private static final int MOST = 100;
+  static final int MOST = 100;
   private static final int LISTED = 10;
 
   private final Path file;
   private final Executor log;
   private final Set<String> said = new LinkedHashSet<>();
   private final TableFindings findings = new TableFindings();
+
+  /** A logging call. */
+  record Line(Level level, String text) implements Runnable {
+    @Override
+    public void run() {
+      LOG.log(level, text);
+    }
+  }
 
   Notes(Path file) {
     this(file, Runnable::run);
@@ -61,7 +69,7 @@ final class Notes {
   private void say(Level level, String text) {
     String line = about(said.size() < MOST ? text : "further notes are not shown");
     if (said.add(line)) {
-      log.execute(() -> LOG.log(level, line));
+      log.execute(new Line(level, line));
     }
   }
 

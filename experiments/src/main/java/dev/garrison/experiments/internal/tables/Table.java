@@ -24,6 +24,6 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
   /** Reads a table with further options, and the annotations of an imposed schema. */
   public static Table load(
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
-    return Fallbacks.load(request, options, annotations);
+    return Fallbacks.read(request, options, annotations).logged();
   }
 }

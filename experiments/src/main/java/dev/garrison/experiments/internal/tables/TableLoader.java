@@ -95,6 +95,12 @@ final class TableLoader {
     return request.schema().isPresent() ? imposed(annotations) : learnt();
   }
 
+  /** Like {@link #load}, with the notes that were held back. */
+  UnloggedTable unlogged(SchemaAnnotations annotations) {
+    Table table = load(annotations);
+    return new UnloggedTable(table, List.copyOf(heldBack));
+  }
+
   static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
     checkFile(request, notes);
     if (request.testFile().isPresent() && (options.split().isPresent() || options.hashes())) {

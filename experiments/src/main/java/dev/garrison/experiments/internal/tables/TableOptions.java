@@ -110,6 +110,10 @@ public record TableOptions(
     return revision > 2;
   }
 
+  TableOptions withCalendar() {
+    return new TableOptions(split, splitBy, true, identifiers, mapping, revision, sheet);
+  }
+
   boolean hashes() {
     return splitBy.isPresent() || split.equals(Optional.of(Method.HASH));
   }

@@ -3,6 +3,7 @@ package dev.garrison.runner.cli.internal;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -13,8 +14,10 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.DataFile;
 import dev.garrison.experiments.internal.DataFormat;
+import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.config.ConfigFile;
+import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,6 +46,7 @@ public final class ShortForm {
       ImmutableSet.of("drop", "category", "number", "date", "missing-values");
 
   private final List<String> choices = new ArrayList<>();
+  private final Bindings readings = Bindings.none().with(TableCache.class, new TableCache());
   private final String path;
   private final OptionValues given;
 
@@ -95,14 +100,18 @@ public final class ShortForm {
             .anyMatch(page -> page.isGiven(given))) {
       return options.words();
     }
-    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, Flags.plugins(given))) {
+    try (PluginRegistry registry =
+        Libraries.log4jDuring(
+            () -> PluginRegistry.load(Kinds.ALL, Flags.plugins(given)).providing(readings))) {
       PluginSpec typed = data(registry);
       Optional<EarlierRun> earlier = EarlierRun.find(options, typed);
       PluginSpec spec = ChosenReading.complete(typed, options, earlier);
       if (HostFlags.CHECK_DATA.isGiven(given)) {
         return options.with(Flags.EXPERIMENT.name(), spec).words();
       }
-      DataSummary data = ChosenReading.read(registry, spec);
+      Supplier<DataSummary> reading = () -> ChosenReading.read(registry, spec);
+      DataSummary data =
+          HostFlags.CLIENT.isGiven(given) ? reading.get() : Libraries.tensorFlowDuring(reading);
       Optional<ModelSearch.Choice> best = Optional.empty();
       if (earlier.isPresent()) {
         choices.add("the reading and the model of the earlier run");
@@ -125,6 +134,12 @@ public final class ShortForm {
   @Internal
   public List<String> choices() {
     return List.copyOf(choices);
+  }
+
+  /** For the run's registry, so that it need not read again what {@link #expand} has read. */
+  @Internal
+  public Bindings readings() {
+    return readings;
   }
 
   /** Adds the reader's arguments. Lists add up, so that several remedies can be pasted. */

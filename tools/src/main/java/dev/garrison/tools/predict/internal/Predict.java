@@ -15,6 +15,7 @@ import dev.garrison.core.internal.Durable;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.training.TrainedModel;
 import java.io.BufferedWriter;
@@ -29,11 +30,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.apache.commons.cli.Options;
 import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /** {@code garrison predict}. Exit status 0, 1 if the machine failed, 2 for a user error. */
 public final class Predict {
-  private static final Logger LOG = LogManager.getLogger();
   private static final String MODEL = "RUN_OR_EXPORT";
   private static final String OUTPUT = "output";
   private static final String HEADER =
@@ -86,7 +85,9 @@ public final class Predict {
   private static void predict(Arguments arguments) throws IOException {
     Path named = Path.of(arguments.operand(0, MODEL, "name a run's folder or an export"));
     Optional<Path> inHome = HomeModels.current(named);
-    inHome.ifPresent(export -> LOG.info("using {} ({})", export, HomeModels.describe(export)));
+    inHome.ifPresent(
+        export ->
+            LogManager.getLogger().info("using {} ({})", export, HomeModels.describe(export)));
     Path dir = inHome.orElse(named);
     ModelOrigin.tellIfInHome(dir);
     arguments.required("input", "name a table, an .npz file or a folder of images");
@@ -98,7 +99,11 @@ public final class Predict {
       check(output.get(), input, dir);
     }
     try (TrainedModel model =
-        arguments.has("trusted") ? TrainedModel.loadTrusted(dir) : TrainedModel.load(dir)) {
+        Libraries.tensorFlowDuring(
+            () ->
+                arguments.has("trusted")
+                    ? TrainedModel.loadTrusted(dir)
+                    : TrainedModel.load(dir))) {
       if (output.isPresent()) {
         long rows = replace(output.get(), model, input, format, keep);
         System.out.println(

@@ -1,0 +1,30 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.collect.ImmutableList;
+import java.util.List;
+import java.util.Optional;
+
+/** A table with the calls that log its notes. Immutable. */
+record UnloggedTable(Table table, List<Runnable> calls) {
+  Table logged() {
+    calls.forEach(Runnable::run);
+    return table;
+  }
+
+  /** What the reading gives without {@code calendar:true}, if that argument was ignored. */
+  Optional<UnloggedTable> withoutCalendar() {
+    ImmutableList<String> notes =
+        table.notes().stream()
+            .filter(note -> !note.endsWith(Inference.NO_DATES))
+            .collect(ImmutableList.toImmutableList());
+    if (notes.size() == table.notes().size() || table.notes().size() >= Notes.MOST) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new UnloggedTable(
+            new Table(table.schema(), table.train(), table.test(), notes),
+            calls.stream()
+                .filter(call -> !(call instanceof Notes.Line line) || notes.contains(line.text()))
+                .toList()));
+  }
+}

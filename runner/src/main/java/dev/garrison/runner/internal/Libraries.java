@@ -1,0 +1,55 @@
+package dev.garrison.runner.internal;
+
+import com.google.common.base.Throwables;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Devices;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.apache.logging.log4j.LogManager;
+
+/** Starts TensorFlow and Log4j on other cores, since each takes some tenths of a second. */
+@Internal
+public final class Libraries {
+  private Libraries() {}
+
+  /**
+   * Does some work while TensorFlow loads. A failure to load takes the place of the work's, which
+   * may only follow from it.
+   */
+  public static <T> T tensorFlowDuring(Supplier<T> work) {
+    return during(Libraries::loadTensorFlow, work);
+  }
+
+  private static void loadTensorFlow() {
+    // Log4j asks the same, and could not link the native code for it while another library loads
+    List<String> unused = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    Devices.tensorFlowVersion();
+  }
+
+  private static <T> T during(Runnable start, Supplier<T> work) {
+    CompletableFuture<?> library = CompletableFuture.runAsync(start);
+    try {
+      return work.get();
+    } finally {
+      // A process must not end while it loads a native library
+      await(library);
+    }
+  }
+
+  /** Does some work while Log4j starts. It must not log, since early messages would be lost. */
+  public static <T> T log4jDuring(Supplier<T> work) {
+    return during(() -> LogManager.getLogger(Libraries.class), work);
+  }
+
+  private static void await(CompletableFuture<?> work) {
+    try {
+      work.join();
+    } catch (CompletionException e) {
+      Throwables.throwIfUnchecked(e.getCause());
+      throw e;
+    }
+  }
+}
