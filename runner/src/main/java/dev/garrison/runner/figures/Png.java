@@ -20,7 +20,7 @@ final class Png {
   /** Eight bits each of red, green, blue and alpha, without interlacing. */
   private static final byte[] FORMAT = {8, 6, 0, 0, 0};
 
-  private static final int COMPRESSION = 3;
+  private static final int COMPRESSION = 4;
 
   private Png() {}
 
