@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Spellings of one word. */
 final class Words {
   private static final CharMatcher PADDING =
-      CharMatcher.whitespace().or(CharMatcher.anyOf("\0\ufeff\u200b")).precomputed();
+      CharMatcher.whitespace().or(CharMatcher.anyOf("\0\ufeff\u200b"));
 
   /** Without leading zeros, which make a code. */
   private static final Pattern WHOLE =
@@ -21,10 +21,23 @@ final class Words {
 
   /** Without blanks around it, and with accents composed. */
   static String tidy(String cell) {
+    if (isPlain(cell)) {
+      return cell;
+    }
     String text = PADDING.trimFrom(cell);
     return CharMatcher.ascii().matchesAllOf(text)
         ? text
         : Normalizer.normalize(text, Normalizer.Form.NFC);
+  }
+
+  /** Whether it is ASCII without blanks around it, as nearly all cells are. */
+  private static boolean isPlain(String cell) {
+    int length = cell.length();
+    int bits = 0;
+    for (int k = 0; k < length; k++) {
+      bits |= cell.charAt(k);
+    }
+    return length > 0 && bits < 0x80 && cell.charAt(0) > ' ' && cell.charAt(length - 1) > ' ';
   }
 
   /** Equal for spellings that surely mean the same: 1 and 1.0, true and TRUE. */
