@@ -130,7 +130,7 @@ public final class ColumnSorter {
   static boolean allFinite(float[][] rows, int from, int to) {
     boolean finite = true;
     for (float[] row : rows) {
-      finite &= Vectors.kernels().allFinite(row, from, to);
+      finite &= Vectors.kernelsForColumns(to - from).allFinite(row, from, to);
     }
     return finite;
   }
@@ -264,7 +264,7 @@ public final class ColumnSorter {
       clear();
       for (float[] row : rows) {
         if (finite || Vectors.kernels().allFinite(row, from, from + length)) {
-          Vectors.kernels().encode(row, from, keys[count++], length);
+          Vectors.kernelsForColumns(length).encode(row, from, keys[count++], length);
         } else if (RowMeans.anyFinite(row, from, from + length)) {
           encodeMixed(row, from, length);
         } else {

@@ -41,14 +41,14 @@ final class Segments {
       float[] a, int aFrom, float[] b, int bFrom, int length, float[] scratch) {
     return length < Kernels.LANES
         ? shortSquaredDistance(a, aFrom, b, bFrom, length, scratch)
-        : Vectors.kernels().squaredDistance(a, aFrom, b, bFrom, length, scratch);
+        : Vectors.kernelsForColumns(length).squaredDistance(a, aFrom, b, bFrom, length, scratch);
   }
 
   /** Sum of squares over one segment, in float. */
   static float squaredNorm(float[] a, int from, int length, float[] scratch) {
     return length < Kernels.LANES
         ? shortSquaredDistance(a, from, ZEROS, 0, length, scratch)
-        : Vectors.kernels().squaredDistance(a, from, ZEROS, 0, length, scratch);
+        : Vectors.kernelsForColumns(length).squaredDistance(a, from, ZEROS, 0, length, scratch);
   }
 
   private static float shortSquaredDistance(

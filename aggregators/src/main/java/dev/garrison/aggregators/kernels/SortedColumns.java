@@ -43,7 +43,7 @@ public final class SortedColumns {
    * @param out elements from {@code at} on are written
    */
   public void mean(int first, int last, float[] out, int at) {
-    Kernels kernels = Vectors.kernels();
+    Kernels kernels = Vectors.kernelsForColumns(length);
     kernels.decode(keys[first], out, at, length);
     for (int i = first + 1; i < last; i++) {
       kernels.addDecoded(keys[i], out, at, length);
@@ -83,7 +83,7 @@ public final class SortedColumns {
    * @param out from {@code at} on: the centres, then the means
    */
   public void meanNearest(int m, float[] out, int at) {
-    Kernels kernels = Vectors.kernels();
+    Kernels kernels = Vectors.kernelsForColumns(length);
     System.arraycopy(out, at, centre, 0, length);
     Arrays.fill(out, at, at + length, -0f);
     for (int i = 0; i < m; i++) {

@@ -47,7 +47,7 @@ final class SortingNetwork {
    *     length is overwritten
    */
   void sortRuns(int[][] wires, int n, int length) {
-    TileKernels kernels = Vectors.kernels().tiles();
+    TileKernels kernels = Vectors.kernelsForColumns(length).tiles();
     int whole = ColumnBlocks.count(length, Kernels.LANES) * Kernels.LANES;
     for (int i = n; i < padded(n); i++) {
       Arrays.fill(wires[i], 0, whole, Integer.MAX_VALUE);

@@ -11,6 +11,8 @@ import java.util.Objects;
  * {@link IllegalArgumentException} for vectors of unequal length.
  */
 public final class Vectors {
+  private static final int FEW_COLUMNS = 256;
+
   private Vectors() {}
 
   private static final class Holder {
@@ -30,6 +32,11 @@ public final class Vectors {
   /** For loops that every run has; the launcher says how many terms stay scalar. */
   static Kernels kernelsFor(long terms) {
     return Holder.TIERED.next(terms);
+  }
+
+  /** For a loop over so many columns: a tiny model's short run would never repay the compiling. */
+  static Kernels kernelsForColumns(int length) {
+    return length < FEW_COLUMNS ? kernelsFor(length) : kernels();
   }
 
   static Kernels kernels() {

@@ -53,7 +53,7 @@ public final class WeightedSums {
       if (!inDouble) {
         inFloat(by, chosen, from, to, out);
       }
-      if (inDouble || !Vectors.kernels().allFinite(out, from, to)) {
+      if (inDouble || !Vectors.kernelsForColumns(to - from).allFinite(out, from, to)) {
         inDouble(by, chosen, from, to, out);
       }
     };
