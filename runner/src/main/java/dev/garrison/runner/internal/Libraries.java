@@ -4,6 +4,8 @@ import com.google.common.base.Throwables;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Devices;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,13 +22,22 @@ public final class Libraries {
    * may only follow from it.
    */
   public static <T> T tensorFlowDuring(Supplier<T> work) {
-    return during(Libraries::loadTensorFlow, work);
+    return during(
+        () -> {
+          linkForLog4j();
+          Devices.tensorFlowVersion();
+        },
+        work);
   }
 
-  private static void loadTensorFlow() {
-    // Log4j asks the same, and could not link the native code for it while another library loads
-    List<String> unused = ManagementFactory.getRuntimeMXBean().getInputArguments();
-    Devices.tensorFlowVersion();
+  /** Log4j asks for these, and could not link their native code while TensorFlow's loads. */
+  private static void linkForLog4j() {
+    List<String> unusedOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
+    try {
+      InetAddress unusedAddress = InetAddress.getLocalHost();
+    } catch (UnknownHostException e) {
+      // The code is linked all the same, and the address is not needed
+    }
   }
 
   private static <T> T during(Runnable start, Supplier<T> work) {
