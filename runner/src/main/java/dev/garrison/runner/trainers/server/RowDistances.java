@@ -1,9 +1,12 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.WorkerResult;
+import dev.garrison.runner.records.internal.ProposalStats;
 import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -14,18 +17,36 @@ import java.util.Set;
  * @param local workers that a local attack is in
  */
 record RowDistances(Set<Integer> local) {
-  /** The distances of a step that was not skipped. */
-  ImmutableMap<String, Float> of(Step step) {
+  /**
+   * The distances of a step that was not skipped.
+   *
+   * @param measured of each of its proposals, or empty
+   */
+  ImmutableMap<String, Float> of(Step step, List<ProposalStats> measured) {
     DoubleSummaryStatistics honest = new DoubleSummaryStatistics();
     DoubleSummaryStatistics attacked = new DoubleSummaryStatistics();
     for (WorkerResult answer : step.answers()) {
       (step.honest().contains(answer) && !local.contains(answer.worker()) ? honest : attacked)
-          .accept(Math.sqrt(Vectors.squaredDistance(answer.row(), step.aggregate())));
+          .accept(distance(answer.row(), step.proposals(), step.aggregate(), measured));
     }
     ImmutableMap.Builder<String, Float> values = ImmutableMap.builder();
     add(values, "honest", honest);
     add(values, "byzantine", attacked);
     return values.buildOrThrow();
+  }
+
+  /** A long row is not read from memory again if it has been measured. */
+  @SuppressWarnings("ReferenceEquality")
+  static double distance(
+      float[] row, Proposals all, float[] aggregate, List<ProposalStats> measured) {
+    if (row.length >= ProposalMeter.LONG_ROW && all.signs().isEmpty()) {
+      for (int i = 0; i < measured.size(); i++) {
+        if (all.row(i) == row && Float.isFinite(measured.get(i).distance())) {
+          return measured.get(i).distance();
+        }
+      }
+    }
+    return Math.sqrt(Vectors.squaredDistance(row, aggregate));
   }
 
   private static void add(

@@ -48,6 +48,9 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   private ParameterServer server;
   private Step current;
 
+  /** The statistics of its proposals; empty until they are asked for. */
+  private List<ProposalStats> measured = List.of();
+
   /**
    * Builds the rule, the workers and the server.
    *
@@ -143,8 +146,10 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
                           Sets.union(Set.copyOf(who.late()), Set.copyOf(who.missing())),
                           Set.copyOf(who.malformed())));
           current = step;
+          measured = List.of();
           return listener.accept(
-              senders.ofWorkers(report), () -> report.skipped() ? Map.of() : distances.of(step));
+              senders.ofWorkers(report),
+              () -> report.skipped() ? Map.of() : distances.of(step, measured));
         },
         round -> unfreezing.flatMap(some -> some.consider(step(), round)));
   }
@@ -255,14 +260,16 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
       return List.of();
     }
     Proposals rows = current.proposals();
-    return ProposalMeter.measure(
-        rows,
-        current.aggregate(),
-        !report.skipped(),
-        report.skipped()
-            ? i -> Double.NaN
-            : ProposalMeter.influence(rows, parts.inUse.pipeline(), parts.weightsInUse()),
-        senders.workers());
+    measured =
+        ProposalMeter.measure(
+            rows,
+            current.aggregate(),
+            !report.skipped(),
+            report.skipped()
+                ? i -> Double.NaN
+                : ProposalMeter.influence(rows, parts.inUse.pipeline(), parts.weightsInUse()),
+            senders.workers());
+    return measured;
   }
 
   @Override

@@ -50,6 +50,21 @@ class ProposalMeterTest {
   }
 
   @Test
+  void summariesHaveTheSameDistancesAfterAMeasurement() {
+    float[][] rows = new float[3][ProposalMeter.LONG_ROW];
+    rows[0][0] = 3;
+    rows[1][1] = 4;
+    rows[2][2] = Float.POSITIVE_INFINITY;
+    Proposals all = Proposals.of(rows);
+    List<ProposalStats> measured = measure(all, rows[0]);
+    for (float[] row : rows) {
+      assertEquals(
+          RowDistances.distance(row, all, rows[0], List.of()),
+          RowDistances.distance(row, all, rows[0], measured));
+    }
+  }
+
+  @Test
   void packedSignsMeasureLikeTheirFloats() {
     SplittableRandom random = new SplittableRandom(1);
     float[] row = new float[150];
