@@ -21,7 +21,8 @@ final class LargeFrames {
   static void allow(Channel channel) {
     ChannelHandlerContext http = channel.pipeline().context(Http2ConnectionHandler.class);
     if (http != null) {
-      channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(BYTES, 2 * BYTES));
+      // Above what gRPC queues, so that no frame is cut to fit
+      channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(2 * BYTES, 4 * BYTES));
       SslHandler tls = channel.pipeline().get(SslHandler.class);
       if (tls != null) {
         // Encrypts each buffer whole, instead of cutting and joining them into single records first

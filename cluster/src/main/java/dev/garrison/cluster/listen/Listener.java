@@ -37,7 +37,9 @@ public final class Listener implements AutoCloseable {
     GrpcLog.quieten();
     this.limits = limits;
     this.boss = threads(name + "-accept", 1);
-    this.loops = threads(name + "-io", 0);
+    // Netty's default of two for each core would only evict each other's buffers from the caches
+    this.loops =
+        threads(name + "-io", evicts ? Math.max(2, Runtime.getRuntime().availableProcessors()) : 0);
   }
 
   /**

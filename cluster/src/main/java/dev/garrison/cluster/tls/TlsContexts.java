@@ -88,11 +88,12 @@ public final class TlsContexts {
 
   /** The context of a server that also lets clients without a certificate connect, to enrol. */
   public static SslContext enrolling(Credentials own) throws SSLException {
-    return finish(
-        SslContextBuilder.forServer(stream(own.certificate()), stream(own.privateKey()))
-            .clientAuth(ClientAuth.OPTIONAL),
-        SlotTrustManager.trusting(own.authorityCertificate()),
-        provider());
+    return new BulkSslContext(
+        finish(
+            SslContextBuilder.forServer(stream(own.certificate()), stream(own.privateKey()))
+                .clientAuth(ClientAuth.OPTIONAL),
+            SlotTrustManager.trusting(own.authorityCertificate()),
+            provider()));
   }
 
   /**

@@ -52,15 +52,7 @@ public interface PieceSource {
 
   /** Parameters; their memory has the format of the wire, so nothing is converted. */
   static PieceSource of(Parameters parameters) {
-    return (from, count, out) -> {
-      byte[] chunk = new byte[CHUNK];
-      long end = Float.BYTES * (from + count);
-      for (long at = Float.BYTES * from; at < end; at += CHUNK) {
-        int some = (int) Math.min(CHUNK, end - at);
-        parameters.readBytes(at, chunk, 0, some);
-        out.write(chunk, 0, some);
-      }
-    };
+    return new ParametersSource(parameters);
   }
 
   /** Parameters, sent in a codec. */

@@ -26,6 +26,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -86,6 +87,25 @@ class ProxiedPortTest {
       assertNotEquals(0f, before);
       pool.complete();
       assertTrue(first.get() && second.get());
+    }
+  }
+
+  /** Plain HTTP, a record of 65,535 bytes, and one that holds no hello. */
+  @ParameterizedTest
+  @CsvSource({"474554202f20485454502f312e310d0a0d0a", "160303ffff00", "160303000401000000"})
+  void whatIsNotTlsEndsOnlyItsOwnConnection(String bytes) throws Exception {
+    try (TestFederation sites = new TestFederation(dir);
+        SitePool pool = sites.pool(1, 0.5f)) {
+      pool.listen(sites.socket, 0);
+      try (Socket stranger = new Socket(sites.socket.getAddress(), sites.socket.getPort())) {
+        stranger.getOutputStream().write(HexFormat.of().parseHex(bytes));
+        // At most an alert
+        assertTrue(stranger.getInputStream().readAllBytes().length <= 7);
+      }
+      Future<Boolean> site = sites.join(sites.invite("first"));
+      pool.awaitReady(TestFederation.LONG);
+      pool.complete();
+      assertTrue(site.get());
     }
   }
 
