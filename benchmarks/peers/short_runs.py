@@ -16,6 +16,7 @@ from typing import NamedTuple
 from processes import BIN
 from tables import print_head, print_row
 
+BASELINE_TABLES = ("processes", "tls")
 FIRST_RUN = (
     "train --dataset digits --model mlp --aggregator caf --worker-momentum 0.9 --nb-workers 11"
     " --f 2 --nb-real-byz-workers 2 --attack random,std:10 --lr 0.3 --max-step 1000"
@@ -54,22 +55,26 @@ class Side(NamedTuple):
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     group = parser.add_argument_group("for the table of processes")
-    group.add_argument("--baseline", type=Path, metavar="HOME", help="another Garrison's folder")
+    parser.add_argument("--baseline", type=Path, metavar="HOME", help="another Garrison's folder")
     group.add_argument("--jdk", type=Path, metavar="HOME", help="a second JDK for this Garrison")
     group.add_argument("--csv", metavar="FILE:LABEL", help="default: the example of members")
 
 
 def is_asked(parser: argparse.ArgumentParser, options: argparse.Namespace) -> bool:
     """Refuses options that do not go with the answer."""
+    if options.baseline and options.table not in BASELINE_TABLES:
+        parser.error(f"--baseline goes with the tables {', '.join(BASELINE_TABLES)}")
+    if options.baseline and not (options.baseline / "bin/garrison").is_file():
+        parser.error("--baseline: expected a folder that has bin/garrison")
     if options.table != "processes":
-        if options.baseline or options.jdk or options.csv:
-            parser.error("--baseline, --jdk and --csv go with the table processes")
+        if options.jdk or options.csv:
+            parser.error("--jdk and --csv go with the table processes")
         return False
     others = ("n", "f", "d", "rules", "peers", "install")
     if any(getattr(options, name) is not None for name in others):
         parser.error("the table processes takes only --turns, --baseline, --jdk and --csv")
-    if not options.baseline or not (options.baseline / "bin/garrison").is_file():
-        parser.error("--baseline: expected a folder that has bin/garrison")
+    if not options.baseline:
+        parser.error("the table processes needs --baseline")
     if options.csv and not Path(options.csv.rpartition(":")[0]).is_file():
         parser.error(f"--csv: expected an existing FILE, a colon and its LABEL, got {options.csv}")
     return True

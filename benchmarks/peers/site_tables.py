@@ -4,6 +4,7 @@ import shutil
 import sys
 from collections import defaultdict
 from collections.abc import Callable, Sequence
+from pathlib import Path
 from statistics import median
 from typing import NamedTuple
 
@@ -23,18 +24,19 @@ CERTIFICATE = (
 
 
 class Cost(NamedTuple):
-    """Seconds per round, the server's processor time until the first round, and a sample of the third model."""
+    """Seconds per round, the server's processor time until the first round and in the untimed ones, and a sample of the third model."""
 
     wall: float
     server: float
     client: float
     start: float
+    warm_up: float
     sample: float
 
 
-def start_garrison(run: Federation, roles: Sequence[str] = ()) -> None:
+def start_garrison(run: Federation, roles: Sequence[str] = (), programs: Path = BIN) -> None:
     n, names = run.plan.n, [f"s{k}" for k in range(run.plan.n)]
-    run.start("invite", BIN / "garrison", "site", "invite", *names, "--federation", "fed", "--address", run.address)
+    run.start("invite", programs / "garrison", "site", "invite", *names, "--federation", "fed", "--address", run.address)
     run.start_party("initial", "save_initial")
     run.wait(run.has_ended)
     options = (
@@ -42,7 +44,7 @@ def start_garrison(run: Federation, roles: Sequence[str] = ()) -> None:
         f" --nb-workers {n} --min-sites {n} --lr 1 --step-timeout none --max-step {run.plan.rounds}"
         " --evaluation-delta -1 --evaluation-period -1 --export-dir out"
     )
-    run.start("server", BIN / "garrison", "train", *options.split())
+    run.start("server", programs / "garrison", "train", *options.split())
     run.wait(run.is_listening)
     for k, role in enumerate(roles or ["numpy_site"] * n):
         run.start_party(str(k), role, k)
@@ -80,7 +82,7 @@ def time_rounds(start: Callable[[Federation], None], n: int, d: int) -> Cost:
         run.wait(lambda: len(run.marks()) == run.plan.rounds)
         marks = run.marks()
     wall, server, client = ((marks[-1][k] - marks[warm][k]) / timed for k in range(3))
-    return Cost(wall, server, client, marks[0][1], marks[2][3])
+    return Cost(wall, server, client, marks[0][1], marks[warm][1] - marks[0][1], marks[2][3])
 
 
 def beside_flower(turns: int, n: int = 4, d: int = 10**7) -> None:
@@ -100,12 +102,33 @@ def beside_flower(turns: int, n: int = 4, d: int = 10**7) -> None:
     # The median of models and that of their differences round differently
     if any(abs(costs[name][0].sample - costs["Garrison"][0].sample) > 1e-5 for name in flowers):
         sys.exit("error: Garrison and Flower trained different models")
-    columns = "round, s", "server, processor s", "one client, processor s", "server's start, processor s"
-    print_head(f"median, n = {n}, d = {d:,}", *columns, "server over Garrison's (range)")
+    print_costs(costs, "Garrison", n, d)
+
+
+def beside_tls(turns: int, n: int = 4, d: int = 10**7, baseline: Path | None = None) -> None:
+    """The server of another Garrison gets the same sites as this one's."""
+    systems: dict[str, Callable[[Federation], None]] = {
+        "Garrison": start_garrison,
+        "bare TLS": lambda run: start_with_tls(run, "tls"),
+    }
+    if baseline:
+        systems["baseline"] = lambda run: start_garrison(run, programs=baseline.absolute() / "bin")
+    costs = defaultdict(list)
+    for _ in range(turns):
+        for name, start in systems.items():
+            costs[name].append(time_rounds(start, n, d))
+    if baseline and costs["baseline"][0].sample != costs["Garrison"][0].sample:
+        sys.exit("error: the two Garrisons trained different models")
+    print_costs(costs, "bare TLS", n, d)
+
+
+def print_costs(costs: dict[str, list[Cost]], reference: str, n: int, d: int) -> None:
+    columns = "round, s", "server, processor s", "one client, processor s", "server's start, processor s", "its rounds of warm-up, processor s"
+    print_head(f"median, n = {n}, d = {d:,}", *columns, f"server over {reference}'s (range)")
     for name, own in costs.items():
-        ratios = [cost.server / ours.server for cost, ours in zip(own, costs["Garrison"])]
+        ratios = [cost.server / other.server for cost, other in zip(own, costs[reference])]
         seconds = (f"{median(cost[k] for cost in own):.2f}" for k in range(len(columns)))
-        print_row(name, *seconds, f"{median(ratios):.1f} ({min(ratios):.1f}–{max(ratios):.1f})")
+        print_row(name, *seconds, f"{median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})")
 
 
 def measure_copies(d: int) -> dict[str, tuple[int, int, int]]:
