@@ -60,7 +60,8 @@ class GoalTrialsTest {
     Aggregator defence =
         new Pipeline(winsorized ? List.of(new Winsorize(COHORT)) : List.of(), Rules.of(rule, 7, 2));
     assertTrue(new KnownDefence(defence).projected().isPresent());
-    double[] expected = progress(honest, defence::aggregate);
+    // A lambda hides which rule it is
+    double[] expected = progress(honest, (rows, out) -> defence.aggregate(rows, out));
     double[] found = progress(honest, defence);
     for (int k = 0; k < found.length; k++) {
       // The rounding of sums in float
