@@ -3,10 +3,7 @@ package dev.garrison.runner.internal;
 import com.google.common.base.Throwables;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Devices;
-import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.List;
+import dev.garrison.experiments.Graphs;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -24,20 +21,13 @@ public final class Libraries {
   public static <T> T tensorFlowDuring(Supplier<T> work) {
     return during(
         () -> {
-          linkForLog4j();
+          NativeMethods.link();
           Devices.tensorFlowVersion();
+          // The first graph and the first configuration load many classes
+          Graphs.empty().close();
+          SessionConfig.of(1);
         },
         work);
-  }
-
-  /** Log4j asks for these, and could not link their native code while TensorFlow's loads. */
-  private static void linkForLog4j() {
-    List<String> unusedOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
-    try {
-      InetAddress unusedAddress = InetAddress.getLocalHost();
-    } catch (UnknownHostException e) {
-      // The code is linked all the same, and the address is not needed
-    }
   }
 
   private static <T> T during(Runnable start, Supplier<T> work) {
