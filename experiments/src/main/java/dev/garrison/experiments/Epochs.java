@@ -25,10 +25,14 @@ final class Epochs extends ShardPlan {
   @Override
   public void examples(long number, int[] indices) {
     long first = Math.multiplyExact(number, indices.length);
-    for (int slot = 0; slot < indices.length; slot++) {
+    int slot = 0;
+    while (slot < indices.length) {
       long position = first + slot;
       enter(reshuffles ? position / shard.length : 0);
-      indices[slot] = order[(int) (position % shard.length)];
+      int from = (int) (position % shard.length);
+      int count = Math.min(indices.length - slot, shard.length - from);
+      System.arraycopy(order, from, indices, slot, count);
+      slot += count;
     }
   }
 
