@@ -25,7 +25,6 @@ final class Numbers {
   private static final Pattern WITH_POINT = grouped('.', ',');
   private static final Pattern WITH_COMMA = grouped(',', '.');
   private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
-  private static final CharMatcher ANY_DIGIT = CharMatcher.forPredicate(Character::isDigit);
 
   private Numbers() {}
 
@@ -53,9 +52,7 @@ final class Numbers {
               && digits(cell, point + 1) == cell.length();
       return new Readings(plain, likeThousands ? Math.rint(plain * 1000) : Double.NaN, "");
     }
-    return cell.length() > LONGEST || ANY_DIGIT.matchesNoneOf(cell)
-        ? Readings.NONE
-        : dressed(ascii(cell));
+    return cell.length() > LONGEST || !hasDigit(cell) ? Readings.NONE : dressed(ascii(cell));
   }
 
   /** A plain number, whose point may be a comma between semicolons; otherwise NaN. */
@@ -74,7 +71,21 @@ final class Numbers {
     return isPlain(separator == ';' ? cell.replace(',', '.') : cell);
   }
 
+  private static boolean hasDigit(String text) {
+    for (int k = 0; k < text.length(); k++) {
+      char c = text.charAt(k);
+      if (c < 0x80 ? c >= '0' && c <= '9' : Character.isDigit(c)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static boolean isPlain(String text) {
+    // Signs and the point come before the digits, and letters after them
+    if (text.isEmpty() || text.charAt(0) > '9') {
+      return false;
+    }
     int start = sign(text, 0);
     int point = digits(text, start);
     int end = text.startsWith(".", point) ? digits(text, point + 1) : point;
