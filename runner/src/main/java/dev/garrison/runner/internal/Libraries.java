@@ -31,7 +31,9 @@ public final class Libraries {
   }
 
   private static <T> T during(Runnable start, Supplier<T> work) {
-    CompletableFuture<?> library = CompletableFuture.runAsync(start);
+    // JDK 25 would use the common pool, which is too small for both libraries on two cores
+    CompletableFuture<?> library =
+        CompletableFuture.runAsync(start, task -> new Thread(task, "library").start());
     try {
       return work.get();
     } finally {
