@@ -45,21 +45,21 @@ def run(command: Sequence[object], **environment: str) -> Ended:
     return Ended(process.returncode, out, usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024) / 1e6)
 
 
-def garrison(*words: object) -> Ended:
+def garrison(*words: object, programs: Path = BIN) -> Ended:
     """If Garrison fails, it has said why, and this program ends with its status."""
-    ended = run([BIN / "garrison", *words])
+    ended = run([programs / "garrison", *words])
     if ended.status:
         sys.exit(ended.status)
     return ended
 
 
-def garrison_rules(rules: Sequence[str], size: Size, rows: Path) -> dict[str, Timing]:
+def garrison_rules(rules: Sequence[str], size: Size, rows: Path, programs: Path = BIN) -> dict[str, Timing]:
     """Times the rules that accept this size, and saves the rows for the peers."""
     with tempfile.TemporaryDirectory() as folder:
         table = Path(folder, "table")
         options = [f"--{name}={value}" for name, value in size._asdict().items()]
         saving = [] if rows.exists() else ["--save-rows", rows]
-        ended = garrison("benchmark", *options, "--only", ",".join(rules), "--csv", table, *saving)
+        ended = garrison("benchmark", *options, "--only", ",".join(rules), "--csv", table, *saving, programs=programs)
         lines = csv.DictReader(table.read_text().splitlines())
         times = {line["rule"].removesuffix(" (pre)"): float(line["median_ms"]) for line in lines}
     for rule in sorted(set(rules) - times.keys()):

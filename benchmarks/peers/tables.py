@@ -10,11 +10,8 @@ from pathlib import Path
 from statistics import median
 
 from processes import CORES, Size, Timing, garrison_rules, peer
-from training import TRAININGS, garrison_step
 
 libraries = import_module("libraries")
-RULES_BY_SIZE = {Size(200, 40, 10**5): ["multi-krum", "nnm"], Size(20, 4, 10**6): ["multi-krum"]}
-SIDE = 2048
 
 
 class Library:
@@ -77,38 +74,21 @@ def print_head(*cells: str) -> None:
     print("|---" * len(cells) + "|", flush=True)
 
 
-def print_ratio(work: str, ours: Sequence[Timing], theirs: Sequence[Timing]) -> None:
+def speed_up(ours: Sequence[Timing], theirs: Sequence[Timing]) -> str:
+    ratios = [their.ms / our.ms for our, their in zip(ours, theirs)]
+    return f"{median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})" if ratios else "-"
+
+
+def print_ratio(work: str, ours: Sequence[Timing], theirs: Sequence[Timing], *more: str) -> None:
     if len(theirs) < len(ours):
         sys.exit(f"error: the peer failed at {work}")
-    ratios = [their.ms / our.ms for our, their in zip(ours, theirs)]
     print_row(
         work,
         *(f"{median(timing.ms for timing in side):,.2f}" for side in (ours, theirs)),
-        f"{median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})",
+        speed_up(ours, theirs),
         " / ".join(f"{median(timing.megabytes for timing in side):,.0f}" for side in (ours, theirs)),
+        *more,
     )
-
-
-def beside_pytorch(turns: int, folder: Path) -> None:
-    print_head("work", "Garrison, ms", "peer, ms", "speed-up (range)", "peak MB of each")
-    for training in TRAININGS:
-        ours, theirs, forms = [], [], training.forms
-        for _ in range(turns):
-            ours.append(garrison_step(training, folder))
-            found = peer("time_steps.py", training[:4], forms, CORES)
-            if finished := [(timing, form) for form, timing in found.items() if timing]:
-                best, form = min(finished)
-                theirs.append(best)
-                forms = [form]
-        print_ratio(f"step of `{training.model}`, n = {training.n}, batch {training.batch} ({forms[0]})", ours, theirs)
-    for size, rules in RULES_BY_SIZE.items():
-        by_rule, peers = time_rules(rules, ["torch", "numpy"], size, turns, folder)
-        for rule, library in product(rules, peers):
-            print_ratio(f"`{rule}`, n = {size.n}, d = {size.d:,} ({library.name})", by_rule[rule], library.turns[rule])
-    products = peer("time_product.py", [SIDE], ["torch", "numpy"], CORES)
-    peak = SIDE**3 / min(timing.ms for timing in products.values() if timing) / 1e6
-    print(f"\nThe peers are {with_version('torch')} and {with_version('numpy')}.")
-    print(f"The faster one's product of large square matrices makes {peak:.0f} billion multiply-adds per second.")
 
 
 def beside_libraries(rules: Sequence[str], names: Sequence[str], size: Size, turns: int, folder: Path) -> None:

@@ -1,6 +1,6 @@
-"""time_steps.py MODEL N F BATCH FORM...: prints the milliseconds of a training step in plain PyTorch.
+"""time_steps.py MODEL N F BATCH DEFENCE FORM...: prints the milliseconds of a training step in plain PyTorch.
 
-This is the loop that a researcher would write: a gradient per worker, Multi-Krum and SGD, on inputs in memory.
+This is the loop that a researcher would write: a gradient per worker, the defence and SGD, on inputs in memory.
 """
 
 import statistics
@@ -11,6 +11,7 @@ import torch
 from time_rules import calls_ms
 from torch import nn
 from torch.func import functional_call, grad, vmap
+from torch_defences import DEFENCES
 
 EXAMPLES = 5000
 
@@ -28,7 +29,7 @@ def build(model: str) -> tuple[nn.Module, tuple[int, int, int]]:
     return net, (3, 32, 32)
 
 
-def training_step(model: str, n: int, f: int, batch: int, form: str) -> Callable[[], None]:
+def training_step(model: str, n: int, f: int, batch: int, defence: str, form: str) -> Callable[[], None]:
     net, shape = build(model)
     if form == "channels-last":
         net = net.to(memory_format=torch.channels_last)
@@ -36,6 +37,7 @@ def training_step(model: str, n: int, f: int, batch: int, form: str) -> Callable
     weights = list(net.parameters())
     sizes = [weight.numel() for weight in weights]
     rows = torch.empty(n, sum(sizes))
+    aggregate = DEFENCES[defence](n, f, sum(sizes))
     loss = nn.functional.cross_entropy
     batched = vmap(grad(lambda at, x, y: loss(functional_call(net, at, x), y)), (None, 0, 0))
 
@@ -48,9 +50,7 @@ def training_step(model: str, n: int, f: int, batch: int, form: str) -> Callable
             for i in range(n):
                 parts = torch.autograd.grad(loss(net(xs[picked[i]]), ys[picked[i]]), weights)
                 torch.cat([part.reshape(-1) for part in parts], out=rows[i])
-        gram = rows @ rows.T
-        scores = (gram.diag() + gram.diag()[:, None] - 2 * gram).topk(n - f - 1, largest=False).values.sum(1)
-        update = torch.zeros(n).scatter(0, scores.argsort()[: n - f - 2], 1 / (n - f - 2)) @ rows
+        update = aggregate(rows)
         with torch.no_grad():
             for weight, part in zip(weights, update.split(sizes)):
                 weight.sub_(part.view(weight.shape), alpha=0.01)
@@ -60,8 +60,8 @@ def training_step(model: str, n: int, f: int, batch: int, form: str) -> Callable
 
 def main() -> None:
     n, f, batch = map(int, sys.argv[2:5])
-    for form in sys.argv[5:]:
-        step = training_step(sys.argv[1], n, f, batch, form)
+    for form in sys.argv[6:]:
+        step = training_step(sys.argv[1], n, f, batch, sys.argv[5], form)
         calls_ms(step, 0.5, 2)
         print("ms", statistics.mean(calls_ms(step, 6, 2)), flush=True)
 

@@ -2,11 +2,12 @@
 
 import csv
 import random
+import shutil
 import struct
 from pathlib import Path
 from typing import NamedTuple
 
-from processes import Timing, garrison
+from processes import BIN, Timing, garrison
 
 
 class Training(NamedTuple):
@@ -47,7 +48,9 @@ def colour_images(folder: Path) -> str:
     return f"npz,file:{file}"
 
 
-def garrison_step(training: Training, folder: Path, changes: dict[str, object] | None = None) -> Timing:
+def garrison_step(
+    training: Training, folder: Path, changes: dict[str, object] | None = None, programs: Path = BIN
+) -> Timing:
     """By the wall clock, so with the records and checksums that every run keeps."""
     run = folder / training.model
     options = {
@@ -63,7 +66,11 @@ def garrison_step(training: Training, folder: Path, changes: dict[str, object] |
         "checkpoint-dir": run,
         **(changes or {}),
     }
-    ended = garrison("train", "--overwrite", "--no-progress", *(f"--{name}={value}" for name, value in options.items()))
+    if run.exists():
+        # An earlier release may refuse to overwrite it
+        shutil.rmtree(run)
+    words = [f"--{name}={value}" for name, value in options.items()]
+    ended = garrison("train", "--no-progress", *words, programs=programs)
     lines = list(csv.DictReader((run / "metrics.csv").read_text().splitlines()))
     first = sum(float(value) for name, value in lines[0].items() if name.endswith("_ms"))
     others = 1000 * (float(lines[-1]["wall_time_s"]) - float(lines[0]["wall_time_s"]))
