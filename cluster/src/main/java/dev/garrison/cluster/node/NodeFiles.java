@@ -90,6 +90,10 @@ final class NodeFiles implements AutoCloseable {
     }
   }
 
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
   /** The arguments whose files have yet to come. */
   synchronized List<String> wanted() {
     return List.copyOf(wanted.keySet());

@@ -176,7 +176,10 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
           OpenedRun asked = OpenedRun.of(file.run(), file.contents());
           host.admit(this, asked);
           OpenedRun run = asked.with(files.locate(asked.experiment(), file.run()));
-          if (files.wanted().isEmpty()) {
+          if (files.isClosed()) {
+            // The server has hung up, so no file was looked for
+            host.gone(this);
+          } else if (files.wanted().isEmpty()) {
             ready(host.session(run, outbox, server()));
           } else {
             awaitingFiles = Optional.of(run);
