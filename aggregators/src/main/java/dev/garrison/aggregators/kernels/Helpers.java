@@ -1,8 +1,12 @@
 package dev.garrison.aggregators.kernels;
 
 import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.core.internal.Internal;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.RecursiveAction;
@@ -46,6 +50,23 @@ public final class Helpers {
       helpers.forEach(Helper::await);
     }
     helpers.forEach(Helper::report);
+  }
+
+  /**
+   * Starts all threads of the caller's new pool. glibc deals its heaps to new threads in turn, so
+   * these get different ones. Two threads that share a heap take twice as long for a small
+   * gradient.
+   */
+  @Internal
+  public static void startTogether() {
+    CountDownLatch started = new CountDownLatch(threads());
+    share(
+        threads(),
+        () -> {
+          started.countDown();
+          // A thread that starts later costs only speed
+          boolean unused = Uninterruptibles.awaitUninterruptibly(started, Duration.ofMillis(20));
+        });
   }
 
   /** Not in the common pool, whose threads have other work. */

@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.aggregators.kernels.Helpers;
 import dev.garrison.core.PluginBlame;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
@@ -204,7 +205,12 @@ public final class Training implements AutoCloseable {
     // cost more than aggregating a small model.
     ForkJoinPool threads = new ForkJoinPool(run.config.numerics().aggregationThreads());
     try {
-      threads.invoke(ForkJoinTask.adapt(session::run));
+      threads.invoke(
+          ForkJoinTask.adapt(
+              () -> {
+                Helpers.startTogether();
+                session.run();
+              }));
     } finally {
       threads.shutdown();
     }
