@@ -31,7 +31,6 @@ final class ArchiveRuns {
     try (TrainedModel model = TrainedModel.load(run)) {
       model.writeCsv(table, "", Writer.nullWriter());
     }
-    System.exit(0);
   }
 
   private static void train(StopSignal stop, List<String> data, String options, Path folder)
@@ -41,7 +40,7 @@ final class ArchiveRuns {
     words.addAll(List.of("--checkpoint-dir", folder.toString()));
     int status = Main.run(stop, words.toArray(String[]::new));
     if (status != 0) {
-      System.exit(status);
+      throw new IllegalStateException("the run ended with status " + status);
     }
   }
 
