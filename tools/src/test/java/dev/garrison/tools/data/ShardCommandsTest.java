@@ -63,6 +63,20 @@ class ShardCommandsTest {
 
   @ParameterizedTest
   @Tag("gate")
+  @ValueSource(strings = {"median", "caf", "median --pre-aggregators winsorize"})
+  void unequalWorkersAreAdvisedWeightsOnlyIfTheDefenceTakesThem(String defence) {
+    String options = "--nb-workers 2 --f 0 --aggregator " + defence;
+    Outcome run = train(options);
+
+    assertTrue(run.err().contains("workers have from 2 to 4 rows"), run.err());
+    assertEquals(
+        train(options + " --weights examples").status() == 0,
+        run.err().contains("--weights examples"),
+        run.err());
+  }
+
+  @ParameterizedTest
+  @Tag("gate")
   @ValueSource(
       strings = {
         "--partition sorted",
@@ -77,22 +91,23 @@ class ShardCommandsTest {
         "--nb-workers 4"
       })
   void whatShardsCannotDoIsRefusedByName(String option) {
+    Outcome run =
+        train(
+            option
+                + (option.contains("workers") ? "" : " --nb-workers 3")
+                + (option.matches("--(aggregator|trainer).*") ? "" : " --aggregator median"));
+
+    assertEquals(2, run.status(), run.err());
+    String name = option.substring(0, option.indexOf(' '));
+    assertTrue(run.err().contains(name) && run.err().contains("shard"), run.err());
+  }
+
+  private Outcome train(String options) {
     List<String> words =
-        new ArrayList<>(
-            Splitter.on(' ')
-                .splitToList(
-                    option
-                        + " --max-step 1 --checkpoint-dir -"
-                        + (option.contains("workers") ? "" : " --nb-workers 3")
-                        + (option.matches("--(aggregator|trainer).*")
-                            ? ""
-                            : " --aggregator median")));
+        new ArrayList<>(Splitter.on(' ').splitToList(options + " --max-step 1 --checkpoint-dir -"));
     words.addAll(
         List.of(
             "--dataset", "shards,file:" + manifest + ",test-file:" + folder.resolve("test.csv")));
-    Outcome run = Outcome.of(() -> Main.run(new StopSignal(), words.toArray(String[]::new)));
-
-    assertEquals(2, run.status(), run.err());
-    assertTrue(run.err().contains(words.get(0)) && run.err().contains("shard"), run.err());
+    return Outcome.of(() -> Main.run(new StopSignal(), words.toArray(String[]::new)));
   }
 }

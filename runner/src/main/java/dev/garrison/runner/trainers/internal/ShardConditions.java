@@ -1,7 +1,9 @@
 package dev.garrison.runner.trainers.internal;
 
 import com.google.common.collect.Maps;
+import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.Weights;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.PluginSpec;
@@ -69,8 +71,11 @@ public final class ShardConditions {
     if (sizes.getMax() / UNEQUAL >= sizes.getMin()
         && Flags.WEIGHTS.unusual(parts.config().options()).isEmpty()) {
       warnings.add(
-          "shards: workers have from %d to %d rows, but count the same; even the files out, or give --weights examples"
-              .formatted(sizes.getMin(), sizes.getMax()));
+          "shards: workers have from %d to %d rows, but count the same; give each worker the same number of equally long files%s"
+              .formatted(
+                  sizes.getMin(),
+                  sizes.getMax(),
+                  takesWeights(parts) ? ", or add --weights examples" : ""));
     }
     if (sizes.getSum() < data.size()) {
       warnings.add(
@@ -78,5 +83,12 @@ public final class ShardConditions {
               .formatted(data.size() - sizes.getSum(), data.size()));
     }
     return warnings;
+  }
+
+  private static boolean takesWeights(TrainerParts parts) {
+    return RunRules.asks(parts.registry(), parts.config().aggregator(), Weights.class)
+        && parts.config().preAggregators().stream()
+            .map(spec -> parts.registry().describe(PreAggregator.KIND, spec.name()).name())
+            .allMatch("clipping"::equals);
   }
 }
