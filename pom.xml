@@ -584,6 +584,7 @@
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
+            <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
             <!-- No class archive: the process that makes one would outlast its test -->
             <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto ${garrison.test.jit}</GARRISON_JAVA_OPTS>
           </environmentVariables>
