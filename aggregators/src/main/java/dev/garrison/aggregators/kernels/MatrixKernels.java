@@ -39,7 +39,4 @@ interface MatrixKernels {
 
   /** The same of the squares of the values' offsets from {@code centre}, which begins at 0. */
   void sumSquaresWide(float[][] rows, int from, int length, double[] centre, double[] sums);
-
-  void fromBytes(
-      byte[] bytes, int from, float less, float divisor, float[] out, int at, int length);
 }

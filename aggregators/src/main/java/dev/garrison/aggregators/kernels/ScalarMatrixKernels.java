@@ -89,12 +89,4 @@ final class ScalarMatrixKernels implements MatrixKernels {
       }
     }
   }
-
-  @Override
-  public void fromBytes(
-      byte[] bytes, int from, float less, float divisor, float[] out, int at, int length) {
-    for (int k = 0; k < length; k++) {
-      out[at + k] = ((bytes[from + k] & 0xff) - less) / divisor;
-    }
-  }
 }

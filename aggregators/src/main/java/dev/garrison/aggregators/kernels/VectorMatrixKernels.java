@@ -1,9 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
-import jdk.incubator.vector.ByteVector;
 import jdk.incubator.vector.FloatVector;
-import jdk.incubator.vector.IntVector;
-import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
@@ -12,8 +9,6 @@ import jdk.incubator.vector.VectorSpecies;
  */
 final class VectorMatrixKernels implements MatrixKernels {
   private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
-  private static final VectorSpecies<Integer> INTS = IntVector.SPECIES_PREFERRED;
-  private static final VectorSpecies<Byte> BYTES = ByteVector.SPECIES_PREFERRED;
   private static final int WIDTH = FLOATS.length();
   private static final int ROWS = 5;
 
@@ -214,29 +209,5 @@ final class VectorMatrixKernels implements MatrixKernels {
   @Override
   public void sumSquaresWide(float[][] rows, int from, int length, double[] centre, double[] sums) {
     VectorWideSums.sumSquares(rows, from, length, centre, sums);
-  }
-
-  @Override
-  public void fromBytes(
-      byte[] bytes, int from, float less, float divisor, float[] out, int at, int length) {
-    // A whole vector of bytes is read, and its first quarter is used
-    int last = Math.min(length - WIDTH, bytes.length - from - BYTES.length());
-    int k = 0;
-    for (; k <= last; k += WIDTH) {
-      IntVector levels =
-          (IntVector)
-              ByteVector.fromArray(BYTES, bytes, from + k)
-                  .convertShape(VectorOperators.B2I, INTS, 0);
-      // The bits of the float 2²³ + level
-      levels
-          .and(0xff)
-          .or(0x4b00_0000)
-          .reinterpretAsFloats()
-          .sub(0x1p23f)
-          .sub(less)
-          .div(divisor)
-          .intoArray(out, at + k);
-    }
-    rest.fromBytes(bytes, from + k, less, divisor, out, at + k, length - k);
   }
 }

@@ -21,7 +21,6 @@ public final class Vectors {
     static final TieredKernels TIERED = new TieredKernels(KERNELS, TERMS);
 
     // These loops take the longest to compile, and a rule would use up their terms in a few steps
-    static final TieredKernels PIXELS = new TieredKernels(KERNELS, 2 * TERMS);
     static final TieredKernels PRODUCTS = new TieredKernels(KERNELS, 12 * TERMS);
   }
 
@@ -143,10 +142,9 @@ public final class Vectors {
   /** Writes (b − less) / divisor for {@code length} unsigned bytes b. */
   public static void fromBytes(
       byte[] bytes, int from, float less, float divisor, float[] out, int at, int length) {
-    Holder.PIXELS
-        .nextGradually(length)
-        .matrices()
-        .fromBytes(bytes, from, less, divisor, out, at, length);
+    for (int k = 0; k < length; k++) {
+      out[at + k] = ((bytes[from + k] & 0xff) - less) / divisor;
+    }
   }
 
   /** Adds {@code length} elements of one array to those of another. */

@@ -122,12 +122,10 @@ class MatrixKernelsTest {
   void bytesAreUnsignedUpToTheArraysEnd() {
     byte[] bytes = new byte[403];
     random.nextBytes(bytes);
-    for (MatrixKernels kernels : both) {
-      float[] out = new float[402];
-      kernels.fromBytes(bytes, 3, 33.3f, 78.5f, out, 2, 400);
-      for (int k = 0; k < 400; k++) {
-        assertEquals((Byte.toUnsignedInt(bytes[3 + k]) - 33.3f) / 78.5f, out[2 + k], "seed 5");
-      }
+    float[] out = new float[402];
+    Vectors.fromBytes(bytes, 3, 33.3f, 78.5f, out, 2, 400);
+    for (int k = 0; k < 400; k++) {
+      assertEquals((Byte.toUnsignedInt(bytes[3 + k]) - 33.3f) / 78.5f, out[2 + k], "seed 5");
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
-import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.BatchPlan;
@@ -28,11 +27,6 @@ public final class ImageDataset implements Dataset {
   private final byte[] labels;
   private final float[] values = new float[LEVELS];
 
-  /** Where (level − less) / divisor gives the same values, which vectors compute faster. */
-  private boolean linear = true;
-
-  private float less;
-  private float divisor = 255;
   private Scaling scaling = Scaling.NONE;
 
   /**
@@ -77,12 +71,8 @@ public final class ImageDataset implements Dataset {
   public ImageDataset scaled(double mean, double std) {
     ImageDataset scaled = new ImageDataset(shape, pixels, labels);
     scaled.scaling = new Scaling(mean, std);
-    scaled.less = (float) (255 * mean);
-    scaled.divisor = (float) (255 * std);
     for (int level = 0; level < LEVELS; level++) {
       scaled.values[level] = (float) ((level / 255.0 - mean) / std);
-      scaled.linear &=
-          Float.compare(scaled.values[level], (level - scaled.less) / scaled.divisor) == 0;
     }
     return scaled;
   }
@@ -147,12 +137,11 @@ public final class ImageDataset implements Dataset {
   }
 
   private void convert(byte[] levels, int from, float[] out, int at, int length) {
-    if (linear) {
-      Vectors.fromBytes(levels, from, less, divisor, out, at, length);
-    } else {
-      for (int k = 0; k < length; k++) {
-        out[at + k] = values[levels[from + k] & 0xff];
-      }
+    // Vectors would be a little faster, but take thousands of steps to repay their compilation
+    float[] table = values;
+    for (int k = 0; k < length; k++) {
+      // This mask spares the check of the index
+      out[at + k] = table[levels[from + k] & (table.length - 1)];
     }
   }
 
