@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  */
 final class ProposalMeter {
   /** Fewer values are read faster than another thread wakes. */
-  private static final int VALUES_PER_THREAD = 1 << 16;
+  static final int VALUES_PER_THREAD = 1 << 16;
 
   /** Rows of this length repay the compilation of vector code within a few steps. */
   static final int LONG_ROW = 1 << 21;

@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.runner.records.internal.ProposalStats;
@@ -25,9 +26,24 @@ record RowDistances(Set<Integer> local) {
   ImmutableMap<String, Float> of(Step step, List<ProposalStats> measured) {
     DoubleSummaryStatistics honest = new DoubleSummaryStatistics();
     DoubleSummaryStatistics attacked = new DoubleSummaryStatistics();
-    for (WorkerResult answer : step.answers()) {
+    Proposals all = step.proposals();
+    List<WorkerResult> answers = step.answers();
+    double[] distances = new double[answers.size()];
+    ColumnBlocks.forEach(
+        distances.length,
+        // Packed rows are unpacked one at a time, which bounds the memory
+        all.signs().isPresent()
+            ? distances.length
+            : 1 + ProposalMeter.VALUES_PER_THREAD / (step.aggregate().length + 1),
+        (from, to, block) -> {
+          for (int i = from; i < to; i++) {
+            distances[i] = distance(answers.get(i).row(), all, step.aggregate(), measured);
+          }
+        });
+    for (int i = 0; i < distances.length; i++) {
+      WorkerResult answer = answers.get(i);
       (step.honest().contains(answer) && !local.contains(answer.worker()) ? honest : attacked)
-          .accept(distance(answer.row(), step.proposals(), step.aggregate(), measured));
+          .accept(distances[i]);
     }
     ImmutableMap.Builder<String, Float> values = ImmutableMap.builder();
     add(values, "honest", honest);
