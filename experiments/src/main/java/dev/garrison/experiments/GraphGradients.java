@@ -71,7 +71,9 @@ final class GraphGradients implements OffsetGradients {
   public synchronized float gradient(
       Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
     tensors.set(batch);
-    seedTensor.setLong(seed.value());
+    if (model.draws()) {
+      seedTensor.setLong(seed.value());
+    }
     inUse.lock();
     Optional<SharedWeights> reserved = shared.filter(weights -> weights.tryReserve(parameters));
     try {

@@ -244,6 +244,11 @@ final class ModelGraph implements AutoCloseable {
     return l2;
   }
 
+  /** Whether a gradient depends on a seed. */
+  boolean draws() {
+    return seed != null;
+  }
+
   boolean hasOffsets() {
     return offsets != null;
   }
