@@ -22,8 +22,7 @@ public final class Torus implements Topology {
    * @param rows at least 3
    */
   public Torus(
-      @Arg(name = "rows", value = "3", min = LEAST, help = "number of rows of nodes")
-          int rows) {
+      @Arg(name = "rows", value = "3", min = LEAST, help = "number of rows of nodes") int rows) {
     this.rows = rows;
   }
 
