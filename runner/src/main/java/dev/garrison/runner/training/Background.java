@@ -101,9 +101,10 @@ final class Background implements AutoCloseable {
     }
   }
 
+  /** Leaves those that come meanwhile: on a slow disk, they would keep all other jobs waiting. */
   private void runGathered() {
-    for (Runnable job = gathered.poll(); job != null; job = gathered.poll()) {
-      attempt(job);
+    for (int left = gathered.size(); left > 0; left--) {
+      attempt(gathered.remove());
     }
   }
 

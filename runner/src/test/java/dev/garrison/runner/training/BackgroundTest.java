@@ -3,12 +3,14 @@ package dev.garrison.runner.training;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +87,22 @@ class BackgroundTest {
         background.submitSoon(() -> thread.complete(Thread.currentThread().getName()));
         assertEquals("test", thread.get(1, TimeUnit.MINUTES));
       }
+    }
+  }
+
+  @Test
+  void gatheredJobsThatKeepComingLetOthersRun() {
+    AtomicBoolean ended = new AtomicBoolean();
+    try (Background background = new Background("test")) {
+      gatherUntil(ended, background);
+      background.settle(() -> ended.set(true), Duration.ofMinutes(1));
+      assertTrue(ended.getAndSet(true));
+    }
+  }
+
+  private static void gatherUntil(AtomicBoolean ended, Background background) {
+    if (!ended.get()) {
+      background.submitSoon(() -> gatherUntil(ended, background));
     }
   }
 }
