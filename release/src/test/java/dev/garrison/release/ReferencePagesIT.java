@@ -65,6 +65,8 @@ class ReferencePagesIT {
             Desk.read("docs/options.md")
                 + Desk.read("examples/pytorch/fine_tune.py")
                 + Desk.read("benchmarks/peers/compare")
+                + Desk.read("benchmarks/peers/short_runs.py")
+                + Desk.read("benchmarks/peers/steered.py")
                 + Desk.read("benchmarks/peers/short_form.py"));
     List<String> wrong = new ArrayList<>();
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
