@@ -18,20 +18,21 @@ def multi_krum(n: int, f: int, d: int) -> Defence:
     return aggregate
 
 
-def bounds(rows: torch.Tensor, f: int) -> list[torch.Tensor]:
-    """The (f + 1)-th least and greatest value of each column. Sorting would take much longer."""
-    found = []
-    for outer, inner in (torch.minimum, torch.maximum), (torch.maximum, torch.minimum):
-        kept: list[torch.Tensor] = []
-        for row in rows:
-            for place, other in enumerate(kept):
-                kept[place] = outer(other, row)
-                if place < f:
-                    row = inner(other, row)
-            if len(kept) <= f:
-                kept.append(row)
-        found.append(kept[f])
-    return found
+def bound(rows: torch.Tensor, scratch: torch.Tensor, upper: bool) -> torch.Tensor:
+    """The (f + 1)-th least or greatest value of each column, in f + 3 rows of scratch.
+
+    Sorting would take much longer.
+    """
+    outer, inner = (torch.maximum, torch.minimum) if upper else (torch.minimum, torch.maximum)
+    spare, kept = scratch[:2].unbind(), scratch[2:].unbind()
+    for i, row in enumerate(rows):
+        for place, other in enumerate(kept[:i]):
+            passed = inner(other, row, out=spare[place % 2]) if place < len(kept) - 1 else row
+            outer(other, row, out=other)
+            row = passed
+        if i < len(kept):
+            kept[i].copy_(row)
+    return kept[-1]
 
 
 def caf_weights(gram: torch.Tensor, f: int) -> torch.Tensor:
@@ -52,11 +53,11 @@ def caf_weights(gram: torch.Tensor, f: int) -> torch.Tensor:
 
 def recommended(n: int, f: int, d: int) -> Defence:
     """Worker momentum, winsorize and caf."""
-    momenta = torch.zeros(n, d)
+    momenta, scratch = torch.zeros(n, d), torch.empty(2, f + 3, d)
 
     def aggregate(rows: torch.Tensor) -> torch.Tensor:
         momenta.lerp_(rows, 1 - MOMENTUM)
-        low, high = bounds(momenta, f)
+        low, high = bound(momenta, scratch[0], False), bound(momenta, scratch[1], True)
         torch.clamp(momenta, low, high, out=rows)
         return caf_weights((rows @ rows.T).double(), f).float() @ rows
 
