@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from processes import BIN, CORES, Size, Timing, garrison_rules, peer
+from short_runs import Side
 from tables import Library, print_head, print_ratio, speed_up, with_version
 from training import TRAININGS, Training, garrison_step
 
@@ -99,6 +100,9 @@ def measure_machine() -> Machine:
 
 def beside_pytorch(turns: int, folder: Path, baseline: Path | None) -> None:
     others = [baseline / "bin"] if baseline else []
+    # No archive of classes may be made beside a timed run
+    for programs, verb in product([BIN, *others], ["train", "benchmark"]):
+        Side(programs, {}).seconds([verb, "--help"], str(folder))
     machine = measure_machine()
     print_head(
         "work",
