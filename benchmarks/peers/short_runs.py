@@ -14,7 +14,7 @@ from statistics import median
 from typing import NamedTuple
 
 from processes import BIN
-from tables import print_head, print_row
+from tables import print_head, print_row, shares
 
 BASELINE_TABLES = ("processes", "pytorch", "tls")
 FIRST_RUN = (
@@ -78,11 +78,6 @@ def is_asked(parser: argparse.ArgumentParser, options: argparse.Namespace) -> bo
     if options.csv and not Path(options.csv.rpartition(":")[0]).is_file():
         parser.error(f"--csv: expected an existing FILE, a colon and its LABEL, got {options.csv}")
     return True
-
-
-def shares(parts: Sequence[float], wholes: Sequence[float]) -> str:
-    ratios = [part / whole for part, whole in zip(parts, wholes)]
-    return f"{median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})"
 
 
 def beside_baseline(turns: int, baseline: Path, jdk: Path | None, csv: str | None) -> None:

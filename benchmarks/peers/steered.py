@@ -8,7 +8,7 @@ from pathlib import Path
 from statistics import median
 
 from processes import garrison
-from tables import print_head, print_row
+from tables import print_head, print_row, shares
 from training import grey_images
 
 STEPS, LAST = 1000, 200
@@ -63,6 +63,5 @@ def beside_clean(turns: int, attack: str | None, defence: str | None) -> None:
     found = [[seconds(options) for options in sides] for _ in range(turns)]
     print_head(f"`{attack}` against {defence}", "clean, s", "attacked, s", "ratio (range)")
     for k, part in enumerate(PARTS):
-        ratios = [attacked[k] / clean[k] for clean, attacked in found]
-        times = (f"{median(turn[side][k] for turn in found):.2f}" for side in range(2))
-        print_row(part, *times, f"{median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})")
+        clean, attacked = ([turn[side][k] for turn in found] for side in range(2))
+        print_row(part, f"{median(clean):.2f}", f"{median(attacked):.2f}", shares(attacked, clean))

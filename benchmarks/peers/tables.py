@@ -74,9 +74,14 @@ def print_head(*cells: str) -> None:
     print("|---" * len(cells) + "|", flush=True)
 
 
+def shares(parts: Sequence[float], wholes: Sequence[float]) -> str:
+    """The median and the range of the turns' ratios."""
+    ratios = [part / whole for part, whole in zip(parts, wholes)]
+    return f"{median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})"
+
+
 def speed_up(ours: Sequence[Timing], theirs: Sequence[Timing]) -> str:
-    ratios = [their.ms / our.ms for our, their in zip(ours, theirs)]
-    return f"{median(ratios):.2f} ({min(ratios):.2f}–{max(ratios):.2f})" if ratios else "-"
+    return shares([timing.ms for timing in theirs], [timing.ms for timing in ours])
 
 
 def print_ratio(work: str, ours: Sequence[Timing], theirs: Sequence[Timing], *more: str) -> None:
