@@ -32,7 +32,7 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
    * Defences of different families that do well in the study {@code defences}. Those that only clip
    * drop no honest worker, and weights serve workers of unequal sizes.
    */
-  static List<Candidate> shortList(int n, int f, boolean unequal, Set<Recipe> usable) {
+  static List<Candidate> shortList(int f, boolean unequal, Set<Recipe> usable) {
     return Stream.of(
             "balanced winsorize caf",
             "balanced offset winsorize caf",
@@ -49,12 +49,9 @@ record Candidate(List<String> chain, boolean weighted, Set<Recipe> recipes) {
             "signguard",
             "robust-learning-rate,base:median,theta:" + (f + 1),
             "clipped-average",
-            "arc average",
             "weighted clipped-average",
             "weighted trimmed-mean")
         .map(Candidate::parse)
-        // arc would run without an honest majority, and protect nothing
-        .filter(one -> n > 2 * f || !one.chain.contains("arc"))
         .filter(one -> unequal || !one.weighted)
         .filter(one -> usable.containsAll(one.recipes))
         .toList();

@@ -152,7 +152,6 @@ final class Preset {
                 .distinct()
                 .toList()
             : Candidate.shortList(
-                sizes.sizes().size(),
                 f,
                 sizes.areUnequal()
                     && !Flags.WEIGHTS.isGiven(shared)
