@@ -148,4 +148,19 @@ class HostsIT extends HostsSuite {
         run);
     assertSays("gamma:7001: stays idle", run);
   }
+
+  @Test
+  void peersTrainAcrossHostsAsTheManualShows() throws Exception {
+    boot("alpha", "beta", "gamma");
+    List<String> commands =
+        Files.readAllLines(root.resolve("docs/peer-to-peer.md")).stream()
+            .filter(line -> line.startsWith("$ ") && line.contains("peers.json"))
+            .map(line -> line.substring(2))
+            .toList();
+
+    String said = runOn("alpha", 0, String.join(" && ", commands));
+
+    assertEquals(3, said.lines().filter(line -> line.contains("result: step=300 ")).count(), said);
+    assertFalse(said.contains("degraded"), said);
+  }
 }
