@@ -35,6 +35,7 @@ class CandidateTest {
 
       float[] update = Rules.of(String.join(" ", defence.chain()), WORKERS, 1).aggregate(rows);
 
+      // The honest values lie in [-1, 1], and so must the update
       assertArrayEquals(new float[LENGTH], update, 1);
     }
   }
