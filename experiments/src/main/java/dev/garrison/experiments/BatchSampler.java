@@ -34,7 +34,7 @@ public final class BatchSampler implements AutoCloseable {
       throw new IllegalArgumentException("shard: expected at least 1 example, got none");
     }
     if (data instanceof ShardedDataset sharded) {
-      this.stream = sharded.batches(shard, seed);
+      this.stream = sharded.batches(shard, seed, order == BatchOrder.BALANCED);
       return;
     }
     for (int index : shard) {

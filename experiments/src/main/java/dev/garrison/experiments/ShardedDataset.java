@@ -32,9 +32,10 @@ public interface ShardedDataset extends Dataset {
   /**
    * Verifies a worker's shards, and opens their endless, shuffled batches.
    *
+   * @param balanced whether the classes in these shards come equally often
    * @throws dev.garrison.core.UserException naming a shard that is missing or not the expected one
    */
-  BatchStream batches(int[] shards, Seed seed);
+  BatchStream batches(int[] shards, Seed seed, boolean balanced);
 
   /** How one worker's shards differ most from all, if that is enough to mislead a robust rule. */
   Optional<String> skew(Map<Integer, int[]> shardsByWorker);

@@ -7,9 +7,11 @@ import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -22,6 +24,7 @@ import dev.garrison.experiments.internal.shards.ShardedExamples;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -33,7 +36,11 @@ import java.util.function.Supplier;
         "Parquet, CSV or TFRecord files that stream from the workers' own disks, listed in a manifest; default model logistic, for values linregnet, for images resnet18")
 @Internal
 public final class Shards implements Experiment, SendsFiles {
+  private static final PluginSpec IID = PluginSpec.of("iid");
+  private static final PluginSpec BALANCED = PluginSpec.of("class-balanced");
+
   private final Options options;
+  private final boolean balanced;
   private final Path file;
   private final Manifest manifest;
   private final ShardedExamples train;
@@ -55,14 +62,19 @@ public final class Shards implements Experiment, SendsFiles {
                   "folder of the shards; unset: $GARRISON_SHARD_DIR, else where they were when the manifest was made")
           Optional<Path> dataDir,
       PluginRegistry registry) {
-    if (!options.partition().equals(PluginSpec.of("iid"))) {
+    balanced = List.of(BALANCED, BALANCED.set("of", IID.name())).contains(options.partition());
+    if (!balanced && !options.partition().equals(IID)) {
       throw new UserException(
-          "shards: partition %s needs all rows in one place; leave out --partition, --class-weights, --validation-share, --early-stopping and --keep-best"
+          "shards: partition %s needs all rows in one place; leave out --partition, --validation-share, --early-stopping and --keep-best"
               .formatted(options.partition()));
     }
     this.options = options;
     this.file = file;
     manifest = Manifest.read(file);
+    if (balanced && !manifest.schema().shape().isClassification()) {
+      throw new UserException(
+          "shards: a regression has no classes to balance; leave --class-weights out");
+    }
     train =
         new ShardedExamples(
             manifest,
@@ -127,7 +139,17 @@ public final class Shards implements Experiment, SendsFiles {
 
   @Override
   public Partition partition() {
-    return (data, workers, seed) -> manifest.assign(workers);
+    return new Partition() {
+      @Override
+      public int[][] assign(Dataset data, int workers, Seed seed) {
+        return manifest.assign(workers);
+      }
+
+      @Override
+      public BatchOrder order() {
+        return balanced ? BatchOrder.BALANCED : BatchOrder.SHUFFLED;
+      }
+    };
   }
 
   @Override

@@ -80,7 +80,6 @@ class ShardCommandsTest {
   @ValueSource(
       strings = {
         "--partition sorted",
-        "--class-weights balanced",
         "--validation-share 0.1",
         "--early-stopping 50",
         "--assignment subset",
@@ -100,6 +99,15 @@ class ShardCommandsTest {
     assertEquals(2, run.status(), run.err());
     String name = option.substring(0, option.indexOf(' '));
     assertTrue(run.err().contains(name) && run.err().contains("shard"), run.err());
+  }
+
+  @Test
+  void shardsTakeTheWholeRecommendedDefence() {
+    Outcome run =
+        train(
+            "--nb-workers 3 --f 1 --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --class-weights balanced --logit-offset");
+
+    assertEquals(0, run.status(), run.err());
   }
 
   private Outcome train(String options) {

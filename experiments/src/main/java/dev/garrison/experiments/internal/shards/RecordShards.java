@@ -56,6 +56,11 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
 
   @Override
   public BatchStream batches(WorkerRows rows, Seed seed) {
+    return batches(rows, new Shuffled(rows.size(), seed));
+  }
+
+  @Override
+  public BatchStream batches(WorkerRows rows, BatchPlan plan) {
     List<Path> files =
         rows.shards().stream()
             .map(shard -> StreamedRecords.seekable(shard.source(), shard.rows().path().getParent()))
@@ -70,7 +75,7 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
           return new StreamedRecords.Place(
               files.get(shard), (long) row.getDouble(0), (int) row.getDouble(Double.BYTES));
         },
-        new Shuffled(rows.size(), seed),
+        plan,
         !reading.equals(NOT_AUGMENTED));
   }
 

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.shards;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.tables.StreamedTable;
@@ -34,6 +35,9 @@ interface ShardFormat {
 
   /** Endless batches, in which each epoch has every row once. */
   BatchStream batches(WorkerRows rows, Seed seed);
+
+  /** Batches of the rows that a plan chooses. */
+  BatchStream batches(WorkerRows rows, BatchPlan plan);
 
   /** The files that {@link #test} reads. */
   List<Path> testFiles(Path path) throws IOException;

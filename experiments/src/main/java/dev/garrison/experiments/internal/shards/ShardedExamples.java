@@ -105,13 +105,12 @@ public final class ShardedExamples implements ShardedDataset {
   }
 
   @Override
-  public BatchStream batches(int[] shards, Seed seed) {
-    return manifest
-        .format()
-        .batches(
-            new WorkerRows(
-                entries(shards).stream().map(shard -> store.open(shard, false)).toList()),
-            seed);
+  public BatchStream batches(int[] shards, Seed seed, boolean balanced) {
+    WorkerRows rows =
+        new WorkerRows(entries(shards).stream().map(shard -> store.open(shard, false)).toList());
+    return balanced
+        ? BalancedRows.batches(manifest.format(), rows, seed)
+        : manifest.format().batches(rows, seed);
   }
 
   @Override

@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.Batch;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchSampler;
+import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Pictures;
 import java.io.BufferedOutputStream;
@@ -108,6 +112,30 @@ class ShardedExamplesTest {
     for (int position : new int[] {2 * size - 1, 7, size, 30_000, size - 1}) {
       new BlockShuffle(rows, new Seed(1)).read(position, row);
       assertEquals(seen[position], (int) row[0]);
+    }
+  }
+
+  @Test
+  void balancedBatchesDrawAWorkersOwnClassesEquallyOften() throws IOException {
+    write("d/1.csv", 0, 500, 900);
+    write("d/2.csv", 500, 1200, 900);
+    ShardedExamples data = open(make("d", "label:y,scale:false,number:x"));
+    Batch all = new Batch(data.shape(), 1800);
+    Batch some = new Batch(data.shape(), 7);
+    try (BatchSampler both =
+            new BatchSampler(data, new int[] {0, 1}, new Seed(1), BatchOrder.BALANCED);
+        BatchSampler first =
+            new BatchSampler(data, new int[] {0}, new Seed(1), BatchOrder.BALANCED)) {
+      both.fill(100, some);
+      both.fill(0, all);
+      assertArrayEquals(Arrays.copyOfRange(all.inputs(), 700, 707), some.inputs());
+      first.fill(3, some);
+      assertArrayEquals(new float[7], some.targets());
+    }
+
+    Multiset<Float> drawn = HashMultiset.create(Floats.asList(all.inputs()));
+    for (int x = 0; x < 1200; x++) {
+      assertEquals(x < 900 ? 1 : 3, drawn.count((float) x));
     }
   }
 
@@ -217,6 +245,10 @@ class ShardedExamplesTest {
       all.fill(0, expected);
       own.fill(1, streamed);
       assertEquals(labels(expected), labels(streamed));
+      try (BatchStream balanced = data.batches(new int[] {0}, new Seed(1), true)) {
+        balanced.read(2, streamed);
+        assertEquals(labels(expected), labels(streamed));
+      }
 
       Pictures.writeImagenet(file, 3, 3);
       assertRefused("has changed while it was in use", () -> own.fill(2, streamed));

@@ -3,7 +3,6 @@ package dev.garrison.runner.trainers.internal;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchOrder;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.internal.Flags;
@@ -29,7 +28,6 @@ public final class ClassBalance {
   /** Whether class weights are worth suggesting, as far as sites and privacy are concerned. */
   public static boolean isAvailable(TrainerParts parts) {
     return !(parts.experiment() instanceof Tensors)
-        && !(parts.experiment().train() instanceof ShardedDataset)
         && !Flags.PRIVACY.isGiven(parts.config().options());
   }
 
