@@ -143,13 +143,7 @@ final class Inference {
         search.keys(surveys.get(label).holdsClasses()).stream()
             .filter(key -> key.position() != label);
     if (summarizes) {
-      for (int k : keys.map(KeyColumn::position).toList()) {
-        if (declared.putIfAbsent(k, Kind.DROP) == null) {
-          notes.warn(
-              "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s"
-                  .formatted(names.get(k), Notes.argument("split-by", names.get(k)), keeping(k)));
-        }
-      }
+      keys.filter(key -> !declared.containsKey(key.position())).forEach(this::treatInSummary);
     } else if (options.splitBy().isPresent()) {
       notes
           .findings()
@@ -158,6 +152,28 @@ final class Inference {
               "the key by which the rows are split");
     } else if (request.testFile().isEmpty()) {
       keys.filter(KeyColumn::repeats).findFirst().ifPresent(key -> search.warn(key, options));
+    }
+  }
+
+  /** Cells alone do not tell a key from a code, so a usable input is left out only for its name. */
+  private void treatInSummary(KeyColumn key) {
+    int k = key.position();
+    String name = names.get(k);
+    boolean unusable =
+        (kind(k) == Kind.CATEGORY && key.groups() > TableLimits.CATEGORIES)
+            || (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k));
+    if (key.name() != KeyName.NONE || unusable) {
+      declared.put(k, Kind.DROP);
+      notes.warn(
+          "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s"
+              .formatted(name, Notes.argument("split-by", name), keeping(k)));
+    } else {
+      notes.warn(
+          "column %s is in the summary, but may be the key of a person or device; if it is, do not send this summary, and give %s both here and when you join; if not, say %s"
+              .formatted(
+                  name,
+                  Notes.argument("split-by", name),
+                  Notes.argument(kind(k).argument(), name)));
     }
   }
 

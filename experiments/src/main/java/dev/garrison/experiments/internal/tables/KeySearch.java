@@ -59,11 +59,15 @@ final class KeySearch {
     file.notes().findings().key(new TableFindings.Key(name, key.groups()));
     file.notes()
         .doubt(
-            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; keep their rows together with %s%s%s"
+            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %skeep their rows together with %s%s%s"
                 .formatted(
                     Escape.excerpt(name),
                     key.groups(),
                     key.rows(),
+                    key.name() == KeyName.NONE
+                        ? "if it holds ordinary codes, say %s, and if it is a key, "
+                            .formatted(Notes.argument("category", name))
+                        : "",
                     Notes.argument("split-by", name),
                     key.hasBlanks() && !options.isThorough() ? " and revision:3" : "",
                     options.split().equals(Optional.of(TableOptions.Method.RANDOM))

@@ -22,7 +22,12 @@ public final class TableFindings {
    * @param groups the number of its different values
    */
   @Internal
-  public record Key(String column, int groups) {}
+  public record Key(String column, int groups) {
+    /** Whether its name says so. By their cells alone, keys cannot be told from codes like E108. */
+    public boolean isNamed() {
+      return KeyName.of(column) != KeyName.NONE;
+    }
+  }
 
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> doubts = new LinkedHashSet<>();

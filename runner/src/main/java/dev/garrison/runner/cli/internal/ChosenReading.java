@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.util.LinkedHashMap;
@@ -67,13 +68,15 @@ final class ChosenReading {
   }
 
   /**
-   * The data split by a person's key, if they have one. Where that fails, the run warns of the key.
+   * The data split by a person's key, if they have one. That takes the column from the inputs,
+   * which only its name justifies. Without the split, the run warns of the key.
    */
   static DataSummary splitByKey(
       PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
     Optional<TableFindings.Key> key =
         data.findings()
             .flatMap(TableFindings::key)
+            .filter(found -> found.isNamed() || isLeftOut(data, found.column()))
             .filter(
                 found ->
                     found.groups() >= LEAST_GROUPS && isFree(given) && !splits(data.experiment()));
@@ -81,9 +84,13 @@ final class ChosenReading {
         key.flatMap(found -> data.with(registry, "split-by", found.column()));
     if (split.isPresent()) {
       notes.accept(
-          "a split by the column %s, which looks like the key of a person or device, so that none is among both training and test rows; split:random ignores it"
+          "a split by the column %s, which looks like the key of a person or device, so that none is among both training and test rows; it is no input, and split:random undoes this choice"
               .formatted(Escape.excerpt(key.orElseThrow().column())));
     }
     return split.orElse(data);
+  }
+
+  private static boolean isLeftOut(DataSummary data, String column) {
+    return data.schema().inputs() instanceof TableInputs table && table.ignored().contains(column);
   }
 }
