@@ -90,7 +90,10 @@ public final class Main {
       }
       try (PluginRegistry registry = plugins(request)) {
         return act(
-            request, form.map(some -> registry.providing(some.readings())).orElse(registry), stop);
+            request,
+            form.map(some -> registry.providing(some.readings())).orElse(registry),
+            stop,
+            form.isPresent());
       }
     } catch (UserException e) {
       return userError(TypedNames.in(e, words));
@@ -115,10 +118,11 @@ public final class Main {
         () -> Libraries.log4jDuring(() -> PluginRegistry.load(Kinds.ALL, request.plugins())));
   }
 
-  private static int act(Request request, PluginRegistry registry, StopSignal stop)
+  private static int act(
+      Request request, PluginRegistry registry, StopSignal stop, boolean shortForm)
       throws InterruptedException {
     try {
-      return perform(request, registry, stop);
+      return perform(request, registry, stop, shortForm);
     } catch (UserException e) {
       // The caller knows how the option was typed
       throw e;
@@ -143,7 +147,8 @@ public final class Main {
     return USER_ERROR;
   }
 
-  private static int perform(Request request, PluginRegistry registry, StopSignal stop)
+  private static int perform(
+      Request request, PluginRegistry registry, StopSignal stop, boolean shortForm)
       throws InterruptedException {
     PluginPages pages = new PluginPages(registry);
     int columns = Terminal.width(0);
@@ -169,7 +174,11 @@ public final class Main {
           System.out);
     } else if (request.action() instanceof Request.Run run) {
       int status =
-          train(Training.prepare(registry, run.config(), stop, columns), request, registry);
+          train(
+              Training.prepare(registry, run.config(), stop, columns),
+              request,
+              registry,
+              shortForm);
       if (status != 0) {
         return status;
       }
@@ -185,11 +194,12 @@ public final class Main {
     registry.problems().forEach(problem -> System.err.println("warn: " + problem));
   }
 
-  private static int train(Training training, Request request, PluginRegistry registry) {
+  private static int train(
+      Training training, Request request, PluginRegistry registry, boolean shortForm) {
     warnOfProblems(registry);
     try (training) {
       RunResult result = training.run();
-      System.out.print(training.report(result));
+      System.out.print(shortForm ? training.reportWithBestStep(result) : training.report(result));
       tellPython(training.outcome());
       training.requireProgress(result);
       return 0;

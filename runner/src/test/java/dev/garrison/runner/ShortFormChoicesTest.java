@@ -73,6 +73,9 @@ class ShortFormChoicesTest {
     Outcome outcome = train();
     assertHas(command(outcome), "task:regression", "--model linear-regression");
     assertTrue(outcome.result("r2") > 0.8, outcome.out());
+    assertEquals(outcome.result("step"), outcome.result("best-step"));
+    assertHas(outcome.out(), "to keep classes", "add task:classification");
+    assertHas(train("task:classification", "--max-step", "2").lastLine(), "top1-X-acc=", "auc=");
     assertHas(
         train("--model", "logistic", "--max-step", "2").out(),
         "try --experiment-args task:regression");
@@ -112,6 +115,18 @@ class ShortFormChoicesTest {
     Outcome outcome = train("--model", "logistic", "--max-step", "100");
     assertHas(outcome.out(), "split-by:patient_id", "chosen: a split by the column patient_id");
     assertTrue(outcome.result("auc") < 0.7, outcome.out());
+  }
+
+  @Test
+  void aColumnOfCodesStaysAnInputWithAWarning() throws IOException {
+    write("fault,x,y", 400, k -> "E" + (101 + k % 24) + "," + random.nextInt(15) + "," + k % 2);
+    Outcome outcome = train("--model", "logistic", "--max-step", "100");
+    assertFalse(command(outcome).contains("split-by"), outcome.out());
+    assertEquals(1, outcome.result("top1-X-acc"));
+    assertHas(
+        outcome.err(),
+        "category:fault",
+        "if it is a key, keep their rows together with split-by:fault");
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
@@ -22,7 +23,9 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.internal.ExperimentObject;
 import dev.garrison.runner.transport.Transport;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
@@ -240,6 +243,17 @@ public final class Training implements AutoCloseable {
   @Internal
   public String report(RunResult result) {
     return result.report(scores(result), outcome());
+  }
+
+  /**
+   * The same, with the last step as {@code best-step} if none was chosen. A script cannot know
+   * whether the short form will keep the best model.
+   */
+  @Internal
+  public String reportWithBestStep(RunResult result) {
+    Map<String, Double> scores = new LinkedHashMap<>(scores(result));
+    scores.putIfAbsent(EvaluationLine.BEST_STEP, (double) result.step());
+    return result.report(scores, outcome());
   }
 
   /**

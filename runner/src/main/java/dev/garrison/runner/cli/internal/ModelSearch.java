@@ -184,7 +184,7 @@ final class ModelSearch {
             >= (1 - CLASSES_LEAD) * (1 - Math.max(rounded, classifier.baseline()));
     if (asGood && regression.score() > LEAST_R2) {
       notes.accept(
-          "a regression, since the label behaves like a count or a rating; task:classification makes classes of it");
+          "a regression, since the label behaves like a count or a rating; to keep classes, with their accuracy and probabilities, add task:classification after the label");
       tell(contest);
       return Optional.of(new Choice(counts, regression.recipe()));
     }
