@@ -26,7 +26,10 @@ def foreign_files(home: Path) -> list[str]:
 
 def _is_sealed(home: Path) -> bool:
     markers = home.glob("v1-" + "[0-9a-f]" * 16)
-    return any(map(Path.is_file, markers)) or _record(home / "site.json").get("format", 1) != 1
+    if any(map(Path.is_file, markers)):
+        return True
+    site = _record(home / "site.json")
+    return site.get("format", 1) != 1 and site.get("sealed") is not False
 
 
 def _record(file: Path) -> dict[str, Any]:

@@ -24,8 +24,10 @@ public enum StoredFormat {
   PROPOSALS(1),
   /** Machines that were ordered on EC2 and are not listed yet. */
   ORDER(1),
-  /** A home's {@code site.json}. One that never had a limit or a budget stays at version 1. */
-  HOME(2),
+  /**
+   * A home's {@code site.json}. A limit or a budget needs version 2, and a model trained alone 3.
+   */
+  HOME(3),
   /** A home's limits, the lines of its log, and its notes on its data and its model. */
   HOME_RECORDS(1),
   /** The privacy ledger in a site's home. One without a unit is written as version 1. */
@@ -35,8 +37,8 @@ public enum StoredFormat {
   SITE_DATA(1),
   /** A server's {@code status.json}. */
   STATUS(1),
-  /** A schema's JSON. One without annotations is written as version 1. */
-  SCHEMA(2),
+  /** A schema's JSON. Annotations need version 2, and marks of missing cells 3. */
+  SCHEMA(3),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
   /** A run's {@code outcome.json}. */

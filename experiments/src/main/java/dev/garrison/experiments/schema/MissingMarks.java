@@ -8,8 +8,7 @@ import java.util.Set;
 
 /**
  * Inputs that are 1 where a number or date is missing. In a schema, the mark of the column {@code
- * x} is the column {@code missing(x)} with the one category {@code missing}. A release that cannot
- * compute it refuses a table for lacking that column.
+ * x} is the column {@code missing(x)} with the one category {@code missing}.
  */
 @Internal
 public final class MissingMarks {

@@ -79,4 +79,14 @@ public final class SchemaAnnotations {
   public String toJson(Schema schema) {
     return SchemaWriter.text(schema, this);
   }
+
+  /**
+   * As {@link #toJson}, but marks of missing cells do not raise the format. Release 0.4.0 computes
+   * them and refuses format 3, so this is the text for tasks and manifests, which it has to read or
+   * match.
+   */
+  @Internal
+  public String toEmbeddedJson(Schema schema) {
+    return SchemaWriter.text(schema, this, 1);
+  }
 }

@@ -14,6 +14,9 @@ final class SchemaWriter {
   /** The version of the JSON. */
   static final int FORMAT = StoredFormat.SCHEMA.current();
 
+  private static final int ANNOTATED = 2;
+  private static final int WITH_MARKS = 3;
+
   private final DoubleFunction<String> numbers;
 
   private final SchemaAnnotations annotations;
@@ -24,15 +27,18 @@ final class SchemaWriter {
   }
 
   static String text(Schema schema, SchemaAnnotations annotations) {
+    boolean marks =
+        schema.inputs() instanceof TableInputs table && !MissingMarks.sources(table).isEmpty();
+    return text(schema, annotations, marks ? WITH_MARKS : 1);
+  }
+
+  static String text(Schema schema, SchemaAnnotations annotations, int leastFormat) {
     boolean displayed = annotations.displayedImages() && schema.inputs() instanceof ImageInputs;
     SchemaWriter writer = new SchemaWriter(Double::toString, annotations);
     List<String> members = new ArrayList<>();
-    members.add(
-        member(
-            "format",
-            displayed || !annotations.units().isEmpty() || !annotations.constantWords().isEmpty()
-                ? FORMAT
-                : 1));
+    boolean annotated =
+        displayed || !annotations.units().isEmpty() || !annotations.constantWords().isEmpty();
+    members.add(member("format", Math.max(leastFormat, annotated ? ANNOTATED : 1)));
     members.addAll(writer.inputs(schema.inputs(), true));
     if (displayed) {
       members.add(member("as-displayed", true));

@@ -141,4 +141,23 @@ class TableDoubtsTest {
       assertTrue(data.with("category", "patient_id").summary(5).toJson().contains("P-1"));
     }
   }
+
+  @Test
+  void aSummaryKeepsCodesUnlessTheUserCallsThemKeys() {
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
+      SiteData data =
+          new SiteData(registry, PluginSpec.parse("csv,label:y,file:" + visits("fault", "E1%03d")));
+      assertTrue(data.summary(5).toJson().contains("E1007"));
+      assertFalse(data.with("split-by", "fault").summary(5).toJson().contains("E1007"));
+    }
+  }
+
+  @Test
+  void onlyASchemaWithMarksOfMissingCellsHasFormat3() {
+    Path file = Tables.write(folder, "sun,y", 100, k -> (k % 5 == 0 ? "" : k % 17) + "," + k % 2);
+    String marked = Tables.read(file, "missing:mean,revision:3").schema().toJson();
+    assertTrue(marked.contains("missing(sun)") && marked.contains("\"format\": 3"), marked);
+    String plain = Tables.read(file, "missing:mean").schema().toJson();
+    assertTrue(plain.contains("\"format\": 1"), plain);
+  }
 }

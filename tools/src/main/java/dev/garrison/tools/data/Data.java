@@ -9,6 +9,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -88,13 +90,18 @@ public final class Data {
   /** Replaces no other content, which may be an edited schema or the table itself. */
   static void write(Schema schema, SchemaAnnotations annotations, Path file) {
     byte[] json = annotations.toJson(schema).getBytes(StandardCharsets.UTF_8);
-    byte[] bare = schema.toJson().getBytes(StandardCharsets.UTF_8);
     try {
-      if (!Arrays.equals(json, bare)
-          && Files.exists(file)
-          && MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(bare))) {
-        System.out.print("\n" + file + " has this schema in format 1, and stays as it is\n");
-        return;
+      for (SchemaAnnotations known : List.of(SchemaAnnotations.NONE, annotations)) {
+        String text = known.toEmbeddedJson(schema);
+        byte[] earlier = text.getBytes(StandardCharsets.UTF_8);
+        if (!Arrays.equals(json, earlier)
+            && Files.exists(file)
+            && MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(earlier))) {
+          String format = UserJson.parse(file.toString(), text).get("format").word();
+          System.out.print(
+              "\n" + file + " has this schema in format " + format + ", and stays as it is\n");
+          return;
+        }
       }
       if (Files.exists(file)
           && Files.size(file) > 0

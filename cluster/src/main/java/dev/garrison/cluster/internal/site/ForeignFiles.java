@@ -31,7 +31,7 @@ final class ForeignFiles {
   private ForeignFiles() {}
 
   static List<String> in(Path home) {
-    if (!new JsonPrimitive(1).equals(read(home.resolve(SiteHome.FILE)).get(StoredFormat.KEY))) {
+    if (HomeFormat.isSealed(read(home.resolve(SiteHome.FILE)))) {
       return List.of();
     }
     return Stream.of(LIMITS, LEDGER).filter(name -> isForeign(home.resolve(name))).toList();
@@ -66,7 +66,7 @@ final class ForeignFiles {
   }
 
   /** Empty unless the file holds a JSON object. */
-  private static JsonObject read(Path file) {
+  static JsonObject read(Path file) {
     try {
       return Files.isRegularFile(file)
               && JsonParser.parseString(new String(Files.readAllBytes(file), UTF_8))

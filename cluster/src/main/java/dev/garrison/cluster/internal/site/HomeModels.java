@@ -62,6 +62,7 @@ public final class HomeModels {
         || Files.exists(dir.resolve("saved_model.pb"))) {
       return Optional.empty();
     }
+    HomeFormat.check(dir);
     return Stream.of(FINE_TUNED, ALONE)
         .map(dir::resolve)
         .filter(Files::isDirectory)
@@ -134,7 +135,10 @@ public final class HomeModels {
     switch (model.kind) {
       case JOINT -> archive(FINE_TUNED, ALONE);
       case FINE_TUNED -> saveFineTuned(experiment, model.values);
-      case ALONE -> saveOwn(ALONE, experiment, model.values);
+      case ALONE -> {
+        HomeFormat.WITH_OWN_MODEL.raise(home);
+        saveOwn(ALONE, experiment, model.values);
+      }
     }
   }
 

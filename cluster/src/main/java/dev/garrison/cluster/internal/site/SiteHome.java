@@ -36,7 +36,7 @@ final class SiteHome {
   private final String privateKey;
   private final byte[] publicKey;
   private Optional<Credentials> credentials = Optional.empty();
-  private int format = 1;
+  private HomeFormat format = HomeFormat.FIRST;
   private boolean budgeted;
 
   /**
@@ -49,8 +49,8 @@ final class SiteHome {
     Optional<UserJson> stored =
         folder.readText(FILE).map(text -> UserJson.parse(dir.resolve(FILE).toString(), text));
     if (stored.isPresent()) {
-      format =
-          StoredFormat.HOME.check(dir.resolve(FILE), stored.get().get(StoredFormat.KEY).word());
+      StoredFormat.HOME.check(dir.resolve(FILE), stored.get().get(StoredFormat.KEY).word());
+      format = HomeFormat.read(dir);
       budgeted = stored.get().find(BUDGET).map(UserJson::bool).orElse(false);
     }
     // A Python site with limits writes this file without a key
@@ -109,7 +109,8 @@ final class SiteHome {
 
   private void write() throws IOException {
     JsonObject json = new JsonObject();
-    json.addProperty(StoredFormat.KEY, format);
+    // Saving a model may have raised it meanwhile
+    format.and(HomeFormat.read(folder.path())).addTo(json);
     if (budgeted) {
       json.addProperty(BUDGET, true);
     }
@@ -129,7 +130,7 @@ final class SiteHome {
    * refuses the format. The Python site finds a file in the place of its key's folder.
    */
   void excludeOlderReleases() throws IOException {
-    format = StoredFormat.HOME.current();
+    format = format.and(HomeFormat.WITH_LIMITS);
     write();
     Set<String> names =
         new HashSet<>(Set.of("v1-" + SiteFiles.hash(invitation.token()).substring(0, 16)));

@@ -173,7 +173,7 @@ public final class Manifest {
 
   /** The text of its schema's own file. */
   public String schemaJson() {
-    return annotations.toJson(schema);
+    return annotations.toEmbeddedJson(schema);
   }
 
   /** How the shards' rows become examples. */

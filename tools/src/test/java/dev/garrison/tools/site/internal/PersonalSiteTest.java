@@ -2,10 +2,13 @@ package dev.garrison.tools.site.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 import dev.garrison.cluster.internal.site.HomeModels;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.records.EvaluationFile;
@@ -49,6 +52,10 @@ class PersonalSiteTest extends SiteCommands {
     train(RUN + served());
     assertComplete(sites);
     assertEquals(dir.resolve("c-home/trained-alone"), current(), printed::out);
+    assertEquals(1, UserJson.read(dir.resolve("a-home/site.json")).get("format").integer());
+    assertEquals(3, UserJson.read(dir.resolve("c-home/site.json")).get("format").integer());
+    // The new format does not make a member's own file a damaged limit in the next run
+    Files.writeString(dir.resolve("c-home/limits.json"), "[]");
     Matcher row =
         Pattern.compile("(?m)^personal +([\\d.]+)%.*% +(a model.*\\d)").matcher(printed.out());
     assertTrue(row.find(), printed::out);
@@ -80,6 +87,9 @@ class PersonalSiteTest extends SiteCommands {
     train(RUN.replace("60", "61") + served());
     assertComplete(sites);
     assertEquals(dir.resolve("c-home/model"), current());
+
+    Files.writeString(dir.resolve("c-home/site.json"), "{\"format\": 99}");
+    assertTrue(assertThrows(UserException.class, this::current).getMessage().contains("upgrade"));
   }
 
   @Test
