@@ -1,8 +1,8 @@
 package dev.garrison.experiments.internal.tables;
 
-import com.google.common.base.CharMatcher;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** The column that a privacy budget names. No schema has a say in how it is read. One thread. */
 final class UnitColumn {
@@ -30,29 +30,27 @@ final class UnitColumn {
    * @throws Mistake if the row has no key, since it could then be anybody's
    */
   long of(Row row) throws Mistake {
-    String cell = Words.tidy(row.cell(position));
-    if (MissingValues.amongNumbers(cell)) {
+    Optional<String> key = PersonKeys.of(row.cell(position));
+    if (key.isEmpty()) {
       throw new Mistake(
           row, () -> "column " + name + ": the privacy budget needs each row's key; fill it in");
     }
     checkSpelling(row);
-    return SplitKeys.hash("", cell);
+    return SplitKeys.hash("", key.get());
   }
 
   /** Warns of the first key that resembles an earlier one. */
   void checkSpelling(Row row) {
-    String cell = Words.tidy(row.cell(position));
-    if (warned || MissingValues.amongNumbers(cell)) {
+    Optional<String> key = PersonKeys.of(row.cell(position));
+    if (warned || key.isEmpty()) {
       return;
     }
-    String first =
-        spellings.computeIfAbsent(
-            Words.alike(CharMatcher.whitespace().removeFrom(cell)), key -> cell);
-    if (!Words.same(first).equals(Words.same(cell))) {
+    String first = spellings.computeIfAbsent(PersonKeys.alike(key.get()), unused -> key.get());
+    if (!first.equals(key.get())) {
       warned = true;
       notes.warn(
           "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike"
-              .formatted(name, Notes.quoted(first), Notes.quoted(cell)));
+              .formatted(name, Notes.quoted(first), Notes.quoted(key.get())));
     }
   }
 }
