@@ -23,6 +23,10 @@ def is_harmless(found: Any) -> bool:
         (base,) = found.old_value
         is_private: bool = base.canonical_path.startswith("garrison._")
         return is_private and str(base) in map(str, found.obj.bases)
+    if found.kind is griffe.BreakageKind.PARAMETER_CHANGED_DEFAULT:
+        # 0.4.0's default refused calls that 0.3.0 documented, and None accepts those of both
+        change = found.obj.path, found.new_value.name, str(found.new_value.default)
+        return change == ("garrison.torch.set_tensors", "partial", "None")
     # Griffe takes the expression that a constructor assigns to an attribute for a constant
     return (
         found.kind is griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE

@@ -34,14 +34,17 @@ def wrapper(*shape):
 
 
 @pytest.mark.parametrize("make", [nn.Linear, Saves, Loads, wrapper])
-def test_a_model_may_have_its_own_methods_and_a_missing_weight_is_an_error(make, tmp_path):
+def test_a_model_may_have_its_own_methods_and_a_missing_weight_warns(make, tmp_path):
     model, values = make(2, 2), get_tensors(nn.Linear(2, 2))
     set_tensors(model, values)
     save(model, tmp_path / "file")
     np.testing.assert_equal(load_file(tmp_path / "file"), values)
     with pytest.raises(RuntimeError, match="weight") as error:
-        set_tensors(model, {"bias": np.ones(2)})
+        set_tensors(model, {"bias": np.ones(2)}, partial=False)
     assert isinstance(error.value, GarrisonError)
+    with pytest.warns(match="lack 'weight'"):
+        set_tensors(model, {"bias": np.full(2, 2)})
+    np.testing.assert_equal(get_tensors(model), values | {"bias": np.full(2, 2)})
     set_tensors(model, {"bias": np.zeros(2)}, partial=True)
     np.testing.assert_equal(get_tensors(model), values | {"bias": np.zeros(2)})
 

@@ -59,20 +59,19 @@ def get_tensors(model: torch.nn.Module) -> dict[str, NDArray[Any]]:
 
 
 def set_tensors(
-    model: torch.nn.Module, tensors: Mapping[str, NDArray[Any]], *, partial: bool = False
+    model: torch.nn.Module, tensors: Mapping[str, NDArray[Any]], *, partial: bool | None = None
 ) -> None:
     """Loads tensors in place, so the model keeps its types, device and optimizer.
 
     Args:
         model: A module, which may be wrapped by Opacus, `DataParallel` or `torch.compile`.
-        tensors: Its tensors by name, such as `Round.tensors`. Frozen, tied and local ones may be
-            missing, and keep their values. Any other missing buffer or whole layer gives a
-            warning, since it may have been local in an earlier run.
-        partial: Whether any tensor may be missing.
+        tensors: Some or all of its tensors by name, such as `Round.tensors`. The others keep their
+            values, with a warning unless they are frozen, tied or local.
+        partial: True turns that warning off. False refuses a part of a layer's trained weights.
 
     Raises:
-        GarrisonError: If the model has no tensor of such a name and shape, or only a part of a
-            layer's trained weights is given. It is a `RuntimeError` too.
+        GarrisonError: If the model has no tensor of such a name and shape, or `partial=False`
+            refuses the tensors. It is a `RuntimeError` too.
     """
     load_into(model, tensors, partial)
 

@@ -28,6 +28,6 @@ for holder in model, OwnMethods(2, 2), Trainer(model):
     tensors = get_tensors(holder)
     print(type(tensors), tensors, b"garrison" in pickle.dumps(tensors))
 try:
-    set_tensors(model, {"bias": tensors["bias"]})
+    set_tensors(model, tensors | {"other": tensors["bias"]})
 except RuntimeError:
-    print("a missing key is an error")
+    print("an unknown key is an error")

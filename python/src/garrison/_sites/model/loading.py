@@ -20,13 +20,17 @@ class _Misfit(GarrisonError, RuntimeError):
     """Also what load_state_dict raises."""
 
 
+class _MissingTensors(UserWarning, _Misfit):
+    """Where warnings are errors, it is caught like the refusal of `partial=False`."""
+
+
 def note_shared(names: Collection[str]) -> None:
     """Says that a model's other tensors stay at the site, which a module cannot tell."""
     _SHARED.add(frozenset(map(unwrapped, names)))
 
 
-def load_into(model: Any, tensors: Mapping[str, Any], partial: bool = True) -> None:
-    """Unless `partial`, only frozen, tied and local tensors may be missing."""
+def load_into(model: Any, tensors: Mapping[str, Any], partial: bool | None = True) -> None:
+    """`partial` is that of `garrison.torch.set_tensors`."""
     own = own_tensors(model) if hasattr(model, "state_dict") else {}
     if own and not tensors:
         raise _Misfit("there are no tensors to load; a site has them after its first round")
@@ -35,20 +39,29 @@ def load_into(model: Any, tensors: Mapping[str, Any], partial: bool = True) -> N
         problem = f"the model has no {listed(unknown)}; give it the tensors of its own run"
     else:
         problem = "" if partial else _check_missing(own, set(names.values()))
-    if problem and not _has_own_methods(model):
+    refuses = bool(unknown) or partial is not None
+    if problem and refuses and not _has_own_methods(model):
         raise _Misfit(problem)
     # Autocast would go on using its casts of the earlier weights
     sys.modules["torch"].clear_autocast_cache()
     try:
+        if problem and _has_own_methods(model):
+            # Its own methods may rename or skip tensors, so they are asked first
+            try:
+                model.load_state_dict(_for_torch(model, tensors))
+                return
+            except (KeyError, RuntimeError):
+                if refuses:
+                    raise
         if problem:
-            # Its own methods may rename or skip tensors, so they decide
-            model.load_state_dict(_for_torch(model, tensors))
-            return
+            warnings.warn(f"{problem} without this warning", _MissingTensors, stacklevel=3)
         values = _for_torch(model, {names[name]: tensor for name, tensor in tensors.items()})
         if takes(model.load_state_dict, "strict"):
             model.load_state_dict(values, strict=False)
         else:
             model.load_state_dict({**model.state_dict(), **values})
+    except _MissingTensors:
+        raise
     except RuntimeError as error:
         raise _Misfit(" ".join(str(error).split())) from None
 
