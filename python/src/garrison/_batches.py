@@ -22,11 +22,11 @@ def leaves(tree: Any, around: tuple[int, ...] = ()) -> Iterator[Any]:
 
 
 def each_tensor(function: Callable[..., Any], tree: Any, *others: Any) -> Any:
-    """Applies a function to the tensors of batches of one form."""
-    return _apply(function, torch.is_tensor, (), tree, *others)
+    """Applies a function to the tensors of batches of one form. Plain tuples become lists."""
+    return _apply(function, torch.is_tensor, list, (), tree, *others)
 
 
-def to_device(tree: Any, device: torch.device) -> Any:
+def to_device(tree: Any, device: torch.device, tuples_as: type = tuple) -> Any:
     """An object's own `to` decides what moves: a PackedSequence keeps its lengths on the CPU."""
 
     def moves_itself(value: Any) -> bool:
@@ -37,12 +37,13 @@ def to_device(tree: Any, device: torch.device) -> Any:
         moved = value.to(device)
         return value if moved is None else moved
 
-    return _apply(move, moves_itself, (), tree)
+    return _apply(move, moves_itself, tuples_as, (), tree)
 
 
 def _apply(
     function: Callable[..., Any],
     takes: Callable[[Any], bool],
+    tuples_as: type,
     around: tuple[int, ...],
     tree: Any,
     *others: Any,
@@ -52,12 +53,15 @@ def _apply(
     if id(tree) in around or (parts := _parts(tree, around)) is None:
         return tree
     theirs = [_parts(other, ()) or {} for other in others]
+    if not isinstance(tree, Mapping | list | tuple):
+        tuples_as = tuple  # An object may rely on the types of its attributes
+    around = (*around, id(tree))
     new = {
-        key: _apply(function, takes, (*around, id(tree)), part, *(one[key] for one in theirs))
+        key: _apply(function, takes, tuples_as, around, part, *(one[key] for one in theirs))
         for key, part in parts.items()
     }
     if isinstance(tree, tuple):
-        return getattr(tree, "_make", tuple)(new.values())
+        return getattr(tree, "_make", tuples_as)(new.values())
     if isinstance(tree, Mapping) and not isinstance(tree, dict | UserDict):
         return new
     twin: Any = copy.copy(tree)

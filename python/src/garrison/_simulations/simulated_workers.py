@@ -237,7 +237,7 @@ class SimulatedWorkers:
         return self._on_device(batch)
 
     def _on_device(self, batch: Any) -> Any:
-        return to_device(batch, self._device)
+        return to_device(batch, self._device, tuples_as=list)
 
     @contextmanager
     def _seeded(self, seed: int) -> Iterator[None]:
