@@ -10,6 +10,8 @@ import pytest
 
 from garrison import Attack, GarrisonError, PreAggregator, Rule
 from garrison._bridge.fingerprints import settings_hash
+from garrison._bridge.part import Part
+from garrison._bridge.records import as_given
 from garrison._bridge.snapshots import Snapshots
 
 
@@ -192,3 +194,37 @@ def test_a_copy_has_its_own_lambdas_and_shares_what_cannot_be_copied():
 def test_settings_differ_by_nested_values():
     hashes = [settings_hash(Clipping([np.full(2, tau)])) for tau in (1, 1, 2)]
     assert hashes[0] == hashes[1] != hashes[2]
+
+
+class Logging:
+    __slots__ = "inner", "last", "log"
+
+    def __init__(self, inner, log):
+        self.inner, self.log = inner, log
+
+    def __call__(self, rows):
+        self.log.append(len(rows))
+        self.last = self.inner(rows)
+        return self.last
+
+
+def simulate_a_step(rule):
+    part = Part("rule", rule)
+    with as_given([rule]):
+        result, _ = part.in_run(lambda copy: copy(rows()), b"", 0)
+    part.end_simulation()
+    return result.tolist()
+
+
+def test_a_simulation_forgets_earlier_records_but_not_the_users_changes(capsys):
+    rule = Logging(inner := Clipping(1), log := [])
+    assert simulate_a_step(rule) == inner.centre.tolist() == rule.last.tolist()
+    assert log == [9]
+    inner.tau = 2
+    assert simulate_a_step(rule.__call__) == Clipping(2)(rows()).tolist()
+    with as_given([rule]):
+        assert (rule.log, inner.centre, hasattr(rule, "last")) == ([], 0, False)
+    assert rule.log == [9] and not capsys.readouterr().err
+    rule.log.append(0)
+    simulate_a_step(rule)
+    assert rule.log == [9, 0, 9] and "`log` was edited" in capsys.readouterr().err

@@ -1,8 +1,12 @@
 """Simulations with rules, attacks and partitions that are written in Python."""
 
+import subprocess
+import sys
+
 import numpy as np
 import pytest
 import torch
+from conftest import HOME
 from test_own_parts import Clipping, Rewind, in_closure
 from test_simulation import SETS, TEST, flat, mark, median, net
 from torch import nn
@@ -183,3 +187,78 @@ def test_each_seed_draws_one_partition_of_the_whole_data_set():
 def test_wrong_defences_are_refused_before_any_run(defences, message):
     with pytest.raises(GarrisonError, match=message):
         compare(net(), SETS, cross_entropy, defences=defences)
+
+
+class Counting(Clipping):
+    steps = 0
+
+    def __call__(self, rows):
+        self.steps += 1
+        return super().__call__(rows)
+
+
+def test_an_object_ends_with_the_records_of_the_real_steps_and_gives_the_same_run_again():
+    rule = Counting(0.3)
+    options = {"aggregator": rule, "attack": "shrink", "max_step": 3, "checkpoint_dir": "-"}
+    models = []
+    for _ in range(2):
+        models.append(simulate(net(), SETS, cross_entropy, **USUAL, **options).model)
+        assert rule.steps == 3 and rule.centre.any()
+    assert torch.equal(*(flat(model.parameters()) for model in models))
+
+
+STORED_SIMULATION = """
+import sys, torch, garrison
+class Counting:
+    def __init__(self):
+        self.steps = [0]
+    def __call__(self, rows):
+        self.steps[0] += 1
+        return rows.mean(0)
+torch.manual_seed(0)
+data = torch.utils.data.TensorDataset(torch.randn(200, 2), torch.arange(200) % 2)
+run = garrison.simulate(
+    torch.nn.Linear(2, 2), data, torch.nn.CrossEntropyLoss(), aggregator=(rule := Counting()),
+    nb_workers=3, lr=0.5, checkpoint_dir=sys.argv[1], until_step=int(sys.argv[2]),
+)
+print(rule.steps[0], run.model.weight.tolist())
+"""
+
+
+@long
+@pytest.mark.parametrize("commit, warnings, counted", [("b80da6d9", 1, 3), ("49a17966", 0, 5)])
+def test_a_releases_simulation_with_an_object_resumes(commit, warnings, counted, monkeypatch):
+    def train(folder, steps):
+        command = [sys.executable, "-c", STORED_SIMULATION, folder, str(steps)]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
+        assert done.returncode == 0, done.stderr
+        count, weights = done.stdout.splitlines()[-1].split(" ", 1)
+        return done.stderr.count("lacks this object's state"), int(count), weights
+
+    release = subprocess.check_output([HOME / ".ci/released", commit], text=True).strip()
+    with monkeypatch.context() as earlier:
+        earlier.setenv("GARRISON_HOME", release)
+        earlier.setenv("PYTHONPATH", f"{release}/python/src")
+        train("parts", 2)
+        *_, weights = train("whole", 5)
+    assert train("parts", 5) == (warnings, counted, weights)
+
+
+def test_triggers_and_models_get_a_plain_tuple_as_a_list():
+    class TwoInputs(nn.Linear):
+        def forward(self, parts):
+            assert type(parts) is list
+            return super().forward(torch.cat(parts, 1))
+
+    def collate(examples):
+        x, y = default_collate(examples)
+        return (x[:, :5], x[:, 5:]), y
+
+    def trigger(parts):
+        parts[0] = parts[0] + 5
+        return parts
+
+    parts = {"collate_fn": collate, "trigger": trigger, "attack": "backdoor,target:0"}
+    options = {"aggregator": "median", "max_step": 1, "checkpoint_dir": "-"}
+    run = simulate(TwoInputs(10, 8), SETS, cross_entropy, **USUAL, **parts, **options)
+    assert "attack-success" in run.result

@@ -11,11 +11,14 @@ from numpy.typing import NDArray
 
 from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.hidden_state import HiddenStateCheck, Result
+from garrison._bridge.records import leave_records
 from garrison._bridge.snapshots import Snapshots, owner
 from garrison._errors import GarrisonError
 
 Use = Callable[[Any], NDArray[np.float32]]
 """Calls the user's function or object, or a copy of it."""
+_NOT_STORED = bytes(2)
+"""The memory that PythonMemory.java sends if the checkpoint has none."""
 
 
 class Part:
@@ -28,6 +31,8 @@ class Part:
         self._check = HiddenStateCheck(name, given)
         self._step = -1
         self._is_shared = False
+        self._latest: bytes | None = None
+        self._has_warned = False
 
     @cached_property
     def keywords(self) -> set[str]:
@@ -70,6 +75,9 @@ class Part:
     def _with(self, memory: bytes, use: Use) -> Result:
         if self.snapshots is None:
             return use(self.given), b""
+        unchanged = b""
+        if memory == _NOT_STORED:
+            memory, unchanged = b"", memory
         if memory and not memory.startswith(self._settings):
             raise GarrisonError(
                 f"{self.name}: the stored state is of an object with other settings or methods;"
@@ -78,8 +86,24 @@ class Part:
         copy = self.snapshots.load(memory[len(self._settings) :] or self.snapshots.initial)
         before = None if memory else self.snapshots.dump(copy)
         result = use(copy)
-        after = self.snapshots.dump(copy)
-        return result, b"" if after == before else self._settings + after
+        self._latest = after = self.snapshots.dump(copy)
+        if after == before:
+            self._latest = self.snapshots.initial
+            return result, unchanged
+        if unchanged and not self._has_warned:
+            self._has_warned = True
+            print(
+                f"warn: {self.name}: the checkpoint lacks this object's state, so the run goes on"
+                " from the object as given; if results depend on that state, train in a new folder",
+                file=sys.stderr,
+            )
+        return result, self._settings + after
+
+    def end_simulation(self) -> None:
+        """The object gets the state of the last call, since a step's trials precede the step."""
+        if self._latest is not None and (copies := self.snapshots):
+            first, last = copies.load(copies.initial), copies.load(self._latest)
+            leave_records(self.given, first, last, copies.dump)
 
     def on_batch(self, inputs: Any, targets: Any) -> Any:
         """Calls a function on batches, which all attackers and runs share."""

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.program import Program
+from garrison._bridge.records import as_given
 from garrison._errors import GarrisonError, extra
 from garrison._simulations import options as cli
 from garrison._simulations import reports
@@ -73,9 +74,12 @@ def simulate(
         print('warn: trigger= is ignored without an attack like "backdoor"', file=sys.stderr)
     if (export := options.get("export_dir")) and Path(export).exists():
         raise GarrisonError(f"export_dir: {export} exists; name a new folder")
-    _, text, workers, outcome = _run(
-        "train", _Task(model, datasets, loss, test, trigger, collate_fn), options, Functions()
-    )
+    task, functions = _Task(model, datasets, loss, test, trigger, collate_fn), Functions()
+    try:
+        _, text, workers, outcome = _run("train", task, options, functions)
+    finally:
+        for name in functions:
+            functions.part(name).end_simulation()
     result, folder = reports.result_line(text)
     scores = options.get("evaluation_file") or (folder and folder / "eval")
     history = reports.evaluations(Path(scores)) if scores else []
@@ -167,7 +171,11 @@ def _run(
     words = [verb, *cli.words(options, functions)]
     if task.test is None and verb != "advise":
         print("warn: without test=, the scores are on training examples", file=sys.stderr)
-    with tempfile.TemporaryDirectory(prefix="garrison-") as scratch, own_randomness():
+    with (
+        tempfile.TemporaryDirectory(prefix="garrison-") as scratch,
+        own_randomness(),
+        as_given(functions.values()),
+    ):
         workers = SimulatedWorkers(
             task.model, examples, task.loss, task.trigger, functions, Path(scratch)
         )

@@ -3,9 +3,9 @@ package dev.garrison.aggregators.internal.python;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -16,17 +16,11 @@ import java.util.Map;
 public final class PythonMemory implements Stateful {
   private static final String KEY = "python-object";
 
-  private final String name;
+  /** Stands for a state that the checkpoint lacks, until the object changes and Python warns. */
+  private static final float[] NOT_STORED = {0};
 
   /** Empty while the object is as the user gave it. Replaced, and never written to. */
   private float[] values = {};
-
-  private boolean missingFromCheckpoint;
-
-  /** For the object that Python knows by this name. */
-  public PythonMemory(String name) {
-    this.name = name;
-  }
 
   /** Ends a request with some rows and the state. */
   public void send(PythonConnection python, float[]... rows) throws IOException {
@@ -38,21 +32,16 @@ public final class PythonMemory implements Stateful {
   public void receive(PythonConnection python, float[]... rows) throws IOException {
     float[] next = new float[python.readInt()];
     python.readRows(ObjectArrays.concat(rows, next));
-    if (missingFromCheckpoint && next.length > 0) {
-      throw new UserException(
-          name + ": has a state that this run's checkpoint lacks; train again in a new folder");
-    }
     values = next;
   }
 
   @Override
   public Map<String, float[]> state() {
-    return missingFromCheckpoint ? ImmutableMap.of() : ImmutableMap.of(KEY, values);
+    return Arrays.equals(values, NOT_STORED) ? ImmutableMap.of() : ImmutableMap.of(KEY, values);
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
-    missingFromCheckpoint = !state.containsKey(KEY);
-    values = state.getOrDefault(KEY, new float[0]);
+    values = state.getOrDefault(KEY, NOT_STORED);
   }
 }

@@ -21,7 +21,7 @@ final class PythonPart {
     this.name = name;
     this.f = cohort.f();
     this.seed = seed;
-    memory = new PythonMemory(name);
+    memory = new PythonMemory();
   }
 
   /** Shows a part's memory as a plugin's own. */

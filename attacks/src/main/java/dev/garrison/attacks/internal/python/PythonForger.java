@@ -43,7 +43,7 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
     this.name = name;
     this.seed = seed;
     this.model = model;
-    memory = new PythonMemory(name);
+    memory = new PythonMemory();
   }
 
   @Override
