@@ -1,5 +1,7 @@
 package dev.garrison.runner.options;
 
+import dev.garrison.core.internal.Internal;
+
 /**
  * Something that only some trainers or transports can do, see {@link Supports}. New features go at
  * the end, so that no class has them without saying so.
@@ -50,7 +52,10 @@ public enum Feature {
   /** Workers release nothing but differentially private gradients, at most one per local step. */
   PRIVACY(Of.BOTH),
   /** Nodes can read their own copy of the data, so that the server need not send any. */
-  NODE_DATA(Of.TRANSPORT);
+  NODE_DATA(Of.TRANSPORT),
+  /** Each worker trains a model alone, and the models vote. */
+  @Internal
+  ENSEMBLE(Of.TRAINER);
 
   private enum Of {
     TRAINER,
