@@ -13,6 +13,7 @@ from garrison._simulations.comparison import Comparison, compare
 from garrison._simulations.outcome import Outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
 from garrison._simulations.simulation import advise, redteam, simulate
+from garrison._vote import Vote, vote
 
 __all__ = [
     "AdversaryView",
@@ -29,10 +30,12 @@ __all__ = [
     "Rule",
     "Simulation",
     "Site",
+    "Vote",
     "advise",
     "compare",
     "redteam",
     "simulate",
+    "vote",
 ]
 
 sys.meta_path.append(MovedModules())
