@@ -1,6 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.hash.Hashing;
+import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -56,6 +57,27 @@ final class CompressedRecords {
               .resolve(plainName(file));
       if (!Files.exists(copy)) {
         LOG.info("unpacking {} to {}", file, copy);
+        unpack(file, copy);
+      }
+      return copy;
+    } catch (IOException e) {
+      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+    }
+  }
+
+  /** Like {@link #seekable}, but compares the copy with the file, and replaces a damaged one. */
+  static Path verified(Path file, Path cache) {
+    Path copy = seekable(file, cache);
+    ByteSource unpacked =
+        new ByteSource() {
+          @Override
+          public InputStream openStream() throws IOException {
+            return inflate(file);
+          }
+        };
+    try {
+      if (!copy.equals(file) && !unpacked.contentEquals(MoreFiles.asByteSource(copy))) {
+        LOG.warn("{}: its unpacked copy {} is damaged, and is made again", file, copy);
         unpack(file, copy);
       }
       return copy;

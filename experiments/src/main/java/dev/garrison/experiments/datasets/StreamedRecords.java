@@ -58,9 +58,9 @@ public final class StreamedRecords {
                 offset, RecordImages.label(file, offset, length, data, ImagenetFiles.FIRST_LABEL)));
   }
 
-  /** The file itself, or its unpacked copy in a cache. */
+  /** The file itself, or its unpacked copy in a cache, which is made again if it is damaged. */
   public static Path seekable(Path file, Path cache) {
-    return CompressedRecords.seekable(file, cache);
+    return CompressedRecords.verified(file, cache);
   }
 
   /** The images of {@link #testFiles}. */

@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * A verified shard on this host.
  *
  * @param stamp what {@link #stampOf} gave before it was verified
+ * @param repair checks the decoded copy, and decodes it again if it is damaged or gone
  */
-record LocalShard(Path source, String stamp, RowFile rows) {
+record LocalShard(Path source, String stamp, RowFile rows, Runnable repair) {
   /** Changes with every write, also if the time of modification is then set back. */
   static String stampOf(Path file) {
     try {

@@ -61,6 +61,17 @@ record RowFile(Path path, int size, int width) {
     }
   }
 
+  /** Reads all rows, and throws if one is damaged. */
+  void verify() throws IOException {
+    int most = Math.max(1, (1 << 20) / rowBytes(width));
+    ByteBuffer some = buffer(Math.min(most, size), width);
+    try (FileChannel channel = FileChannel.open(path)) {
+      for (long first = 0; first < size; first += most) {
+        read(channel, (int) first, (int) Math.min(most, size - first), some.clear());
+      }
+    }
+  }
+
   private int checksum(ByteBuffer rows, int offset) {
     CRC32C crc = new CRC32C();
     int start = rows.arrayOffset() + offset;

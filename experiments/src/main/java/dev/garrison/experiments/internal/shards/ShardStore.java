@@ -6,10 +6,12 @@ import com.google.common.hash.Hashing;
 import dev.garrison.core.Reason;
 import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.ProcessLock;
+import dev.garrison.experiments.datasets.StreamedRecords;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -35,7 +37,10 @@ final class ShardStore {
     this.cache = cache;
   }
 
-  /** Reads the shard only if it was written to since it was last verified, or to be thorough. */
+  /**
+   * Reads the shard only if it was written to since it was last verified, or to be thorough. A
+   * thorough call also reads the cached copies, and replaces damaged ones.
+   */
   @SuppressWarnings("try")
   LocalShard open(Shard shard, boolean thorough) {
     Path folder = folder(shard);
@@ -52,7 +57,8 @@ final class ShardStore {
         new LocalShard(
             source,
             LocalShard.stampOf(source),
-            new RowFile(cache.resolve(key + ".rows"), shard.rows(), format.width()));
+            new RowFile(cache.resolve(key + ".rows"), shard.rows(), format.width()),
+            () -> open(shard, true));
     long bytes = source.toFile().length();
     if (bytes != shard.bytes()) {
       throw LocalShard.refusal(
@@ -70,7 +76,7 @@ final class ShardStore {
           ProcessLock.acquire(cache.resolve(key + ".lock"), ProcessLock.Mode.EXCLUSIVE)) {
         Path verified = cache.resolve(key + ".verified");
         byte[] stamp = local.stamp().getBytes(UTF_8);
-        boolean decoded = local.rows().path().toFile().length() == local.rows().bytes();
+        boolean decoded = isDecoded(local, thorough);
         if (thorough
             || !decoded
             || !Files.exists(verified)
@@ -83,6 +89,9 @@ final class ShardStore {
         }
         if (!decoded) {
           decode(folder, local, cache.resolve(key + ".part"));
+        }
+        if (thorough && format instanceof RecordShards) {
+          StreamedRecords.seekable(source, cache);
         }
       }
       return local;
@@ -104,6 +113,33 @@ final class ShardStore {
         .filter(dir -> Files.exists(dir.resolve(shard.name())))
         .or(() -> dataDir)
         .orElseGet(() -> manifest.folder(shard));
+  }
+
+  private static boolean isDecoded(LocalShard shard, boolean thorough) throws IOException {
+    RowFile rows = shard.rows();
+    if (!Files.exists(rows.path())) {
+      return false;
+    }
+    try {
+      if (Files.size(rows.path()) != rows.bytes()) {
+        throw new IOException("it has a wrong length");
+      } else if (thorough) {
+        rows.verify();
+      }
+      return true;
+    } catch (ClosedByInterruptException stopped) {
+      throw stopped;
+    } catch (IOException e) {
+      LogManager.getLogger()
+          .warn(
+              "shard {}: its decoded copy {} is damaged ({}), and is made again",
+              shard.source(),
+              rows.path(),
+              Reason.of(e));
+      // The disk may have no room for two copies
+      Files.delete(rows.path());
+      return false;
+    }
   }
 
   private void decode(Path folder, LocalShard shard, Path part) throws IOException {

@@ -40,31 +40,41 @@ final class WorkerRows {
   }
 
   /**
-   * Appends blocks of rows to a buffer, with one file open at a time.
+   * Appends blocks of rows to a buffer, with one file open at a time. A damaged copy is decoded
+   * again.
    *
    * @param firsts each block's first row, ascending
    * @param length of a block, unless the rows end before
    */
   void read(int[] firsts, int length, ByteBuffer target) {
     int block = 0;
+    int repaired = -1;
     int row = firsts[0];
     while (row < size()) {
       int shard = shardOf(row);
       RowFile file = shards.get(shard).rows();
+      int filled = target.position();
       try (FileChannel channel = FileChannel.open(file.path())) {
         while (row < starts[shard + 1]) {
           int count = Math.min(length - (row - firsts[block]), starts[shard + 1] - row);
           file.read(channel, row - starts[shard], count, target);
+          filled = target.position();
           row += count;
           if (row - firsts[block] == length) {
             row = ++block < firsts.length ? firsts[block] : size();
           }
         }
       } catch (IOException e) {
+        if (repaired != shard && !Thread.currentThread().isInterrupted()) {
+          repaired = shard;
+          shards.get(shard).repair().run();
+          target.position(filled);
+          continue;
+        }
         throw LocalShard.refusal(
                 shards.get(shard).source(),
-                "its decoded copy cannot be read: %s; delete %s, and start again"
-                    .formatted(Reason.of(e), file.path()))
+                "its decoded copy %s cannot be read: %s; check the disk, or set GARRISON_SHARD_CACHE to another folder"
+                    .formatted(file.path(), Reason.of(e)))
             .because(e);
       }
     }

@@ -19,6 +19,7 @@ import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Pictures;
+import dev.garrison.experiments.datasets.StreamedRecords;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,7 +82,7 @@ class ShardedExamplesTest {
           .mapToObj(x -> Arrays.copyOf(new double[] {x}, width))
           .forEachOrdered(file.writer(out));
     }
-    return new LocalShard(file.path(), "", file);
+    return new LocalShard(file.path(), "", file, () -> {});
   }
 
   @Test
@@ -190,19 +192,68 @@ class ShardedExamplesTest {
   }
 
   @Test
-  void theDecodedCopyIsUsedAgainAndChecked() throws IOException {
-    write("d/1.csv", 0, 40, 20);
+  void aDamagedOrLostCopyIsDecodedAgainByACheckAndDuringARun() throws IOException {
+    write("d/1.csv", 0, 900, 450);
+    write("d/2.csv", 900, 1800, 1350);
     Manifest manifest = make("d", "label:y");
+    ShardedExamples data = open(manifest);
+    float[] expected = batch(data, 0, 1800, 0, 1);
     Path copy =
         new ShardStore(manifest, Optional.empty(), folder.resolve("cache"))
-            .open(manifest.shards().get(0), false)
+            .open(manifest.shards().get(1), false)
             .rows()
             .path();
-    byte[] bytes = Files.readAllBytes(copy);
-    bytes[3] ^= 1;
-    Files.write(copy, bytes);
+    byte[] sound = Files.readAllBytes(copy);
+    String stamp = LocalShard.stampOf(copy);
+    assertEquals(List.of(), data.problems(true));
+    assertEquals(stamp, LocalShard.stampOf(copy));
 
-    assertRefused("wrong checksum; delete " + copy, () -> batch(open(manifest), 0, 8, 0));
+    for (int place : new int[] {3, sound.length / 2, sound.length - 1}) {
+      damage(copy, place);
+      assertEquals(List.of(), data.problems(true));
+      assertArrayEquals(sound, Files.readAllBytes(copy));
+      damage(copy, place);
+      assertArrayEquals(expected, batch(data, 0, 1800, 0, 1));
+    }
+    try (BatchSampler running = new BatchSampler(data, new int[] {0, 1}, new Seed(1))) {
+      Batch batch = new Batch(data.shape(), 1800);
+      running.fill(1, batch);
+      Files.delete(copy);
+      running.fill(0, batch);
+      assertArrayEquals(expected, batch.inputs());
+    }
+  }
+
+  private static void damage(Path file, int place) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[place] ^= 1;
+    Files.write(file, bytes);
+  }
+
+  @Test
+  void aCopyThatStaysDamagedIsRefused() throws IOException {
+    LocalShard shard = numbered(0, 5, 1);
+    damage(shard.rows().path(), 3);
+
+    assertRefused(
+        "wrong checksum; check the disk",
+        () -> new WorkerRows(List.of(shard)).read(new int[] {0}, 5, RowFile.buffer(5, 1)));
+  }
+
+  @Test
+  void aCheckUnpacksADamagedCopyOfRecordsAgain() throws IOException {
+    Path file = Pictures.writeImagenet(folder.resolve("train-00000-of-00001"), 3, 2);
+    byte[] sound = Files.readAllBytes(file);
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+      out.write(sound);
+    }
+    ShardedExamples data =
+        open(ManifestMaker.of(PluginSpec.parse("imagenet,image-size:8,data-dir:" + folder)));
+    Path copy = StreamedRecords.seekable(file, folder.resolve("cache"));
+    damage(copy, 99);
+
+    assertEquals(List.of(), data.problems(true));
+    assertArrayEquals(sound, Files.readAllBytes(copy));
   }
 
   @Test
