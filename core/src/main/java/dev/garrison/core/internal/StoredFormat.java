@@ -44,9 +44,9 @@ public enum StoredFormat {
   /** A run's {@code outcome.json}. */
   @Internal
   OUTCOME(1),
-  /** A manifest of shards. */
+  /** A manifest of shards. One without newer contents is written as version 1. */
   @Internal
-  MANIFEST(1);
+  MANIFEST(2);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

@@ -29,6 +29,7 @@ public final class Imagenet extends DatasetExperiment {
    * @param augment whether training images are changed at random
    * @param share what is held out of a folder without a test part
    * @param revision of the reader, which stored runs keep
+   * @param firstLabel that TFRecord files have for class 0
    * @param registry finds model and partition
    */
   public Imagenet(
@@ -62,6 +63,13 @@ public final class Imagenet extends DatasetExperiment {
               help =
                   "of the reader; 1 ignores subfolders, .jfif files, EXIF rotation and transparency")
           int revision,
+      @Arg(
+              name = "first-label",
+              value = "1",
+              min = 0,
+              max = 1,
+              help = "the label of the first class in TFRecord files")
+          int firstLabel,
       PluginRegistry registry) {
     super(
         "imagenet",
@@ -74,7 +82,26 @@ public final class Imagenet extends DatasetExperiment {
                     dataDir,
                     imageSize,
                     new FolderOptions(
-                        share, augment == ImageOptions.Augment.STANDARD, revision > 1)));
+                        share, augment == ImageOptions.Augment.STANDARD, revision > 1),
+                    firstLabel));
+  }
+
+  /**
+   * With labels from 1 on.
+   *
+   * @deprecated create the experiment from its arguments, with {@code Experiment.create}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Imagenet(
+      ImagenetOptions options,
+      Optional<Path> dataDir,
+      int imageSize,
+      ImageOptions.Augment augment,
+      TestShare share,
+      int revision,
+      PluginRegistry registry) {
+    this(options, dataDir, imageSize, augment, share, revision, 1, registry);
   }
 
   /**
@@ -93,6 +120,7 @@ public final class Imagenet extends DatasetExperiment {
         ImageOptions.Augment.STANDARD,
         TestShare.DEFAULTS,
         2,
+        1,
         registry);
   }
 }

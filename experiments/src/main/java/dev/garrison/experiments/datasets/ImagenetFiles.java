@@ -4,6 +4,7 @@ import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.images.FolderOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,12 @@ public final class ImagenetFiles {
 
   /** Finds the images, with further options. */
   public Split load(Optional<Path> dataDir, int side, FolderOptions options) {
+    return load(dataDir, side, options, FIRST_LABEL);
+  }
+
+  /** The same with the label that TFRecord files have for class 0. */
+  @Internal
+  public Split load(Optional<Path> dataDir, int side, FolderOptions options, int firstLabel) {
     Path folder =
         place(dataDir)
             .orElseThrow(
@@ -95,7 +102,7 @@ public final class ImagenetFiles {
     Path inner = folder.resolve("train");
     if (!records.isEmpty()
         && !(Files.isDirectory(inner) && FolderImages.folders(inner).size() >= LEAST_CLASSES)) {
-      Found found = inRecords(subject, folder, records);
+      Found found = inRecords(subject, folder, records, firstLabel);
       options.share().refuseFor(folder);
       return EncodedImageDataset.split(
           found.train(), found.test(), found.classes(), side, folder, options.augmented());
@@ -110,6 +117,10 @@ public final class ImagenetFiles {
                   Files.isDirectory(inner)
                       ? "train " + FolderListing.of(inner)
                       : FolderListing.of(folder)));
+    }
+    if (firstLabel != FIRST_LABEL) {
+      throw new UserException(
+          "imagenet: first-label is about TFRecord files, and these images are in class folders; leave it out");
     }
     return layout.read(layout.classes(), side, options);
   }
@@ -146,7 +157,8 @@ public final class ImagenetFiles {
     return new ClassFolders(folder).test().isPresent();
   }
 
-  private static Found inRecords(String subject, Path folder, ImmutableList<Path> trainFiles) {
+  private static Found inRecords(
+      String subject, Path folder, ImmutableList<Path> trainFiles, int firstLabel) {
     ImmutableList<Path> testFiles =
         Stream.of("validation", "val")
             .map(name -> records(folder, name, TEST))
@@ -156,11 +168,11 @@ public final class ImagenetFiles {
                 () ->
                     new UserException(
                         "imagenet: %s: %s; has no validation-*".formatted(subject, LAYOUTS)));
-    RecordImages train = RecordImages.index(trainFiles, FIRST_LABEL, ImmutableList.of());
-    RecordImages test = RecordImages.index(testFiles, FIRST_LABEL, ImmutableList.of());
+    RecordImages train = RecordImages.index(trainFiles, firstLabel, ImmutableList.of());
+    RecordImages test = RecordImages.index(testFiles, firstLabel, ImmutableList.of());
     int classes = 1 + Math.max(train.largestLabel(), test.largestLabel());
     if (classes < LEAST_CLASSES) {
-      throw new UserException("imagenet: " + subject + ": all images are of class 1");
+      throw new UserException("imagenet: " + subject + ": all images are of class " + firstLabel);
     }
     return new Found(train, test, classes);
   }

@@ -98,12 +98,15 @@ final class RecordImages implements EncodedImages {
     if (label.isEmpty() || label.getAsLong() < firstLabel || label.getAsLong() > Short.MAX_VALUE) {
       throw new UserException(
           "%s: the record at byte %d needs the feature %s, an integer from %d on, got %s"
-              .formatted(
-                  file,
-                  offset,
-                  LABEL,
-                  firstLabel,
-                  label.isEmpty() ? "none" : Long.toString(label.getAsLong())));
+                  .formatted(
+                      file,
+                      offset,
+                      LABEL,
+                      firstLabel,
+                      label.isEmpty() ? "none" : Long.toString(label.getAsLong()))
+              + (label.equals(OptionalLong.of(0))
+                  ? "; if the labels start at 0, give imagenet the argument first-label:0"
+                  : ""));
     }
     return (int) label.getAsLong() - firstLabel;
   }

@@ -50,12 +50,11 @@ public final class StreamedRecords {
   }
 
   /** Hands over each record's offset and class. */
-  public static void scan(Path file, ObjIntConsumer<Long> sink) {
+  public static void scan(Path file, int firstLabel, ObjIntConsumer<Long> sink) {
     TfRecords.visit(
         file,
         (offset, length, data) ->
-            sink.accept(
-                offset, RecordImages.label(file, offset, length, data, ImagenetFiles.FIRST_LABEL)));
+            sink.accept(offset, RecordImages.label(file, offset, length, data, firstLabel)));
   }
 
   /** The file itself, or its unpacked copy in a cache, which is made again if it is damaged. */
@@ -64,12 +63,12 @@ public final class StreamedRecords {
   }
 
   /** The images of {@link #testFiles}. */
-  public static Dataset test(Path path, DataShape shape) {
+  public static Dataset test(Path path, int firstLabel, DataShape shape) {
     ImmutableList<Path> files = ImmutableList.copyOf(testFiles(path));
     if (files.isEmpty()) {
       throw new UserException(path + ": has no validation*.tfrecord; name a TFRecord file");
     }
-    RecordImages images = RecordImages.index(files, ImagenetFiles.FIRST_LABEL, ImmutableList.of());
+    RecordImages images = RecordImages.index(files, firstLabel, ImmutableList.of());
     if (images.largestLabel() >= shape.classes()) {
       throw new UserException(
           "%s: has a label beyond the schema's %d classes; correct one of them"

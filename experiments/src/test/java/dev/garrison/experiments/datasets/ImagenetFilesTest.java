@@ -263,7 +263,7 @@ class ImagenetFilesTest {
     assertEquals(
         "%s: the record at byte %d needs the feature image/class/label, an integer from 1"
                 .formatted(folder.resolve("train-00000-of-00001"), second)
-            + " on, got 0",
+            + " on, got 0; if the labels start at 0, give imagenet the argument first-label:0",
         failure());
     Files.write(
         folder.resolve("train-00000-of-00001"),

@@ -140,9 +140,15 @@ public final class Pictures {
 
   /** Writes a TFRecord file with labels from 1 on. */
   public static Path writeImagenet(Path file, int classes, int perClass) throws IOException {
+    return writeImagenet(file, classes, perClass, 1);
+  }
+
+  /** The same with another first label. */
+  public static Path writeImagenet(Path file, int classes, int perClass, long first)
+      throws IOException {
     List<byte[]> all = new ArrayList<>();
     for (int k = 0; k < classes * perClass; k++) {
-      all.add(example(png(numbered(k % classes, k / classes)), 1L + k % classes));
+      all.add(example(png(numbered(k % classes, k / classes)), first + k % classes));
     }
     return Files.write(file, records(all));
   }

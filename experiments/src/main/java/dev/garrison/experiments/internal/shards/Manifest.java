@@ -154,7 +154,7 @@ public final class Manifest {
   public String toJson() {
     return "{\n  \"format\": %s,\n  \"schema\": %s,\n  \"reading\": %s,\n  \"folders\": %s,\n  \"shards\": [\n    %s\n  ]\n}\n"
         .formatted(
-            StoredFormat.MANIFEST.current(),
+            reading.contains(RecordShards.FROM_ZERO) ? StoredFormat.MANIFEST.current() : 1,
             schemaJson().indent(2).strip(),
             GSON.toJson(reading),
             GSON.toJson(folders),

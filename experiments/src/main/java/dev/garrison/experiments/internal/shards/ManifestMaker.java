@@ -51,6 +51,13 @@ public final class ManifestMaker {
       @Arg(name = "image-size", min = 8, help = "height and width; unset: the schema's, or 224")
           OptionalInt side,
       @Arg(name = "augment", value = "standard", help = "standard or none") String augment,
+      @Arg(
+              name = "first-label",
+              value = "1",
+              min = 0,
+              max = 1,
+              help = "the label of the first class in TFRecord files")
+          int firstLabel,
       @Arg(name = "schema", help = "file of a schema to impose; unset: none")
           Optional<Path> schema) {}
 
@@ -147,7 +154,9 @@ public final class ManifestMaker {
                 () -> {
                   IntSummaryStatistics labels = new IntSummaryStatistics();
                   files.forEach(
-                      file -> StreamedRecords.scan(file, (offset, label) -> labels.accept(label)));
+                      file ->
+                          StreamedRecords.scan(
+                              file, given.firstLabel(), (offset, label) -> labels.accept(label)));
                   return StreamedRecords.schema(
                       given.side().orElse(USUAL_SIDE), Math.max(2, labels.getMax() + 1));
                 });
@@ -158,7 +167,7 @@ public final class ManifestMaker {
     }
     return survey(
         schema.toJson(),
-        given.augment().equals("none") ? RecordShards.NOT_AUGMENTED : "",
+        RecordShards.reading(!given.augment().equals("none"), given.firstLabel()),
         folder,
         files);
   }

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.shards;
 
+import com.google.common.base.Joiner;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
@@ -18,7 +19,8 @@ import java.util.function.Consumer;
 
 /** TFRecord files of images. A row is a record's offset and class; the image stays in its file. */
 record RecordShards(Schema schema, String reading) implements ShardFormat {
-  static final String NOT_AUGMENTED = "augment:none";
+  private static final String NOT_AUGMENTED = "augment:none";
+  static final String FROM_ZERO = "first-label:0";
 
   RecordShards {
     if (!(schema.inputs() instanceof ImageInputs images
@@ -27,6 +29,17 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
       throw new UserException(
           "the schema of shards must be that of a table or of imagenet; make it with garrison data --write-schema");
     }
+  }
+
+  /** The arguments that differ from their defaults, as a manifest stores them. */
+  static String reading(boolean augmented, int firstLabel) {
+    return Joiner.on(',')
+        .skipNulls()
+        .join(augmented ? null : NOT_AUGMENTED, firstLabel == 0 ? FROM_ZERO : null);
+  }
+
+  private int firstLabel() {
+    return reading.contains(FROM_ZERO) ? 0 : 1;
   }
 
   @Override
@@ -39,6 +52,7 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
     int classes = schema.shape().classes();
     StreamedRecords.scan(
         file,
+        firstLabel(),
         (offset, label) -> {
           if (label >= classes) {
             throw new UserException(
@@ -76,7 +90,7 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
               files.get(shard), (long) row.getDouble(0), (int) row.getDouble(Double.BYTES));
         },
         plan,
-        !reading.equals(NOT_AUGMENTED));
+        !reading.contains(NOT_AUGMENTED));
   }
 
   private record Shuffled(int size, Seed origin) implements BatchPlan {
@@ -108,6 +122,6 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
 
   @Override
   public Dataset test(Path path) {
-    return StreamedRecords.test(path, schema.shape());
+    return StreamedRecords.test(path, firstLabel(), schema.shape());
   }
 }

@@ -18,8 +18,10 @@ import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.Pictures;
 import dev.garrison.experiments.datasets.StreamedRecords;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -304,6 +306,28 @@ class ShardedExamplesTest {
       Pictures.writeImagenet(file, 3, 3);
       assertRefused("has changed while it was in use", () -> own.fill(2, streamed));
     }
+  }
+
+  @Test
+  void labelsMayStartAtZeroInShardsAndInOneProcess() throws IOException {
+    Pictures.writeImagenet(folder.resolve("train-00000-of-00001"), 3, 2, 0);
+    Path tests = Pictures.writeImagenet(folder.resolve("validation-00000-of-00001"), 3, 1, 0);
+    PluginSpec spec = PluginSpec.parse("imagenet,image-size:8,augment:none,data-dir:" + folder);
+    assertRefused("first-label:0", () -> ManifestMaker.of(spec));
+
+    String json = ManifestMaker.of(spec.set("first-label", "0")).toJson();
+    ShardedExamples data = open(Manifest.read(Files.writeString(folder.resolve("m.json"), json)));
+
+    assertTrue(json.startsWith("{\n  \"format\": 2"), json);
+    assertEquals(List.of(2, 2, 2), data.fingerprint().classSizes());
+    assertEquals(List.of(1, 1, 1), data.test(tests).fingerprint().classSizes());
+    assertEquals(
+        List.of(2, 2, 2),
+        new ImagenetFiles()
+            .load(Optional.of(folder), 8, FolderOptions.DEFAULTS, 0)
+            .train()
+            .fingerprint()
+            .classSizes());
   }
 
   private static Map<List<Float>, Float> labels(Batch batch) {
