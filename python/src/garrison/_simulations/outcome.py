@@ -46,6 +46,8 @@ class Outcome:
     """A private run's `epsilon` and `delta`, and whether they are only `simulated`."""
     degraded: dict[str, str] | None
     """The `kind` of failure and `why`, if the run did not do its work."""
+    unused_share: float = field(default=0.0, repr=False)
+    """The share of the training rows that a cluster's absent workers kept from the model."""
 
     @staticmethod
     def read(folder: str | os.PathLike[str]) -> "Outcome":
@@ -73,6 +75,7 @@ def read_outcome(file: Path) -> Outcome:
                 f"{file}: has format {stored['format']}, and this release reads up to format"
                 f" {_FORMAT}; upgrade Garrison"
             )
+        stored.setdefault("unused-share", 0.0)
         stored["baselines"] = _scores(stored["baselines"])
         for scored in stored, *stored["workers"]:
             scored["scores"] = _scores(scored["scores"])

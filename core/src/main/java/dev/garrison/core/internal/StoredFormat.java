@@ -10,8 +10,8 @@ import java.util.OptionalInt;
  * earlier release would misread the new files, and list it in docs/upgrading.md.
  */
 public enum StoredFormat {
-  /** A run's folder, marked in {@code run.json}. */
-  RUN(3),
+  /** A run's folder, marked in {@code run.json}. One without newer contents stays at version 3. */
+  RUN(4),
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),
   /** A red team's folder, marked in {@code redteam.json}. */

@@ -23,6 +23,7 @@ public final class WithoutEffect {
     if (config.cluster().isEmpty()) {
       String remedy = "needs a cluster; give --server with more than one node";
       HostFlags.UDP.refuseIfGiven(options, remedy);
+      HostFlags.MAX_UNUSED_SHARE.refuseIfGiven(options, remedy);
       HostFlags.NO_SEND_DATA.refuseIfGiven(options, remedy);
       if (config.peers().isEmpty()) {
         List.of(HostFlags.INSECURE, HostFlags.CREDENTIALS, HostFlags.RESYNC)

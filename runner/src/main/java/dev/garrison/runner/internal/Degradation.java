@@ -28,7 +28,10 @@ public record Degradation(Kind kind, String why) {
     /** A loss or the aggregate was not finite. */
     DIVERGED,
     /** An error ended the run before its last step. */
-    FAILED;
+    FAILED,
+    /** More training rows went unused than the user allows. */
+    @Internal
+    UNUSED_ROWS;
 
     /** The name in files and output, like {@code never-started}. */
     public String label() {

@@ -11,6 +11,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
 public final class SavedRun {
   /** The file that describes a run. */
   public static final String FILE = "run.json";
+
+  /** The format of a run that has none of the contents of a later one. */
+  @Internal public static final int USUAL_FORMAT = 3;
 
   /** The property that holds {@link #inherited}. */
   public static final String INHERITED = "inherited";

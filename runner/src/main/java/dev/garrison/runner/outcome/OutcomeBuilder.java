@@ -39,6 +39,7 @@ public final class OutcomeBuilder {
   long step;
   long skipped;
   boolean ended = true;
+  private double unusedShare;
   OptionalLong scoredStep = OptionalLong.empty();
   Map<String, Double> scores = Map.of();
   Scorecard card = Scorecard.empty(-1);
@@ -165,6 +166,16 @@ public final class OutcomeBuilder {
     notes.put(topic, text);
   }
 
+  /** Sets {@link RunOutcome#unusedShare}. */
+  public void unusedShare(double share) {
+    unusedShare = share;
+  }
+
+  /** The share that was set or inherited. */
+  public double unusedShare() {
+    return unusedShare;
+  }
+
   /** Says that the run did not do its work. */
   public void degraded(Degradation found) {
     degradation = Optional.of(found);
@@ -179,6 +190,7 @@ public final class OutcomeBuilder {
       OutcomeBuilder earlier = stored(dir.orElseThrow(), run.get());
       if (earlier.step == step) {
         attack = earlier.attack;
+        unusedShare = earlier.unusedShare;
         earlier.notes.forEach(notes::putIfAbsent);
         card =
             card.withWarnings(

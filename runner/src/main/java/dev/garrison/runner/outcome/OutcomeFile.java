@@ -47,6 +47,9 @@ final class OutcomeFile {
     json.addProperty("has-ended", outcome.hasEnded());
     json.addProperty("step", outcome.step());
     json.addProperty("skipped-steps", outcome.skippedSteps());
+    if (outcome.unusedShare() > 0) {
+      json.addProperty(RunOutcome.UNUSED_SHARE, outcome.unusedShare());
+    }
     json.add("scored-step", number(outcome.scoredStep()));
     json.add("kept-step", number(outcome.keptStep()));
     json.add(Degradation.KEY, outcome.degradation().map(Degradation::toJson).orElse(null));
@@ -128,6 +131,7 @@ final class OutcomeFile {
     if (stored.ended().equals(run.get(json -> json.get(ENDED)))) {
       facts.step = stored.step();
       facts.skipped = stored.skipped();
+      facts.unusedShare(stored.unusedShare());
       stored.notes().forEach(facts::note);
       if (stored.scoredStep() != null) {
         facts.scores(stored.scoredStep(), stored.scores());
@@ -141,6 +145,7 @@ final class OutcomeFile {
       JsonPrimitive ended,
       long step,
       @SerializedName("skipped-steps") long skipped,
+      @SerializedName(RunOutcome.UNUSED_SHARE) double unusedShare,
       @SerializedName("scored-step") Long scoredStep,
       Map<String, Double> scores,
       Map<String, String> notes) {

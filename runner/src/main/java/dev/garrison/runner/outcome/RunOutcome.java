@@ -34,6 +34,9 @@ public final class RunOutcome {
   /** The file in which a run that has ended keeps {@link #toJson}. */
   public static final String FILE = "outcome.json";
 
+  /** The key of {@link #unusedShare} in that file and in the result line. */
+  @Internal public static final String UNUSED_SHARE = "unused-share";
+
   /** How the model compares with the best constant answer on the test examples. */
   public enum Verdict {
     /** No check found the model useless, which does not show that it is good enough. */
@@ -46,6 +49,7 @@ public final class RunOutcome {
 
   private final long step;
   private final long skipped;
+  private final double unusedShare;
   private final boolean ended;
   private final OptionalLong scoredStep;
   private final ImmutableMap<String, Double> scores;
@@ -61,6 +65,7 @@ public final class RunOutcome {
   RunOutcome(OutcomeBuilder facts, Optional<Suspects> findings) {
     step = facts.step;
     skipped = facts.skipped;
+    unusedShare = facts.unusedShare();
     ended = facts.ended;
     scoredStep = facts.scoredStep;
     scores = ImmutableMap.copyOf(facts.scores);
@@ -104,6 +109,14 @@ public final class RunOutcome {
   /** How many of these steps made no update. */
   public long skippedSteps() {
     return skipped;
+  }
+
+  /**
+   * The share of the training rows that a cluster's absent workers kept from the model; 0 if the
+   * run recorded none.
+   */
+  public double unusedShare() {
+    return unusedShare;
   }
 
   /**

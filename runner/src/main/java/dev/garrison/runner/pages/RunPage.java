@@ -6,7 +6,6 @@ import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.PrivacyClaim;
@@ -49,7 +48,7 @@ public final class RunPage {
     this.run = saved.json();
     this.identity = saved.identity();
     this.outcome = outcome;
-    this.earlierFormat = saved.format() < StoredFormat.RUN.current();
+    this.earlierFormat = saved.format() < SavedRun.USUAL_FORMAT;
     this.hasSites = Files.exists(dir.resolve(Tenure.FILE));
   }
 

@@ -91,7 +91,8 @@ public final class Provenance {
     saved
         .map(new AddedArguments(registry)::inheritedBy)
         .ifPresent(all -> all.forEach(inherited::add));
-    JsonObject run = StoredFormat.RUN.newObject();
+    JsonObject run = new JsonObject();
+    run.addProperty(StoredFormat.KEY, SavedRun.USUAL_FORMAT);
     Build build = Build.read();
     run.addProperty("garrison", build.version());
     run.addProperty("git-revision", build.revision());
@@ -124,6 +125,9 @@ public final class Provenance {
   public static String ended(String description, long step, Optional<Degradation> degradation) {
     JsonObject run = JsonParser.parseString(description).getAsJsonObject();
     degradation.ifPresent(found -> run.add(Degradation.KEY, found.toJson()));
+    if (degradation.filter(found -> found.kind() == Degradation.Kind.UNUSED_ROWS).isPresent()) {
+      run.addProperty(StoredFormat.KEY, StoredFormat.RUN.current());
+    }
     run.addProperty(History.LAST, step);
     run.addProperty(ENDED, now());
     return GSON.toJson(run) + "\n";

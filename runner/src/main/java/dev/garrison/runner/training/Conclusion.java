@@ -27,6 +27,7 @@ final class Conclusion {
   private final PreparedRun run;
   private Optional<RunOutcome> outcome = Optional.empty();
   private Optional<Path> dir = Optional.empty();
+  private double unusedShare;
 
   /** Empty if the run had all its steps before this command. */
   private Optional<TimingReport> timing = Optional.empty();
@@ -39,6 +40,11 @@ final class Conclusion {
   void trains(Optional<Path> folder, TimingReport steps) {
     dir = folder;
     timing = Optional.of(steps);
+  }
+
+  /** Sets the share of the training rows that absent workers kept from the model. */
+  void leftUnused(double share) {
+    unusedShare = share;
   }
 
   /** Concludes a run that had all its steps before this command. */
@@ -60,10 +66,15 @@ final class Conclusion {
           .ifPresent(last -> facts.scores(run.further.step(), scores(last)));
       facts.scorecard(run.verdict.card());
       facts.attack(attack);
+      facts.unusedShare(unusedShare);
       run.parts.notes().lines().forEach(facts::note);
       degradation.ifPresent(facts::degraded);
       if (timing.isEmpty()) {
         facts.inherit();
+        if (degradation.isEmpty()) {
+          UnusedRows.beyondLimit(run.config.options(), facts.unusedShare())
+              .ifPresent(facts::degraded);
+        }
       }
       outcome = Optional.of(facts.build());
     } catch (IOException e) {
@@ -98,6 +109,10 @@ final class Conclusion {
                     .map(reached -> reached.epsilon().orElseThrow())
                     .orElseGet(() -> claim.epsilon(result.step())))
         .ifPresent(epsilon -> all.put(PrivacyClaim.KEY, epsilon));
+    outcome
+        .map(RunOutcome::unusedShare)
+        .filter(share -> share > 0)
+        .ifPresent(share -> all.put(RunOutcome.UNUSED_SHARE, share));
     return all.buildOrThrow();
   }
 

@@ -74,6 +74,8 @@ final class Degradations {
                 run.get(json -> json.has("last-step") && json.get("last-step").getAsLong() == step))
         .flatMap(Degradation::of)
         .filter(found -> found.kind() != Kind.FAILED && found.kind() != Kind.NEVER_STARTED)
+        // This command's own limit decides that
+        .filter(found -> found.kind() != Kind.UNUSED_ROWS)
         .or(() -> ofRecords(identity, dir, step));
   }
 

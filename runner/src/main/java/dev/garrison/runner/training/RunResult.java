@@ -151,6 +151,14 @@ public record RunResult(
       line.append(" " + PrivacyClaim.KEY + "=")
           .append(PrivacyBounds.text(further.get(PrivacyClaim.KEY)));
     }
+    if (further.containsKey(RunOutcome.UNUSED_SHARE)) {
+      line.append(
+          String.format(
+              Locale.ROOT,
+              " %s=%.4f",
+              RunOutcome.UNUSED_SHARE,
+              further.get(RunOutcome.UNUSED_SHARE)));
+    }
     degraded.ifPresent(kind -> line.append(" " + Degradation.KEY + "=" + kind));
     dir.ifPresent(folder -> line.append(" dir=").append(folder));
     return line.toString();

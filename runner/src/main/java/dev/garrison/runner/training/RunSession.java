@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.internal.WithheldLoss;
 import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Evaluation;
@@ -24,10 +25,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -65,6 +68,7 @@ final class RunSession {
   private Optional<Evaluation> evaluation = Optional.empty();
   private Optional<Degradation> degradation = Optional.empty();
   private String ofNodes = "";
+  private double unusedShare;
   private AttackNotes notes = AttackNotes.NONE;
 
   /**
@@ -159,8 +163,8 @@ final class RunSession {
     attempts.go(records::close);
     nodeLog.ifPresent(log -> attempts.go(log::draw));
     timeline.ifPresent(recorded -> attempts.go(() -> write(recorded)));
-    attempts.go(this::judge);
     attempts.go(this::noteUnusedRows);
+    attempts.go(this::judge);
     if (run.parts.transport() instanceof SiteTransport sites) {
       attempts.go(sites::noteEarlyEnd);
     }
@@ -376,14 +380,21 @@ final class RunSession {
   private void noteUnusedRows() {
     // Under a code, other workers' proposals contain an absent one's batch
     if (config.cluster().isPresent() && run.parts.copies().code().isEmpty()) {
-      List<String> losses =
-          UnusedRows.of(
-              trainer.assignments().byWorker().values(),
-              records.workers(),
-              assigned -> ShardedDataset.examples(run.parts.experiment().train(), assigned),
-              config.arrivals().isEmpty());
+      Collection<Assignment> assignments = trainer.assignments().byWorker().values();
+      ToIntFunction<int[]> count =
+          assigned -> ShardedDataset.examples(run.parts.experiment().train(), assigned);
+      boolean synchronous = config.arrivals().isEmpty();
+      List<String> losses = UnusedRows.of(assignments, records.workers(), count, synchronous);
       if (!losses.isEmpty()) {
         run.parts.notes().put("unused rows", String.join("; ", losses));
+        unusedShare = UnusedRows.share(assignments, records.workers(), count, synchronous);
+        conclusion.leftUnused(unusedShare);
+        UnusedRows.warning(unusedShare)
+            .ifPresent(
+                line -> {
+                  LogManager.getLogger().warn(line);
+                  run.parts.notes().warnUntilResume(line);
+                });
       }
     }
   }
@@ -402,7 +413,8 @@ final class RunSession {
                         run,
                         trainer.step() - firstStep,
                         timing.skipped(),
-                        unfinished && stop.isAsked()));
+                        unfinished && stop.isAsked()))
+            .or(() -> UnusedRows.beyondLimit(config.options(), unusedShare));
   }
 
   private void conclude() {

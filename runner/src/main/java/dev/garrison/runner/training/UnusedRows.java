@@ -2,12 +2,18 @@ package dev.garrison.runner.training;
 
 import com.google.common.base.Joiner;
 import dev.garrison.cluster.Assignment;
+import dev.garrison.core.OptionValues;
+import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.WorkerTotals;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,7 +22,67 @@ import java.util.stream.Stream;
 final class UnusedRows {
   private static final int MOST_NAMED = 10;
 
+  /** A larger share of unused rows gets a warning. */
+  private static final double LARGE = 0.1;
+
   private UnusedRows() {}
+
+  /**
+   * The share of the rows that went unused. Those that were often left out count by the share of
+   * the steps that their most reliable worker missed. Takes the arguments of {@link #of}.
+   */
+  static double share(
+      Collection<Assignment> assignments,
+      List<WorkerTotals> workers,
+      ToIntFunction<int[]> count,
+      boolean synchronous) {
+    ToDoubleFunction<Assignment> missed =
+        one -> missed(workers.get(one.worker() % workers.size()), synchronous);
+    BitSet counted = new BitSet();
+    double unused = 0;
+    for (Assignment one :
+        assignments.stream().sorted(Comparator.comparingDouble(missed)).toList()) {
+      BitSet rows = new BitSet();
+      IntStream.of(one.shard()).forEach(rows::set);
+      rows.andNot(counted);
+      unused += missed.applyAsDouble(one) * count.applyAsInt(rows.stream().toArray());
+      counted.or(rows);
+    }
+    return unused == 0 ? 0 : unused / count.applyAsInt(counted.stream().toArray());
+  }
+
+  /** The share of the steps that a worker missed, or 0 if it was absent only now and then. */
+  private static double missed(WorkerTotals worker, boolean synchronous) {
+    long steps = worker.onTime() + worker.missing();
+    return (synchronous || worker.onTime() == 0) && 10 * worker.missing() > steps
+        ? (double) worker.missing() / steps
+        : 0;
+  }
+
+  static Optional<String> warning(double share) {
+    return share > LARGE
+        ? Optional.of(
+            percent(share)
+                + " of the training rows went unused; bring the absent workers back, or give slow ones a longer --step-timeout")
+        : Optional.empty();
+  }
+
+  /** Judges a share by the user's limit, if there is one. */
+  static Optional<Degradation> beyondLimit(OptionValues options, double share) {
+    return HostFlags.MAX_UNUSED_SHARE
+        .find(options)
+        .filter(limit -> share > limit)
+        .map(
+            limit ->
+                new Degradation(
+                    Degradation.Kind.UNUSED_ROWS,
+                    "%s of the training rows went unused, and %s is %s; train again with the absent workers, or raise the limit"
+                        .formatted(percent(share), HostFlags.MAX_UNUSED_SHARE, limit)));
+  }
+
+  private static String percent(double share) {
+    return String.format(Locale.ROOT, "%.1f%%", 100 * share);
+  }
 
   /**
    * Describes the rows that were never used, and those that were often left out.
@@ -34,16 +100,13 @@ final class UnusedRows {
                 assignments,
                 workers,
                 count,
-                one -> one.onTime() == 0 && one.missing() > 0,
+                one -> missed(one, synchronous) == 1,
                 "%s went unused, because %s missed every step"),
             describe(
                 assignments,
                 workers,
                 count,
-                one ->
-                    synchronous
-                        && one.onTime() > 0
-                        && 10 * one.missing() > one.onTime() + one.missing(),
+                one -> one.onTime() > 0 && missed(one, synchronous) > 0,
                 "%s were used less than planned, because %s missed over a tenth of the steps"))
         .flatMap(Optional::stream)
         .toList();

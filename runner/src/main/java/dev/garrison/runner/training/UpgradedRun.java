@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Corrections;
@@ -88,9 +87,7 @@ final class UpgradedRun {
         .ifPresent(then -> LOG.info("the earlier steps were made by Garrison {}", then));
     // A resume that was killed leaves an old checkpoint beside a new run.json
     int format =
-        Changes.knowsData(identity)
-            ? saved.map(SavedRun::format).orElse(StoredFormat.RUN.current())
-            : 1;
+        Changes.knowsData(identity) ? saved.map(SavedRun::format).orElse(SavedRun.USUAL_FORMAT) : 1;
     Stream.concat(
             Corrections.since(format, identity).stream(),
             Corrections.ofRunningAverages(format, identity).filter(text -> hasAverages).stream())

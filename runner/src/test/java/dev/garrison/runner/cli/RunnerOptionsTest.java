@@ -59,6 +59,7 @@ class RunnerOptionsTest {
             --insecure | CLUSTER
             --resync 5 | CLUSTER
             --no-send-data | CLUSTER
+            --max-unused-share 0.1 | CLUSTER
             --udp 2 | CLUSTER
             --udp-rate 9 | CLUSTER --udp 2
             --udp-fill zero | CLUSTER --udp 2
@@ -189,6 +190,7 @@ class RunnerOptionsTest {
             + Flags.MEASURE_ATTACK.find(run.config().options())
             + Flags.SITE_TRAINING.find(run.config().options())
             + HostFlags.NO_SEND_DATA.find(run.config().options())
+            + HostFlags.MAX_UNUSED_SHARE.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.DELIVER_TO.find(run.config().options())
             + HostFlags.SITE_SETTINGS.find(run.config().options())

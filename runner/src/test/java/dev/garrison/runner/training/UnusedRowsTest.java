@@ -40,4 +40,13 @@ class UnusedRowsTest {
             some -> some.length,
             true));
   }
+
+  @Test
+  void aRowCountsByTheStepsThatItsMostReliableWorkerMissed() {
+    List<Assignment> rows = List.of(rows(0, 0, 1, 2, 3), rows(1, 3, 4), rows(2, 5, 6, 7));
+    List<WorkerTotals> workers = List.of(missed(0, 100), missed(1, 75), missed(2, 10));
+
+    assertEquals((3 + 2 * 0.75) / 8, UnusedRows.share(rows, workers, some -> some.length, true));
+    assertEquals(3.0 / 8, UnusedRows.share(rows, workers, some -> some.length, false));
+  }
 }

@@ -238,6 +238,19 @@ public final class HostFlags {
       CLUSTER
           .flag("no-send-data", "with --server: do not send a table to the nodes that lack it")
           .needs(Feature.NODE_DATA);
+
+  @Internal
+  public static final RunOption<Double> MAX_UNUSED_SHARE =
+      CLUSTER
+          .one(
+              "max-unused-share",
+              "SHARE",
+              Parsers.real(share -> share >= 0 && share <= 1, "a share from 0 to 1, like 0.1"),
+              "with --server: end with status 3 if absent workers leave a larger share of the training rows unused; default: no limit")
+          .refusedWith(
+              Circumstance.ASSIGNMENT,
+              "workers share their batches there, so unused rows are not counted; leave it out");
+
   public static final RunOption<Integer> RESYNC =
       CLUSTER
           .integer(
