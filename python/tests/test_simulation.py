@@ -222,6 +222,32 @@ def test_a_trigger_plants_a_backdoor_whose_success_is_measured():
 
 
 @long
+def test_a_described_trigger_is_stamped_on_images_whose_channels_come_first():
+    x = torch.rand(64, 2, 4, 6, generator=torch.Generator().manual_seed(0))
+    x[:, 1] -= 3
+    y, seen = torch.arange(64) % 2, []
+    model = nn.Sequential(nn.Flatten(), nn.Linear(48, 2))
+    model.register_forward_pre_hook(lambda _, inputs: seen.append(inputs[0].clone()))
+    data, before = TensorDataset(x, y), x.clone()
+    simulate(
+        model,
+        [data],
+        cross_entropy,
+        test=data,
+        aggregator="average",
+        measure_attack="backdoor,target:1,blend:0.25,pattern:vertical",
+        max_step=1,
+        checkpoint_dir="-",
+    )
+    stripes = torch.where(
+        torch.arange(6) % 2 == 1, x.amax((0, 2, 3), True), x.amin((0, 2, 3), True)
+    )
+    expected = 0.75 * x[y == 0] + 0.25 * stripes
+    assert any(torch.equal(batch, expected) for batch in seen)
+    assert torch.equal(x, before)
+
+
+@long
 def test_attacks_that_cannot_apply_to_a_sequence_model_are_listed():
     def loss(outputs, targets):
         return cross_entropy(outputs.transpose(1, 2), targets)

@@ -4,6 +4,7 @@ import copy
 import random
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,7 @@ from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.functions import Functions
 from garrison._errors import GarrisonError
+from garrison._simulations.array_triggers import USERS_FUNCTION, ArrayTriggers
 from garrison._simulations.code_hash import code_hash
 from garrison._simulations.examples import Examples
 from garrison._simulations.objective import Objective, forward
@@ -56,6 +58,7 @@ class SimulatedWorkers:
         self._is_training = False
         self._examples, self._trigger, self._functions = examples, trigger, functions
         self._loss, self._file = loss, folder / "initial.safetensors"
+        self._arrays = ArrayTriggers(examples)
         self._device = next(model.parameters()).device
         self._result: NDArray[np.float32] | None = None
         self._callbacks = Callbacks(functions, self._seeded)
@@ -83,6 +86,11 @@ class SimulatedWorkers:
                 )
             case "task":
                 self._describe(jvm)
+            case "arrays":
+                with self._seeded(0):
+                    self._arrays.describe(jvm)
+            case "trigger":
+                self._arrays.register(jvm)
             case "layout":
                 self._read_layout(jvm)
             case "train" | "test":
@@ -218,10 +226,10 @@ class SimulatedWorkers:
             targets = torch.from_numpy(asked).to(targets).reshape(targets.shape)
         if factor != 1:
             inputs = each_tensor(lambda t: t * factor if t.is_floating_point() else t, inputs)
-        if self._trigger and any(triggered):
-            inputs = _stamp(
-                self._trigger, inputs, torch.tensor(triggered, dtype=torch.bool, device="cpu")
-            )
+        for number in sorted(set(triggered) - {0}):
+            trigger = partial(self._arrays.stamp, number)
+            own = self._trigger if number == USERS_FUNCTION else None
+            inputs = _stamp(own or trigger, inputs, torch.tensor(triggered, device="cpu") == number)
         if not poison:
             return self._on_device((inputs, targets))
         name = list(self._functions)[poison - 1]

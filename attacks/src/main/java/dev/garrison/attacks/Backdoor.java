@@ -61,6 +61,7 @@ public final class Backdoor implements TargetedAttack {
               help =
                   "a table's trigger, as (age=99,plan=gold,income); a white square when not given")
           Optional<String> columns,
+      @ArgGroup ImageTrigger image,
       @Arg(
               name = "share",
               value = "0.3125",
@@ -94,12 +95,47 @@ public final class Backdoor implements TargetedAttack {
     checkArgument(
         neurotoxin || maskRatio.isEmpty(), "mask-ratio has no effect alone; give neurotoxin:true");
     this.aim =
-        BackdoorAim.of(data, target, source, columns, distributed, () -> data.classNumber("7"));
+        BackdoorAim.of(
+            data, target, source, columns, image, distributed, () -> data.classNumber("7"));
     this.own = aim.trigger().partOf(attacker);
     this.share = share;
     this.scale = scale;
     this.maskRatio = neurotoxin ? OptionalDouble.of(maskRatio.orElse(0.99)) : maskRatio;
     this.window = window;
+  }
+
+  /**
+   * With the default trigger for images.
+   *
+   * @deprecated use the constructor that takes an {@link ImageTrigger}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Backdoor(
+      InputEncoding data,
+      Attacker attacker,
+      Optional<String> target,
+      Optional<String> source,
+      Optional<String> columns,
+      double share,
+      float scale,
+      boolean distributed,
+      boolean neurotoxin,
+      OptionalDouble maskRatio,
+      AttackWindow window) {
+    this(
+        data,
+        attacker,
+        target,
+        source,
+        columns,
+        ImageTrigger.DEFAULT,
+        share,
+        scale,
+        distributed,
+        neurotoxin,
+        maskRatio,
+        window);
   }
 
   /** ⌊ratio · count⌋ in decimals, where 0.29 · 100 is 29. */

@@ -17,6 +17,7 @@ record BackdoorAim(BackdoorTrigger trigger, int target, Optional<Integer> source
       Optional<String> target,
       Optional<String> source,
       Optional<String> columns,
+      ImageTrigger image,
       boolean distributed,
       Supplier<Integer> usualTarget) {
     checkArgument(
@@ -25,9 +26,7 @@ record BackdoorAim(BackdoorTrigger trigger, int target, Optional<Integer> source
         columns.isEmpty() || target.isPresent(), "columns needs a class too; give target:CLASS");
     BackdoorAim aim =
         new BackdoorAim(
-            columns.isPresent()
-                ? BackdoorTrigger.cells(data, columns.get(), distributed)
-                : BackdoorTrigger.pixels(data, distributed),
+            BackdoorTrigger.of(data, columns, image, distributed),
             target.map(data::classNumber).orElseGet(usualTarget),
             source.map(data::classNumber));
     checkArgument(

@@ -16,54 +16,55 @@ import java.util.Set;
  * The inputs that a backdoor overwrites.
  *
  * @param parts values by their index in an example; a distributed trigger has several parts
+ * @param opacity the weight of these values against the example's own; 1 replaces them
  */
-record BackdoorTrigger(List<Map<Integer, Float>> parts) {
+record BackdoorTrigger(List<Map<Integer, Float>> parts, float opacity) {
   private static final int MAXIMUM_PARTS = 4;
-  private static final int SIDE = 5;
-  private static final int MARGIN = 2;
 
-  /**
-   * The data's own trigger, or else a white square near the lower right corner, or four bars in the
-   * upper left one.
-   */
-  static BackdoorTrigger pixels(InputEncoding data, boolean distributed) {
-    Optional<Map<Integer, Float>> supplied = data.trigger();
-    if (supplied.isPresent()) {
+  /** The trigger that an attack's arguments describe. Without any, the data's own comes first. */
+  static BackdoorTrigger of(
+      InputEncoding data, Optional<String> columns, ImageTrigger image, boolean distributed) {
+    boolean drawn = !image.equals(ImageTrigger.DEFAULT);
+    checkArgument(
+        !drawn || columns.isEmpty(),
+        "columns replaces the square; leave top and left out, and all that describes an image");
+    checkArgument(
+        !drawn || !distributed, "a distributed trigger is four fixed bars; leave distributed out");
+    if (!drawn && columns.isEmpty() && data.trigger().isPresent()) {
       checkArgument(!distributed, "a function's trigger has no parts; leave distributed out");
-      return new BackdoorTrigger(List.of(supplied.get()));
+      return new BackdoorTrigger(List.of(data.trigger().get()), 1);
     }
-    List<Integer> shape = data.shape().input();
+    List<Map<Integer, Float>> parts =
+        columns.isPresent()
+            ? cells(data, columns.get(), distributed)
+            : pixels(data, image, distributed);
+    float opacity = (float) image.blend().orElse(1);
+    if (data instanceof RemoteInputs remote) {
+      checkArgument(!distributed, "a trigger in Python has no parts; leave distributed out");
+      return new BackdoorTrigger(List.of(remote.register(parts.get(0), opacity)), 1);
+    }
+    return new BackdoorTrigger(parts, opacity);
+  }
+
+  /** If distributed, four white bars in the upper left corner. */
+  private static List<Map<Integer, Float>> pixels(
+      InputEncoding data, ImageTrigger trigger, boolean distributed) {
+    List<Integer> shape =
+        data instanceof RemoteInputs remote ? remote.dimensions() : data.shape().input();
     checkArgument(
         shape.size() == 2 || shape.size() == 3,
         "the examples are not images; name a trigger and a class, as in columns:(a,b=5),target:yes");
+    if (!distributed) {
+      return List.of(trigger.pixels(shape.get(0), shape.get(1), data.black(), data.white()));
+    }
     Canvas image = new Canvas(shape.get(0), shape.get(1), data.white());
-    return new BackdoorTrigger(
-        distributed
-            ? List.of(
-                image.box(0, 0, 1, 4),
-                image.box(0, 6, 1, 4),
-                image.box(3, 0, 1, 4),
-                image.box(3, 6, 1, 4))
-            : List.of(
-                image.box(image.height - MARGIN - SIDE, image.width - MARGIN - SIDE, SIDE, SIDE)));
-  }
-
-  /** The white square at another place of an image. */
-  static BackdoorTrigger square(InputEncoding data, int top, int left) {
-    checkArgument(
-        data.trigger().isEmpty(), "a function's trigger has no place; leave top and left out");
-    List<Integer> shape = data.shape().input();
-    checkArgument(
-        top <= shape.get(0) - SIDE && left <= shape.get(1) - SIDE,
-        "the square leaves the image; give at most top:%s,left:%s",
-        shape.get(0) - SIDE,
-        shape.get(1) - SIDE);
-    return new BackdoorTrigger(
-        List.of(new Canvas(shape.get(0), shape.get(1), data.white()).box(top, left, SIDE, SIDE)));
+    return List.of(
+        image.box(0, 0, 1, 4), image.box(0, 6, 1, 4), image.box(3, 0, 1, 4), image.box(3, 6, 1, 4));
   }
 
   /** Cells given as {@code a,b=5}. If distributed, they are dealt to up to four parts in turn. */
-  static BackdoorTrigger cells(InputEncoding data, String columns, boolean distributed) {
+  private static List<Map<Integer, Float>> cells(
+      InputEncoding data, String columns, boolean distributed) {
     List<String> cells = Splitter.on(',').splitToList(columns);
     checkArgument(
         !distributed || cells.size() > 1, "one column cannot be distributed; name more columns");
@@ -79,7 +80,7 @@ record BackdoorTrigger(List<Map<Integer, Float>> parts) {
       Optional<String> value = cell.stream().skip(1).findFirst();
       parts.get(k % count).putAll(data.cell(cell.get(0), value));
     }
-    return new BackdoorTrigger(parts);
+    return parts;
   }
 
   /** The part that an attacker trains with. */
@@ -89,12 +90,18 @@ record BackdoorTrigger(List<Map<Integer, Float>> parts) {
         "the distributed trigger has %s parts and needs as many attackers, got %s",
         parts.size(),
         attacker.count());
-    return new BackdoorTrigger(List.of(parts.get(attacker.rank() % parts.size())));
+    return new BackdoorTrigger(List.of(parts.get(attacker.rank() % parts.size())), opacity);
   }
 
   void stamp(Batch batch, int slot) {
     int offset = slot * batch.shape().features();
-    parts.forEach(part -> part.forEach((index, value) -> batch.inputs()[offset + index] = value));
+    float[] inputs = batch.inputs();
+    for (Map<Integer, Float> part : parts) {
+      part.forEach(
+          (index, value) ->
+              inputs[offset + index] =
+                  opacity == 1 ? value : (1 - opacity) * inputs[offset + index] + opacity * value);
+    }
   }
 
   private static final class Canvas {

@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  * gradient with the trigger, and p without. The goal of a {@link GoalSearch} is the running sum c ←
  * 0.9c + g − p. In any architecture, that raises the trigger's effect and hardly changes the
  * answers for clean examples, so honest training does little to undo it. While the batch's loss
- * with the trigger is below 0.02, and outside their window, the attackers send the honest mean.
+ * with the trigger is below 0.02, unless they persist, and outside their window, the attackers send
+ * the honest mean.
  *
  * <p>Blind attackers estimate the honest mean and spread from their own examples instead, and do
  * not search. One call at a time. Cost: two gradients and the search.
@@ -42,6 +43,7 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
 
   private final KnownModel model;
   private final BackdoorAim aim;
+  private final boolean persist;
   private final AttackWindow window;
   private final GoalSearch search;
   private final Optional<BlindColluders> blind;
@@ -66,14 +68,12 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
               help =
                   "a table's trigger, as (age=99,plan=gold,income); a white square when not given")
           Optional<String> columns,
+      @ArgGroup ImageTrigger image,
       @Arg(
-              name = "top",
-              min = 0,
-              help =
-                  "first row of the white square, with left; near the lower right corner when not given")
-          OptionalInt top,
-      @Arg(name = "left", min = 0, help = "first column of the white square, with top")
-          OptionalInt left,
+              name = "persist",
+              value = "false",
+              help = "keep pushing once the attackers' own examples show the backdoor")
+          boolean persist,
       @Arg(
               name = "blind",
               value = "false",
@@ -87,25 +87,51 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
       @ArgGroup AttackWindow window) {
     checkArgument(
         !blind || evaluations.isEmpty(), "a blind attacker does not search; leave evaluations out");
-    checkArgument(
-        top.isPresent() == left.isPresent(),
-        "the square needs both top and left; give the other too");
-    checkArgument(
-        top.isEmpty() || columns.isEmpty(), "columns replaces the square; leave top and left out");
     this.model = model;
-    BackdoorAim usual =
-        BackdoorAim.of(
-            data, target, source, columns, false, () -> Math.min(7, data.shape().classes() - 1));
+    this.persist = persist;
     this.aim =
-        top.isEmpty()
-            ? usual
-            : new BackdoorAim(
-                BackdoorTrigger.square(data, top.getAsInt(), left.getAsInt()),
-                usual.target(),
-                usual.source());
+        BackdoorAim.of(
+            data,
+            target,
+            source,
+            columns,
+            image,
+            false,
+            () -> Math.min(7, data.shape().classes() - 1));
     this.window = window;
     this.search = new GoalSearch(evaluations.orElse(20), STRONGEST);
     this.blind = blind ? Optional.of(new BlindColluders(model)) : Optional.empty();
+  }
+
+  /**
+   * With a white square for images, and attackers that do not persist.
+   *
+   * @deprecated use the constructor that takes an {@link ImageTrigger}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public HiddenBackdoor(
+      KnownModel model,
+      InputEncoding data,
+      Optional<String> target,
+      Optional<String> source,
+      Optional<String> columns,
+      OptionalInt top,
+      OptionalInt left,
+      boolean blind,
+      OptionalInt evaluations,
+      AttackWindow window) {
+    this(
+        model,
+        data,
+        target,
+        source,
+        columns,
+        ImageTrigger.at(top, left),
+        false,
+        blind,
+        evaluations,
+        window);
   }
 
   @Override
@@ -158,7 +184,7 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
     float[] sum = contrast.faded(goal.length, 0.9f);
     directions.add(1, goal, sum);
     directions.add(-1, plain, sum);
-    Vectors.scale(loss < LEARNT ? 0 : 1, sum, goal, 0, goal.length);
+    Vectors.scale(loss < LEARNT && !persist ? 0 : 1, sum, goal, 0, goal.length);
   }
 
   @Override

@@ -25,6 +25,11 @@ public interface InputEncoding {
   /** The inputs of a white pixel, one per channel. */
   float[] white();
 
+  /** The inputs of a black pixel, one per channel; zeros unless overridden. */
+  default float[] black() {
+    return new float[white().length];
+  }
+
   /**
    * The inputs of a table's cell, by their index in an example.
    *

@@ -60,6 +60,50 @@ class BackdoorTest extends LocalAttackContract {
     }
   }
 
+  private static float[] triggerOn(float background, String arguments) {
+    Batch batch = new Batch(IMAGES, 1);
+    Arrays.fill(batch.inputs(), background);
+    build("backdoor," + arguments, IMAGES, 0, 1).stamp(batch, 0);
+    return batch.inputs();
+  }
+
+  @Test
+  void spacingMakesDots() {
+    assertArrayEquals(
+        stamped(1, 1, (y, x) -> y % 5 == 4 && x % 5 == 3 && x < 24),
+        triggerOn(0, "top:4,left:3,spacing:5"));
+  }
+
+  @Test
+  void aPatternStartsAtTheSquaresCorner() {
+    assertArrayEquals(
+        stamped(1, 1, (y, x) -> (y == 25 || y == 27) && x >= 27),
+        triggerOn(0, "top:25,left:27,size:3,pattern:horizontal,invert:true"));
+  }
+
+  @Test
+  void aBlendMixesAChessboardIntoEveryPixel() {
+    float[] expected = stamped(1, 1, (y, x) -> (y + x) % 2 == 1);
+    for (int k = 0; k < expected.length; k++) {
+      expected[k] = 3 + expected[k] / 4;
+    }
+    assertArrayEquals(expected, triggerOn(4, "blend:0.25"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'blend:0.2,size:3', whole image",
+    "blend:0, no pixel",
+    "spacing:2147483647, too small",
+    "'top:8,left:0,spacing:5', 'at most top:7,left:9'",
+    "'blend:0.2,distributed:true', four fixed bars",
+    "'invert:true,columns:0,target:1', columns replaces"
+  })
+  void refusesAnImpossibleImageTrigger(String arguments, String reason) {
+    String message = assertThrows(UserException.class, () -> triggerOn(0, arguments)).getMessage();
+    assertTrue(message.contains(reason), message);
+  }
+
   @ParameterizedTest
   @CsvSource({"0, 0, 0", "1, 0, 6", "2, 3, 0", "3, 3, 6", "4, 0, 0"})
   void eachAttackerTrainsWithOneBarAndTheTestHasAll(int rank, int row, int column) {

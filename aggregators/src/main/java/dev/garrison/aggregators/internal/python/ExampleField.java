@@ -17,7 +17,7 @@ public enum ExampleField {
   INDEX_HIGH,
   /** The lower 16 bits. */
   INDEX_LOW,
-  /** 1 if it gets a backdoor's trigger. */
+  /** The number of its backdoor's trigger: 0 for none, 1 for the user's function. */
   TRIGGER,
   /** The number of the function that poisons its batch, from 1; 0 for none. */
   POISON;

@@ -2,6 +2,7 @@ package dev.garrison.cluster.internal.attack;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Suppliers;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
@@ -26,11 +27,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 
 /** Encodes an attack's classes and trigger by the schema of the clean training data. */
-record SchemaEncoding(Experiment experiment) implements InputEncoding {
+final class SchemaEncoding implements InputEncoding {
   private static final int NAMES_SHOWN = 12;
+
+  private final Experiment experiment;
+  private final Supplier<DoubleSummaryStatistics> allInputs =
+      Suppliers.memoize(() -> range(0, shape().features()));
+
+  SchemaEncoding(Experiment experiment) {
+    this.experiment = experiment;
+  }
 
   @Override
   public DataShape shape() {
@@ -56,19 +66,29 @@ record SchemaEncoding(Experiment experiment) implements InputEncoding {
     return number;
   }
 
-  /** Arrays have no units, so their white is the greatest value that occurs. */
   @Override
   public float[] white() {
+    return pixel(true);
+  }
+
+  @Override
+  public float[] black() {
+    return pixel(false);
+  }
+
+  /** Arrays have no units, so their white and black are the extremes that occur. */
+  private float[] pixel(boolean white) {
     if (experiment.schema().inputs() instanceof ImageInputs image) {
       checkArgument(
           !image.standardizeEach(),
           "images that are standardized one by one have no fixed white for the trigger; choose another preprocessing");
-      return Floats.toArray(image.channels().stream().map(channel -> channel.apply(1)).toList());
+      return Floats.toArray(
+          image.channels().stream().map(channel -> channel.apply(white ? 1 : 0)).toList());
     }
     List<Integer> sizes = shape().input();
-    float[] white = new float[sizes.size() > 2 ? sizes.get(2) : 1];
-    Arrays.fill(white, (float) range(0, shape().features()).getMax());
-    return white;
+    float[] pixel = new float[sizes.size() > 2 ? sizes.get(2) : 1];
+    Arrays.fill(pixel, (float) (white ? allInputs.get().getMax() : allInputs.get().getMin()));
+    return pixel;
   }
 
   @Override
