@@ -12,6 +12,7 @@ import torch
 
 from garrison._errors import GarrisonError
 from garrison._sites.privacy.loss_variables import variables_of
+from garrison._sites.privacy.torch_backward import Gradients, backward, differentiate
 from garrison._sites.privacy.torch_batches import Collate, batch_of
 from garrison._sites.privacy.torch_checks import fixed_normalizations
 from garrison._sites.privacy.torch_seeds import forked_generators, seed_all
@@ -30,7 +31,10 @@ class ExampleGradients:
     ) -> None:
         self.model, self._dataset, self._loss, self._collate = model, dataset, loss, collate
         self._fixed = fixed_normalizations(model)
-        self.weights = [weight for weight in model.parameters() if weight.requires_grad]
+        trained = {name: one for name, one in model.named_parameters() if one.requires_grad}
+        self.names, self.weights = list(trained), list(trained.values())
+        self.missing: list[str] = []
+        """The weights that got no gradient in the last call. The caller must report them."""
         if not self.weights:
             raise GarrisonError("all of the model's weights are frozen; give some requires_grad")
         self._device, sizes = self.weights[0].device, [weight.numel() for weight in self.weights]
@@ -65,6 +69,15 @@ class ExampleGradients:
 
         Only the trial gives several rows, or a key from which the seeds follow.
         """
+        return self._compute(rows, state, key, differentiate)
+
+    def by_backward(self, rows: Sequence[int], state: SavedState, key: bytes) -> torch.Tensor:
+        """As `compute`, but always by an ordinary `backward()`, for the trial to compare."""
+        return self._compute(rows, state, key, backward)
+
+    def _compute(
+        self, rows: Sequence[int], state: SavedState, key: bytes, method: Callable[..., Gradients]
+    ) -> torch.Tensor:
         seed_all(key or os.urandom(32), self._device, state.generators)
         torch.clear_autocast_cache()
         with torch.enable_grad(), _without_exit():
@@ -75,11 +88,17 @@ class ExampleGradients:
             ):
                 raise GarrisonError(
                     "loss: expected a differentiable tensor with one value per example; reduce"
-                    " over the other dimensions, and do not call item() or detach()"
+                    " over the other dimensions, do not call item() or detach(), and give"
+                    " activation checkpoints use_reentrant=False"
                 )
-            found = torch.autograd.grad(loss.sum(), self.weights, materialize_grads=True)
-        for part, gradient in zip(self._parts, found, strict=True):
-            part.copy_(gradient.detach().to_dense().cpu())
+            found = method(loss.sum(), self.weights)
+        self.missing = []
+        for name, part, gradient in zip(self.names, self._parts, found, strict=True):
+            if gradient is None:
+                self.missing.append(name)
+                part.zero_()
+            else:
+                part.copy_(gradient.detach().to_dense().cpu())
         return self._gradient
 
 

@@ -64,7 +64,7 @@ class TorchLearner:
         self.places = {name: places[id(tensor)] for name, tensor in named if id(tensor) in places}
         self._dimension, self._warnings = ends[-1], set[str]()
         with self._watching_variables():
-            Trial(self._gradients, self.rows, self._warn_of_failure).run()
+            self._missing = Trial(self._gradients, self.rows, self._warn_of_failure).run()
         if batched:
             LOG.info("each example is computed alone; batched=True is ignored")
 
@@ -81,6 +81,7 @@ class TorchLearner:
                 except Exception as error:
                     self._warn_of_failure(error)
                 else:
+                    self._warn_of_missing()
                     if math.isfinite(norm := math.sqrt(gradient.dot(gradient))):
                         total.add_(gradient, alpha=clip / max(clip, norm))
                     else:
@@ -118,6 +119,15 @@ class TorchLearner:
                 "the loss changes %s outside the model; if its result depends on that, one example"
                 " affects the others, and the privacy budget does not hold",
                 listed(sorted(news)),
+            )
+
+    def _warn_of_missing(self) -> None:
+        if news := [name for name in self._gradients.missing if name not in self._missing]:
+            self._missing.update(news)
+            LOG.warning(
+                "an example gives no gradient to %s, and counts as zero there; that is right only"
+                " if the model skips those weights for some examples",
+                listed(news),
             )
 
     def _warn_of_failure(self, error: Exception) -> None:

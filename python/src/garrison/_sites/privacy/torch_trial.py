@@ -1,8 +1,14 @@
-"""Shows mistakes in a member's code before the site dials. No guarantee rests on this trial."""
+"""Shows mistakes in a member's code before the site dials. No guarantee rests on this trial.
+
+The model's weights may come from a server, which could choose them so that one row decides a check.
+A check therefore refuses only what also fails at fixed random weights.
+"""
 
 import logging
 import random
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import TypeVar
 
 import torch
 
@@ -13,6 +19,7 @@ from garrison._sites.privacy.torch_state import SavedState
 from garrison._sites.privacy.torch_tensors import fingerprint
 
 LOG = logging.getLogger("garrison")
+_Result = TypeVar("_Result")
 _BATCH, _MOST_ROWS = 8, 256
 # Rounding stays below this share of a gradient's norm, even in bfloat16
 _ROUNDING = 0.03
@@ -27,17 +34,80 @@ class Trial:
         self._gradients, self._on_failure = gradients, on_failure
         self._rows = random.Random(0).sample(range(rows), min(rows, _MOST_ROWS))
 
-    def run(self) -> None:
+    def run(self) -> set[str]:
+        """Returns the trained weights that it has reported as getting no gradient."""
         with self._gradients.training() as state:
-            self._check_repetition(self._check_writes(state), state)
-            if not self._needs_batches(state):
-                return
-            # A hinge loss may be flat at the member's weights, but is not at random ones
-            draws = torch.Generator().manual_seed(0)
-            for weight in self._gradients.weights:
-                values = torch.randn(weight.shape, generator=draws, device="cpu")
-                weight.detach().copy_(values / max(1, weight.shape[1:].numel()) ** 0.5)
-            if self._needs_batches(self._gradients.save_state()):
+            self._check_repetition(self._confirmed(self._check_writes, state), state)
+            self._check_batches(state)
+            return self._confirmed(self._check_learning, state)
+
+    def _confirmed(self, check: Callable[[SavedState], _Result], state: SavedState) -> _Result:
+        try:
+            return check(state)
+        except Exception as error:
+            with self._random_weights(state) as other:
+                try:
+                    result = check(other)
+                except Exception:
+                    raise error from error.__cause__
+            LOG.warning("the trial fails at the model's weights, but not at random ones: %r", error)
+            return result
+
+    @contextmanager
+    def _random_weights(self, state: SavedState) -> Iterator[SavedState]:
+        draws = torch.Generator().manual_seed(0)
+        for weight in self._gradients.weights:
+            values = torch.randn(weight.shape, generator=draws, device="cpu")
+            weight.detach().copy_(values / max(1, weight.shape[1:].numel()) ** 0.5)
+        try:
+            yield self._gradients.save_state()
+        finally:
+            state.restore()
+
+    def _check_learning(self, state: SavedState) -> set[str]:
+        """Refuses code that would send only noise. Returns the weights that got no gradient."""
+        names = self._gradients.names
+        missing, tried, is_finite, learns = set(names), 0, False, False
+        for row in self._rows:
+            if (gradient := self._gradient([row], state)) is None:
+                continue
+            tried += 1
+            missing.intersection_update(self._gradients.missing)
+            if gradient.isfinite().all():
+                is_finite, learns = True, learns or bool(gradient.any())
+            if learns and (not missing or tried >= _BATCH):
+                break
+        if len(missing) == len(names):
+            raise GarrisonError(
+                f"loss: it gives no gradient to any trained weight ({listed(names)}), so the site"
+                " would send only noise; compute it with the model that it is given, without"
+                " detach() or no_grad(), and give activation checkpoints use_reentrant=False"
+            )
+        if not is_finite:
+            raise GarrisonError(
+                f"loss: none of {tried} examples has a finite gradient, so the site would send only"
+                " noise; look for missing or infinite values in the data"
+            )
+        if missing:
+            LOG.warning(
+                "the trial's examples give no gradient to %s, so the site sends only noise for"
+                " them; freeze weights that are unused, or else look for detach(), no_grad() and"
+                " activation checkpoints without use_reentrant=False",
+                listed([name for name in names if name in missing]),
+            )
+        if not learns:
+            LOG.warning(
+                "the gradient is zero for all of the trial's examples; if that holds at the"
+                " server's weights too, the site sends only noise, so check the loss"
+            )
+        return missing
+
+    def _check_batches(self, state: SavedState) -> None:
+        if not self._needs_batches(state):
+            return
+        # A hinge loss may be flat at the member's weights, but is not at random ones
+        with self._random_weights(state) as other:
+            if self._needs_batches(other):
                 raise GarrisonError(
                     "loss: it learns only by comparing the examples of a batch, as Cox's partial"
                     " likelihood and contrastive losses do, but privacy computes each example"
@@ -85,6 +155,28 @@ class Trial:
                 "an example gave two different gradients under the same weights and seeds; if your"
                 " loss or data set keeps state or a seeded generator of its own, one example can"
                 " affect the others, and the privacy budget does not hold"
+            )
+        else:
+            self._compare_with_backward(rows[:1], first, state)
+
+    def _compare_with_backward(
+        self, rows: Sequence[int], private: torch.Tensor, state: SavedState
+    ) -> None:
+        try:
+            ordinary = self._gradients.by_backward(rows, state, b"trial")
+        except Exception as error:
+            LOG.warning("the private gradient is unchecked, since backward() fails: %r", error)
+            return
+        finally:
+            state.restore()
+        sizes = [weight.numel() for weight in self._gradients.weights]
+        parts = zip(self._gradients.names, (private - ordinary).split(sizes), strict=True)
+        least = _REORDERING * ordinary.norm()
+        if differing := [name for name, part in parts if part.norm() > least]:
+            LOG.warning(
+                "the private gradient of %s differs from that of backward(); if a hook passes"
+                " gradients on, use a torch.autograd.Function instead",
+                listed(differing),
             )
 
     def _needs_batches(self, state: SavedState) -> bool:
