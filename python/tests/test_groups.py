@@ -1,5 +1,6 @@
 """A privacy budget for each person."""
 
+import json
 import math
 import random
 from collections import Counter
@@ -8,6 +9,7 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 import torch
+from conftest import HOME
 from private_site import BUDGET, private, updates
 
 from garrison import GarrisonError
@@ -17,6 +19,8 @@ from garrison._sites.privacy.groups import Groups
 from garrison._sites.privacy.private_loop import PrivateLoop
 from garrison._sites.stages import Poisson, PrivateGradient
 from garrison.torch import train_privately
+
+VECTORS = json.loads((HOME / "experiments/src/test/resources/person-keys.json").read_bytes())
 
 
 @pytest.fixture(autouse=True)
@@ -59,6 +63,24 @@ def test_keys_that_could_split_a_person_are_refused(keys, reason):
 
 def test_spaces_around_a_key_are_ignored_as_at_a_java_site():
     assert len(Groups(["p7", "p7 ", " p7", "p8"], 4)) == 2
+
+
+@pytest.mark.parametrize(
+    ("kind", "keys"),
+    [(kind, keys) for kind in ("same", "alike", "different") for keys in VECTORS[kind]],
+)
+def test_spellings_follow_the_vectors_of_a_java_site(kind, keys, caplog):
+    assert len(Groups(keys, 2)) == (1 if kind == "same" else 2)
+    assert ("keys like" in caplog.text) == (kind == "alike")
+
+
+@pytest.mark.parametrize("key", VECTORS["missing"])
+def test_what_a_java_site_takes_for_no_key_is_refused_or_named(key, caplog):
+    if key.strip():
+        assert len(Groups([key, key], 2)) == 1 and "a missing key" in caplog.text
+    else:
+        with pytest.raises(GarrisonError, match="give every example its key"):
+            Groups([key], 1)
 
 
 def test_groups_are_taken_independently_and_their_rows_equally_often():

@@ -1,7 +1,6 @@
 """Samples persons, or other groups of examples, so that each moves a sum as one example does."""
 
 import logging
-import re
 import secrets
 from collections.abc import Hashable, Iterable, Mapping, Set
 from datetime import date
@@ -11,15 +10,9 @@ from uuid import UUID
 
 from garrison._errors import GarrisonError
 from garrison._sites.privacy import noise
+from garrison._sites.privacy.person_keys import alike, canonical, is_marker
 
 LOG = logging.getLogger("garrison")
-# As in MissingValues.java
-_MARKERS = {
-    *("?", "na", "n/a", "n.a.", "n.a", "n/d", "n.d.", "k.a.", "#n/a", "#na", "#nv", "#n/d", "<na>"),
-    *("nan", "-nan", "nat", "null", "(null)", "<null>", "[null]", "\\n", "none", "nil", "missing"),
-    *("unknown", "undefined", "(blank)", "not available", "-", "--", "---", "\u2013", "\u2014"),
-    *(".", "..", "...", "#div/0!", "#value!", "#ref!", "#name?", "#num!", "#null!"),
-}
 
 
 class Groups:
@@ -77,13 +70,15 @@ def _plain(key: Any, row: int) -> Hashable:
     key = key.tolist() if hasattr(key, "tolist") else key
     if isinstance(key, list | tuple) and key:
         return tuple(_plain(part, row) for part in key)
+    # Bytes may be a binary number, in which a space or a zero counts
+    key = canonical(key) if isinstance(key, str) else key
     is_blank = isinstance(key, str | bytes) and not key.strip()
     if is_blank or not isinstance(key, str | bytes | Number | UUID | date) or key != key:
         raise GarrisonError(
             f"groups[{row}]: expected a text or a number, got {key!r}; give every example its"
             " key, or leave that example out"
         )
-    return key.strip() if isinstance(key, str) else key
+    return key
 
 
 def _kind(key: Hashable) -> Hashable:
@@ -95,7 +90,8 @@ def _kind(key: Hashable) -> Hashable:
 def _warn_of_spellings(keys: Iterable[Hashable]) -> None:
     seen: dict[Hashable, Hashable] = {}
     for key in keys:
-        if (first := seen.setdefault(tuple(map(_normalized, _parts(key))), key)) != key:
+        form = tuple(alike(part) if isinstance(part, str) else part for part in _parts(key))
+        if (first := seen.setdefault(form, key)) != key:
             LOG.warning(
                 "groups: keys like %r and %r are different units of the privacy budget; if they"
                 " mean the same, spell them alike",
@@ -107,7 +103,7 @@ def _warn_of_spellings(keys: Iterable[Hashable]) -> None:
 
 def _warn_of_markers(keys: Iterable[Hashable]) -> None:
     for key in keys:
-        if any(isinstance(part, str) and part.lower() in _MARKERS for part in _parts(key)):
+        if any(isinstance(part, str) and is_marker(part) for part in _parts(key)):
             LOG.warning(
                 "groups: %r looks like a missing key, but counts as one unit, so its examples are"
                 " not protected together with their persons' others; give each its key, or leave"
@@ -120,11 +116,4 @@ def _warn_of_markers(keys: Iterable[Hashable]) -> None:
 def _parts(key: Hashable) -> list[Hashable]:
     if isinstance(key, tuple):
         return [part for inner in key for part in _parts(inner)]
-    return [key.decode("latin-1") if isinstance(key, bytes) else key]
-
-
-def _normalized(part: Hashable) -> Hashable:
-    """A text without case and spaces, and a whole number's without spare zeros."""
-    if not isinstance(part, str):
-        return part
-    return re.sub(r"^0*(\d+)(\.0*)?$", r"\1", "".join(part.lower().split()))
+    return [canonical(key.decode(errors="surrogateescape")) if isinstance(key, bytes) else key]
