@@ -230,6 +230,7 @@ def train_privately(
         site: A site that was given this model.
         model: A module without batch normalization, or with those layers in eval mode.
         dataset: Has a length and an index. Without `groups`, the guarantee is for one example.
+            An example that a `Subset` or a `ConcatDataset` repeats counts once.
         loss: Called as `loss(model, batch)` on a batch of one example, it returns that one's loss.
         collate: Makes a batch of a list of examples, as in a `DataLoader`.
         batched: Is ignored, since each example is always computed alone.
@@ -250,4 +251,4 @@ def train_privately(
     with refusing_offsets():
         learner = TorchLearner(model, dataset, loss, collate, batched)
         site._results.around_evaluate = learner.undoing_changes
-        PrivateLoop(learner, groups).train(site)
+        PrivateLoop(learner, groups, learner.origins).train(site)

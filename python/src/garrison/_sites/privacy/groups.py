@@ -2,7 +2,7 @@
 
 import logging
 import secrets
-from collections.abc import Hashable, Iterable, Mapping, Set
+from collections.abc import Hashable, Iterable, Mapping, Sequence, Set
 from datetime import date
 from numbers import Number
 from typing import Any
@@ -44,6 +44,17 @@ class Groups:
 
     def __len__(self) -> int:
         return len(self._members)
+
+    def check_copies(self, origins: Sequence[int]) -> None:
+        """Refuses an example whose copies are in several groups."""
+        for rows in map(set, self._members):
+            for row in rows:
+                if origins[row] not in rows:
+                    raise GarrisonError(
+                        f"groups: rows {origins[row]} and {row} of the data set are the same"
+                        " example, but have different keys; select the keys with the same indices"
+                        " as the examples"
+                    )
 
     def sample(self, rate: float) -> list[int]:
         """Takes each group independently, and one uniformly drawn row of each that is taken."""

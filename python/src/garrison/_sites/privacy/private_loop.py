@@ -46,10 +46,18 @@ class PrivateLoop(Loop):
 
     is_private = True
 
-    def __init__(self, learner: Learner, groups: object = None) -> None:
-        self._learner, self.rows = learner, learner.rows
+    def __init__(
+        self, learner: Learner, groups: object = None, origins: Sequence[int] | None = None
+    ) -> None:
+        """`origins` has, for each row, the first row that is the same example."""
+        self._learner = learner
         self._groups = None if groups is None else Groups(groups, learner.rows)
-        self.units = len(self._groups) if self._groups else learner.rows
+        copies = Groups(origins, learner.rows) if origins else None
+        if self._groups and origins:
+            self._groups.check_copies(origins)
+        self._sampled = self._groups or copies
+        self.rows = len(copies) if copies else learner.rows
+        self.units = len(self._sampled) if self._sampled else learner.rows
 
     def train(self, site: Site) -> None:
         with closing(site._rounds(self)) as rounds:
@@ -116,7 +124,7 @@ class PrivateLoop(Loop):
         start = time.monotonic()
         rate, stage = task.pipeline[Poisson].rate, task.pipeline[PrivateGradient]
         self._learner.load(tensors)
-        rows = self._groups.sample(rate) if self._groups else noise.sample(self.units, rate)
+        rows = self._sampled.sample(rate) if self._sampled else noise.sample(self.units, rate)
         total = self._learner.clipped_sum(rows, stage.clip)
         noise.add_noise(total, stage.noise * stage.clip)
         declared = self.budget.ledger.account.rows if self.budget else 0

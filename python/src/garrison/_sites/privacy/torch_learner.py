@@ -18,6 +18,7 @@ from garrison._sites.model.loading import load_into
 from garrison._sites.model.names import listed
 from garrison._sites.privacy.loss_variables import contents_of
 from garrison._sites.privacy.torch_gradients import ExampleGradients
+from garrison._sites.privacy.torch_origins import origins_of
 from garrison._sites.privacy.torch_trial import Trial
 
 LOG = logging.getLogger("garrison")
@@ -50,6 +51,7 @@ class TorchLearner:
         self._written = set[str]()
         if not self.rows:
             raise GarrisonError("dataset: it has no examples; check how it is loaded")
+        self.origins = origins_of(dataset)
         # These wrappers keep state of their own between calls
         wrapped = isinstance(
             model, torch.nn.DataParallel | torch.nn.parallel.DistributedDataParallel
@@ -73,6 +75,8 @@ class TorchLearner:
 
     def clipped_sum(self, rows: Sequence[int], clip: float) -> NDArray[np.float64]:
         """Refuses nothing: a server's weights could provoke that for one row, to detect it."""
+        if self.origins:
+            rows = list({self.origins[row]: row for row in rows}.values())
         total = torch.zeros(self._dimension, dtype=torch.float64, device="cpu")
         with self._watching_variables(), self._gradients.training() as state:
             for row in rows:

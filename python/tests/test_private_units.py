@@ -1,0 +1,103 @@
+"""What one unit of a PyTorch data set adds to the update on the wire, with the noise off."""
+
+import random
+from types import SimpleNamespace
+
+import numpy as np
+import pytest
+import torch
+from private_site import private, updates
+from torch.utils.data import ConcatDataset, Subset, TensorDataset, random_split
+
+from garrison import GarrisonError
+from garrison._sites.privacy import noise
+from garrison.torch import train_privately
+
+AXES = TensorDataset(9 * torch.eye(4), torch.tensor([0, 0, 1, 2]))
+
+
+def product(model, batch):
+    return batch[0] @ model["w"]
+
+
+@pytest.fixture
+def sent(server, monkeypatch):
+    """Gives a run's mean update. An example's gradient is its input, and is clipped to 1."""
+    monkeypatch.setattr(noise, "add_noise", lambda total, deviation: None)
+    monkeypatch.setattr(noise, "os", SimpleNamespace(urandom=random.Random(0).randbytes))
+    server.task = {"dimension": 4, "tensors": [{"name": "w", "shape": [4]}]}
+
+    def sent(data, rate=1, steps=1, loss=product, **options):
+        model = torch.nn.ParameterDict({"w": torch.zeros(4)})
+        server.calls = [[private(rate, noise=50), *range(steps)]]
+        budget = "epsilon:9,delta:1e-5" + ",unit:patient" * ("groups" in options)
+        train_privately(server.site(model, privacy_budget=budget), model, data, loss, **options)
+        return np.mean(updates(server)[-steps:], 0).tolist()
+
+    return sent
+
+
+@pytest.mark.parametrize(
+    "data",
+    [
+        Subset(AXES, [0, 1, 2, *[3] * 9]),
+        Subset(AXES, np.arange(-4, 4)),
+        Subset(AXES, torch.arange(9) % 4),
+        Subset(AXES, (torch.arange(9) % 4)[:, None]),
+        Subset(AXES, [0, 1, 2, 3, 3, 99]),
+        Subset(Subset(AXES, [3, 2, 1, 0, -1]), range(-5, 0)),
+        AXES + TensorDataset(*AXES.tensors),
+        Subset(ConcatDataset([Subset(AXES, [-1]), [], AXES]), [0, 1, 2, 3, -1]),
+        ConcatDataset([[AXES[0], AXES[1]], Subset([AXES[2], AXES[3]], [0, 1, 1])]),
+        Subset(dict(zip([-1, 3, "a", "b"], AXES, strict=True)), [-1, 3, "a", "b", "a"]),
+    ],
+)
+def test_a_repeated_example_counts_once(sent, data, caplog):
+    assert sent(data) == [1, 1, 1, 1] and "one unit" in caplog.text
+
+
+def test_a_repeated_example_is_sampled_as_rarely_as_any(sent):
+    # Three standard deviations
+    assert sent(Subset(AXES, [0, 1, 2, *[3] * 30]), 0.2, 30) == pytest.approx([0.2] * 4, abs=0.22)
+
+
+def test_copies_must_be_in_one_group(sent, server):
+    data = Subset(AXES, [0, 1, 2, 3, -1])
+    with pytest.raises(GarrisonError, match=r"rows 3 and 4 .* different keys"):
+        sent(data, groups=range(5))
+    assert not server.frames
+    assert sent(data, groups=list("aabcc")) in ([1, 0, 1, 1], [0, 1, 1, 1])
+
+
+@pytest.mark.parametrize(
+    ("data", "units", "warning"),
+    [
+        (random_split(AXES, [3, 1], torch.Generator())[0], 3, "by position"),
+        ([AXES[0]] * 3, 3, "one object several times"),
+        (Subset(TensorDataset(torch.eye(4)[[0, 0, 0]]), [2, 0, 1]), 3, ""),
+    ],
+)
+def test_other_rows_stay_apart_and_doubtful_ones_get_a_warning(sent, data, units, warning, caplog):
+    assert sum(sent(data)) == units
+    assert warning in caplog.text and ("dataset:" in caplog.text) == bool(warning)
+
+
+@pytest.mark.parametrize("grouped", [False, True])
+@pytest.mark.parametrize("seed", range(4))
+def test_neighbours_may_differ_in_order_numbering_copies_and_spelling(sent, seed, grouped):
+    draws = random.Random(seed)
+    inputs = 9 * torch.randn(20, 4, generator=torch.Generator().manual_seed(seed))
+
+    def update(persons):
+        # A person's visits are equal, which holds the draw among them fixed
+        table = [k for k in persons for _ in range(1 + grouped * (k % 3))]
+        draws.shuffle(table)
+        picks = [*range(len(table)), *draws.choices(range(-len(table), len(table)), k=30)]
+        draws.shuffle(picks)
+        base, cut = TensorDataset(inputs[table]), draws.randrange(len(picks))
+        keys = [draws.choice(["{}", "{}.0", "\ufeff{} "]).format(table[k]) for k in picks]
+        data = Subset(base, picks[:cut]) + Subset(base, picks[cut:])
+        return np.array(sent(data, **({"groups": keys} if grouped else {})))
+
+    # The updates are in single precision
+    assert np.linalg.norm(update(range(20)) - update(range(19))) == pytest.approx(1, abs=1e-5)
