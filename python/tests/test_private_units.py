@@ -27,11 +27,11 @@ def sent(server, monkeypatch):
     monkeypatch.setattr(noise, "os", SimpleNamespace(urandom=random.Random(0).randbytes))
     server.task = {"dimension": 4, "tensors": [{"name": "w", "shape": [4]}]}
 
-    def sent(data, rate=1, steps=1, loss=product, **options):
+    def sent(data, rate=1, steps=1, **options):
         model = torch.nn.ParameterDict({"w": torch.zeros(4)})
         server.calls = [[private(rate, noise=50), *range(steps)]]
         budget = "epsilon:9,delta:1e-5" + ",unit:patient" * ("groups" in options)
-        train_privately(server.site(model, privacy_budget=budget), model, data, loss, **options)
+        train_privately(server.site(model, privacy_budget=budget), model, data, product, **options)
         return np.mean(updates(server)[-steps:], 0).tolist()
 
     return sent
@@ -101,3 +101,41 @@ def test_neighbours_may_differ_in_order_numbering_copies_and_spelling(sent, seed
 
     # The updates are in single precision
     assert np.linalg.norm(update(range(20)) - update(range(19))) == pytest.approx(1, abs=1e-5)
+
+
+@pytest.mark.parametrize(
+    ("data", "options"),
+    [
+        (AXES, {"class_weights": {0: 0.25, 2: 0.5}}),
+        (AXES, {"class_weights": torch.tensor([0.25, 1, 0.5]), "groups": range(4)}),
+        ([(x, y[None].float()) for x, y in AXES], {"class_weights": [0.25, 1, 0.5]}),
+        ([{0: x, "label": "abc"[y]} for x, y in AXES], {"class_weights": {"a": 0.25, "c": 0.5}}),
+        (
+            [(x, 0, y) for x, y in AXES],
+            {"class_weights": [0.25, 1, 0.5], "class_of": lambda example: example[2]},
+        ),
+    ],
+)
+def test_class_weights_act_after_clipping(sent, data, options, caplog):
+    assert sent(data, **options) == [0.25, 0.25, 1, 0.5] and "class_weights" not in caplog.text
+
+
+def test_a_class_that_is_unreadable_or_misspelled_is_only_logged(sent, caplog):
+    data = [(AXES[0][0], torch.ones(2)), AXES[1], AXES[2]]
+    assert sent(data, class_weights={0: 0.5, "1": 0.5}) == [0, 0.5, 1, 0]
+    assert "has the class '1';" in caplog.text and "count as zero" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"),
+    [
+        *(({"class_weights": [1, w]}, "at most 1") for w in (1.01, 0, -2, np.nan, "1", None)),
+        ({"class_weights": "balanced"}, "public knowledge"),
+        ({"class_weights": [0.5], "class_of": lambda example: example[0]}, "one number or text"),
+        ({"class_of": len}, "only with class_weights"),
+    ],
+)
+def test_bad_class_weights_are_refused_before_the_site_dials(sent, server, options, reason):
+    with pytest.raises(GarrisonError, match=reason):
+        sent(AXES, **options)
+    assert not server.frames

@@ -4,7 +4,7 @@ import hashlib
 import json
 import math
 import os
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -219,6 +219,8 @@ def train_privately(
     *,
     batched: bool = True,
     groups: Iterable[Any] | None = None,
+    class_weights: Mapping[Any, float] | Sequence[float] | None = None,
+    class_of: Callable[[Any], Any] | None = None,
 ) -> None:
     """Takes part in a run with DP-SGD, and leaves the final weights in the model.
 
@@ -236,6 +238,11 @@ def train_privately(
         batched: Is ignored, since each example is always computed alone.
         groups: A key for each example, such as its patient's number. The guarantee is then for all
             examples with one key. The budget must name this unit, as in `unit:patient`.
+        class_weights: Scales each example's gradient after clipping, as in `{0: 0.1}` or
+            `[0.1, 1]`. A weight is above 0 and at most 1, and other classes have 1. Choose them
+            from public knowledge, and not by counting your own classes.
+        class_of: Gives an example's class for `class_weights`. By default, that is the second part
+            of a pair, or a dictionary's `"labels"` or `"label"`.
 
     Raises:
         GarrisonError: If privacy does not cover the model, the loss or the task, the budget
@@ -243,12 +250,16 @@ def train_privately(
             iterating over the site would.
     """
     with extra("privacy"):
+        from garrison._sites.privacy.class_weights import ClassWeights
         from garrison._sites.privacy.private_loop import PrivateLoop
         from garrison._sites.privacy.torch_learner import TorchLearner
     given = site._offer.tensors
     if given is None or given.module is not model:
         raise GarrisonError("the site lacks this model; create it as Site(invitation, home, model)")
+    if class_of is not None and class_weights is None:
+        raise GarrisonError("class_of: it acts only with class_weights; give both or neither")
+    weights = None if class_weights is None else ClassWeights(class_weights, class_of)
     with refusing_offsets():
-        learner = TorchLearner(model, dataset, loss, collate, batched)
+        learner = TorchLearner(model, dataset, loss, collate, batched, weights)
         site._results.around_evaluate = learner.undoing_changes
         PrivateLoop(learner, groups, learner.origins).train(site)

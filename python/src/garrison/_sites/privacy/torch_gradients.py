@@ -4,13 +4,14 @@ import os
 import signal
 import sys
 import traceback
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from typing import Any
 
 import torch
 
 from garrison._errors import GarrisonError
+from garrison._sites.privacy.class_weights import ClassWeights
 from garrison._sites.privacy.loss_variables import variables_of
 from garrison._sites.privacy.torch_backward import Gradients, backward, differentiate
 from garrison._sites.privacy.torch_batches import Collate, batch_of
@@ -28,8 +29,12 @@ class ExampleGradients:
         dataset: Any,
         loss: Callable[[Any, Any], torch.Tensor],
         collate: Collate | None,
+        class_weights: ClassWeights | None,
     ) -> None:
         self.model, self._dataset, self._loss, self._collate = model, dataset, loss, collate
+        self._class_weights = class_weights
+        self.class_weight = 1.0
+        """That of the last call's example, for the caller to apply after clipping."""
         self._fixed = fixed_normalizations(model)
         trained = {name: one for name, one in model.named_parameters() if one.requires_grad}
         self.names, self.weights = list(trained), list(trained.values())
@@ -75,13 +80,29 @@ class ExampleGradients:
         """As `compute`, but always by an ordinary `backward()`, for the trial to compare."""
         return self._compute(rows, state, key, backward)
 
+    def check_classes(self, rows: Sequence[int], on_failure: Callable[[Exception], None]) -> None:
+        def classes(weights: ClassWeights) -> Iterator[Hashable]:
+            for row in rows:
+                try:
+                    with _without_exit():
+                        name = weights.class_of(self._dataset[row])
+                    yield name
+                except Exception as error:
+                    on_failure(error)
+
+        if self._class_weights:
+            self._class_weights.warn_of_unused(classes(self._class_weights))
+
     def _compute(
         self, rows: Sequence[int], state: SavedState, key: bytes, method: Callable[..., Gradients]
     ) -> torch.Tensor:
         seed_all(key or os.urandom(32), self._device, state.generators)
         torch.clear_autocast_cache()
         with torch.enable_grad(), _without_exit():
-            batch = batch_of([self._dataset[row] for row in rows], self._collate, self._device)
+            examples = [self._dataset[row] for row in rows]
+            if self._class_weights:
+                self.class_weight = self._class_weights.of(examples[0])
+            batch = batch_of(examples, self._collate, self._device)
             loss = self._loss(self.model, batch)
             if not (
                 torch.is_tensor(loss) and loss.numel() in (1, len(rows)) and loss.requires_grad

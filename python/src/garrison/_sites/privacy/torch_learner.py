@@ -16,6 +16,7 @@ from garrison._sites.model.description import inner_model
 from garrison._sites.model.layout import Tensors
 from garrison._sites.model.loading import load_into
 from garrison._sites.model.names import listed
+from garrison._sites.privacy.class_weights import ClassWeights
 from garrison._sites.privacy.loss_variables import contents_of
 from garrison._sites.privacy.torch_gradients import ExampleGradients
 from garrison._sites.privacy.torch_origins import origins_of
@@ -40,6 +41,7 @@ class TorchLearner:
         loss: Callable[[Any, Any], torch.Tensor],
         collate: Callable[[list[Any]], Any] | None = None,
         batched: bool = True,
+        class_weights: ClassWeights | None = None,
     ) -> None:
         indexed = hasattr(dataset, "__len__") and hasattr(dataset, "__getitem__")
         if not indexed or isinstance(dataset, torch.utils.data.IterableDataset):
@@ -57,7 +59,7 @@ class TorchLearner:
             model, torch.nn.DataParallel | torch.nn.parallel.DistributedDataParallel
         ) or hasattr(model, "_orig_mod")
         self._gradients = ExampleGradients(
-            inner_model(model) if wrapped else model, dataset, loss, collate
+            inner_model(model) if wrapped else model, dataset, loss, collate, class_weights
         )
         weights = self._gradients.weights
         ends = list(accumulate(weight.numel() for weight in weights))
@@ -87,7 +89,8 @@ class TorchLearner:
                 else:
                     self._warn_of_missing()
                     if math.isfinite(norm := math.sqrt(gradient.dot(gradient))):
-                        total.add_(gradient, alpha=clip / max(clip, norm))
+                        clipping = clip / max(clip, norm)
+                        total.add_(gradient, alpha=clipping * self._gradients.class_weight)
                     else:
                         self._warn("a gradient is not finite, and such examples count as zero")
                 if changed := state.restore():

@@ -39,6 +39,7 @@ class Trial:
         with self._gradients.training() as state:
             self._check_repetition(self._confirmed(self._check_writes, state), state)
             self._check_batches(state)
+            self._gradients.check_classes(self._rows, self._on_failure)
             return self._confirmed(self._check_learning, state)
 
     def _confirmed(self, check: Callable[[SavedState], _Result], state: SavedState) -> _Result:
