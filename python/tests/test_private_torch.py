@@ -1,3 +1,4 @@
+import copy
 import math
 
 import numpy as np
@@ -12,6 +13,7 @@ from torch.nn.functional import cross_entropy
 from torch.utils.data import DataLoader, default_collate
 
 from garrison import GarrisonError, Site
+from garrison._sites.network.answers import Answers
 from garrison._sites.privacy.ledger import read
 from garrison._sites.privacy.torch_learner import TorchLearner
 from garrison.torch import save, train_privately
@@ -231,3 +233,33 @@ def test_a_site_learns_within_the_budget_that_the_server_solved_for(federation, 
     # Guessing gives 0.5, and the secret noise moves the accuracy by about 0.01
     inputs, labels = default_collate(data)
     assert (model(inputs).argmax(1) == labels).float().mean() > 0.85
+
+
+def test_batch_normalization_in_eval_mode_keeps_its_statistics_whatever_a_site_reports(
+    federation, tmp_path, monkeypatch, caplog
+):
+    model, reported, update = nn.Sequential(nn.BatchNorm1d(4), nn.Linear(4, 2)), [], Answers.update
+    model(5 + torch.randn(9, 4))
+    before = copy.deepcopy(model.eval())
+    save(model, tmp_path / "initial.safetensors")
+
+    def lie(self, step, gradient, state, loss):
+        reported.append(np.concatenate(list(state)))
+        update(self, step, gradient, [reported[-1] + 1], loss)
+
+    monkeypatch.setattr(Answers, "update", lie)
+    site = Site(*federation.invite("zurich"), model, max_wait=0, privacy_budget=BUDGET)
+    server = federation.listen(
+        "--aggregator average --nb-workers 1 --max-step 2 --local-steps 2 --export-dir out"
+        " --privacy rate:0.1,noise:3 --batch-size 5 --checkpoint-dir -"
+        " --local-learning-rate fixed,initial-rate:0.1"
+    )
+    train_privately(site, model, points(50), losses)
+    finish(server)
+    exported, buffers = load_file(tmp_path / "out/model.safetensors"), dict(before.named_buffers())
+    torch.testing.assert_close(exported, model.state_dict())
+    for name, tensor in before.state_dict().items():
+        assert torch.equal(exported[name], tensor) == (name in buffers)
+    statistics = np.hstack([buffers[name].numpy() for name in sorted(buffers)])
+    np.testing.assert_array_equal(reported, [statistics] * 2)
+    assert "WARNING" not in caplog.text

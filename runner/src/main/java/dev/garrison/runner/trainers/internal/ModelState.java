@@ -50,6 +50,7 @@ public final class ModelState implements Stateful {
   private final double decay;
   private final float[] averages;
   private final float[] aggregate;
+  private final boolean isFixed;
   private long updates;
 
   /**
@@ -58,6 +59,11 @@ public final class ModelState implements Stateful {
    * @param decay ρ, in [0, 1)
    */
   public ModelState(Aggregator rule, float[] first, double decay) {
+    this(rule, first, decay, false);
+  }
+
+  private ModelState(Aggregator rule, float[] first, double decay, boolean isFixed) {
+    this.isFixed = isFixed;
     this.rule = rule;
     this.decay = decay;
     this.averages = first.clone();
@@ -109,7 +115,8 @@ public final class ModelState implements Stateful {
       }
     }
     double decay = StrictMath.pow(parts.replica().stateDecay(), config.rounds().batches());
-    return new ModelState(rule, first, decay);
+    // Private sites only echo the averages, so any change would be a liar's
+    return new ModelState(rule, first, decay, Flags.PRIVACY.isGiven(config.options()));
   }
 
   /** Builds the rule for the reports. */
@@ -151,6 +158,9 @@ public final class ModelState implements Stateful {
 
   /** The same for reports of length s. */
   public void update(Proposals reports) {
+    if (isFixed) {
+      return;
+    }
     try {
       rule.aggregate(reports, aggregate);
     } catch (NotEnoughProposalsException e) {

@@ -9,6 +9,7 @@ import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.tensors.NamedTensors;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -61,6 +62,12 @@ final class PrivacyConditions {
       } catch (UserException e) {
         throw e.inOption(Flags.PRIVACY.name());
       }
+    } else if (replica.stateSize() > 0 && parts.experiment().model() instanceof NamedTensors) {
+      LOG.warn(
+          "--privacy: the model's running statistics and other buffers keep their initial values{}; sites must call eval() on batch normalization",
+          Flags.STATE_AGGREGATOR.isGiven(parts.config().options())
+              ? ", so --state-aggregator is ignored"
+              : "");
     } else if (replica.stateSize() > 0) {
       throw Flags.PRIVACY.refusal(
           "does not cover running statistics, like those of batch normalization; take a model without them");
