@@ -11,6 +11,10 @@ from torch.utils.data import ConcatDataset, Subset, TensorDataset, random_split
 
 from garrison import GarrisonError
 from garrison._sites.privacy import noise
+from garrison._sites.privacy.class_weights import ClassWeights
+from garrison._sites.privacy.private_loop import PrivateLoop
+from garrison._sites.privacy.torch_learner import TorchLearner
+from garrison._sites.stages import Poisson, PrivateGradient
 from garrison.torch import train_privately
 
 AXES = TensorDataset(9 * torch.eye(4), torch.tensor([0, 0, 1, 2]))
@@ -139,3 +143,45 @@ def test_bad_class_weights_are_refused_before_the_site_dials(sent, server, optio
     with pytest.raises(GarrisonError, match=reason):
         sent(AXES, **options)
     assert not server.frames
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(3))
+def test_class_weights_rescue_a_rare_class_where_those_of_the_loss_do_not(seed, monkeypatch):
+    """The settings spend an epsilon of 3 at a delta of 1e-5."""
+    torch.manual_seed(seed)
+    labels = (torch.arange(22_000) % 20 == 0).long()
+    inputs = torch.randn(len(labels), 8) + 0.7 * labels[:, None]
+    data = TensorDataset(inputs[:2000], labels[:2000])
+    stages = {
+        Poisson: SimpleNamespace(rate=0.05),
+        PrivateGradient: SimpleNamespace(clip=1, noise=1.0264, divisor=100),
+    }
+
+    def recalls(in_loss=1.0, class_weights=None):
+        monkeypatch.setattr(noise, "os", SimpleNamespace(urandom=random.Random(seed).randbytes))
+        model = torch.nn.Linear(8, 2)
+        criterion = torch.nn.CrossEntropyLoss(torch.tensor([1, in_loss]), reduction="none")
+        learner = TorchLearner(
+            model,
+            data,
+            lambda m, batch: criterion(m(batch[0]), batch[1]),
+            None,
+            False,
+            class_weights,
+        )
+        loop = PrivateLoop(learner)
+        tensors = {"weight": np.zeros((2, 8), "f4"), "bias": np.zeros(2, "f4")}
+        for _ in range(50):
+            tensors = loop._moved(
+                tensors, loop._gradient(SimpleNamespace(pipeline=stages), tensors)
+            )
+        learner.load(tensors)
+        chosen = model(inputs[2000:]).argmax(1)
+        return [(chosen[labels[2000:] == k] == k).float().mean().item() for k in (0, 1)]
+
+    plain, in_loss = recalls(), recalls(in_loss=20.0)
+    weighted = recalls(class_weights=ClassWeights({0: 0.05}, None))
+    print("recalls of the common and the rare class:", plain, in_loss, weighted)
+    # A constant answer has a balanced accuracy of 0.5
+    assert np.mean(weighted) > 0.7 and max(np.mean(plain), np.mean(in_loss)) < 0.55
