@@ -95,7 +95,7 @@ class MemberBudgetTest extends MemberFixture {
 
   @Test
   void whatTheGuaranteeDoesNotCoverIsRefusedBeforeARowIsRead() throws Exception {
-    Files.writeString(table, "unreadable");
+    Files.writeString(table, "other,columns\n1,2\n");
     assertBothTold("the task has no privacy", join(BUDGETED), task(1));
     assertBothTold("protocol 1 has no privacy", join(), privateTask(1, 3).setProtocol(1));
     assertBothTold("batch normalization", join(), privateTask(1, 3).setStateSize(2));
@@ -125,6 +125,13 @@ class MemberBudgetTest extends MemberFixture {
             TextFormat.parse("final_model_received { step: 2 }", ToServer.class)),
         server.heard);
     assertShown("final model: accuracy 0.4000");
+  }
+
+  @Test
+  void aFileInWhichOneRowHidesOthersIsRefusedBeforeTheSiteDials() throws Exception {
+    Files.writeString(table, "a,b,ill,note\n1,1,no,\"\n2,2,no,none\n3,3,yes,2\"\n");
+    assertRefused("quotation marks join them", join(BUDGETED));
+    assertEquals(List.of(), server.heard);
   }
 
   @Test

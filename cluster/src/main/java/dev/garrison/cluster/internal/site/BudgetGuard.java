@@ -81,7 +81,7 @@ final class BudgetGuard {
   }
 
   /** Refuses the member's own options if the guarantee would not hold with them. */
-  static void check(SitePolicy policy, Optional<String> unit) {
+  static void check(SitePolicy policy, Optional<String> unit, boolean stays) {
     if (policy.attack().isPresent()) {
       throw UserException.option(
           "local-attack",
@@ -91,6 +91,15 @@ final class BudgetGuard {
       PrivateExamples.checked(policy.data(), unit);
     } catch (UserException e) {
       throw e.inOption("data");
+    }
+    try {
+      PrivateExamples.checkContents(policy.data(), unit);
+    } catch (UserException e) {
+      if (!stays) {
+        throw e.inOption("data");
+      }
+      // The file of a site that stays may be replaced before a run begins
+      LOG.warn("--data: {}; until then, the site accepts no task", e.getMessage());
     }
     String group = policy.data().spec().args().get("split-by");
     // Before the site dials, since the first charge fixes the unit

@@ -47,7 +47,8 @@ final class Consent {
           options
               .budget()
               .orElseGet(() -> PrivacyLedger.read(home.folder().path()).budget())
-              .unit());
+              .unit(),
+          options.stays());
     }
     for (Limit limit : List.of(Limit.BUDGET_PER_RUN, Limit.ANSWER_TIME)) {
       if (limits.has(limit) && !budgeted) {

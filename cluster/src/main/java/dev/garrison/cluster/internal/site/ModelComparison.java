@@ -14,6 +14,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.Split;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
@@ -90,7 +92,15 @@ public final class ModelComparison implements AutoCloseable {
     SitePolicy policy =
         new SitePolicy(registry, source, Integer.MAX_VALUE, trusted, gpu, Optional.empty());
     SiteRecipe recipe = policy.recipe(task, stored.files());
-    experiment = recipe.on(examples, policy.model(task, recipe));
+    Model model = policy.model(task, recipe);
+    Experiment today = recipe.on(examples, model);
+    experiment =
+        ForeignFiles.hasOwnLedger(home) && !DataVersion.of(today).equals(stored.version())
+            ? earlierSplit(source, saved.joint().resolve(Schema.FILE_NAME), home)
+                .map(split -> recipe.on(split, model))
+                .filter(earlier -> DataVersion.of(earlier).equals(stored.version()))
+                .orElse(today)
+            : today;
     DataVersion.of(experiment)
         .changeSince(stored.version())
         .ifPresent(
@@ -112,6 +122,27 @@ public final class ModelComparison implements AutoCloseable {
               .formatted(read.hasUsableTests() ? "training" : "test"));
     }
     return read.data();
+  }
+
+  /** A table as 0.3.0 and 0.4.0 split it under a budget, so that their models get fair scores. */
+  private static Optional<Split> earlierSplit(SiteData data, Path schema, Path home) {
+    Map<String, String> given = data.spec().args();
+    if (!data.kind().equals("csv")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          PrivacyLedger.read(home)
+              .budget()
+              .unit()
+              .filter(unit -> !given.containsKey("split-by") && !given.containsKey("test-file"))
+              .map(unit -> data.with("split-by", unit))
+              .orElse(data)
+              .read(schema));
+    } catch (UserException e) {
+      LOG.debug("the report warns that the data have changed", e);
+      return Optional.empty();
+    }
   }
 
   /** Reads with a copy of the home's memory of the split, which other data would change. */

@@ -23,7 +23,8 @@ import org.apache.logging.log4j.Logger;
  * member hears of it.
  *
  * @param units what a gradient samples among the training examples
- * @param trainingRows with the unreadable ones, so that no schema changes their number
+ * @param trainingRows for the site's minimums; with the unreadable ones, so that no schema changes
+ *     it
  * @param testRows likewise
  * @param hasUsableTests whether the test set has real examples, and not just a placeholder
  * @param repeatedKeys for each column that seems to name persons with several rows, the most rows
@@ -51,6 +52,16 @@ public record PrivateExamples(
               .formatted(unit.get(), data.kind()));
     }
     return IndependentRows.of(data);
+  }
+
+  /**
+   * Reads the data as far as that needs no server.
+   *
+   * @throws UserException if one example could change how others are read
+   */
+  public static void checkContents(SiteData given, Optional<String> unit) {
+    SiteData source = checked(given, unit);
+    source.format().orElseThrow().checkPrivately(source, unit);
   }
 
   /** What speaks against a budget's unit, as far as that shows before there is a task. */

@@ -18,6 +18,9 @@ interface SiteFormat extends DataFormat {
   /** The same data as {@link IndependentRows}, or a refusal. */
   SiteData independent(SiteData data);
 
+  /** Makes the refusals of {@link #readPrivately} that need no server's schema. */
+  default void checkPrivately(SiteData source, Optional<String> unit) {}
+
   /** Reads independent rows under a privacy budget, with the column that groups them. */
   PrivateExamples readPrivately(SiteData source, Optional<String> unit, Path schemaFile);
 }

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.sites;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
@@ -9,13 +10,32 @@ import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
 import java.util.Optional;
 
-/** The arguments of a site's table: those of the experiment csv that concern data, and one more. */
+/** The arguments of a site's table: those of the experiment csv that concern data, and two more. */
 public record SiteTableArguments(
     @ArgGroup CsvChoices choices,
     @ArgGroup CsvOptions reading,
     @ArgGroup TableOptions further,
     @Arg(name = "accept", help = "columns that may be far off the schema, as a+b; unset: none")
-        Optional<String> accept) {
+        Optional<String> accept,
+    @Internal
+        @Arg(
+            name = "line-breaks",
+            value = "false",
+            help =
+                "under a privacy budget, whether a quoted cell may hold lines that look like rows")
+        boolean lineBreaks) {
+  /**
+   * Without such line breaks.
+   *
+   * @deprecated use the constructor that takes them
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public SiteTableArguments(
+      CsvChoices choices, CsvOptions reading, TableOptions further, Optional<String> accept) {
+    this(choices, reading, further, accept, false);
+  }
+
   TableRequest request() {
     return CsvTable.request(choices, reading, further);
   }

@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.apache.logging.log4j.LogManager;
 
 /** Tables: text, workbooks, and Parquet files or folders. */
 @Internal
@@ -55,6 +57,9 @@ public final class TableData implements SiteFormat {
       SiteData source, Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
     Schema schema = Schema.read(schemaFile);
     SiteTableArguments given = arguments(source, schemaFile);
+    if (given.lineBreaks()) {
+      LogManager.getLogger().info("csv: line-breaks is ignored without a privacy budget");
+    }
     Table table =
         SiteTable.load(
             given.request(),
@@ -94,16 +99,39 @@ public final class TableData implements SiteFormat {
   }
 
   @Override
-  public PrivateExamples readPrivately(SiteData source, Optional<String> unit, Path schemaFile) {
-    boolean ownSchema = source.spec().args().containsKey("schema");
-    SiteTableArguments given = arguments(source, schemaFile);
+  public void checkPrivately(SiteData source, Optional<String> unit) {
+    SiteTableArguments given = source.spec().bind(SiteTableArguments.class);
+    PrivateTable.Terms terms = terms(given, unit);
+    PrivateTable.check(given.request(), given.further(), terms, Runnable::run);
+    if (terms.ownSchema()) {
+      privateTable(given, terms, unlogged -> {});
+    }
+  }
+
+  private static PrivateTable.Terms terms(SiteTableArguments own, Optional<String> unit) {
+    return new PrivateTable.Terms(unit, own.reading().schema().isPresent(), own.lineBreaks());
+  }
+
+  private static PrivateTable privateTable(
+      SiteTableArguments given, PrivateTable.Terms terms, Executor log) {
     PrivateTable rows =
         new PrivateTable(
             given.request(),
             given.further(),
             SchemaAnnotations.read(given.reading().schema().orElseThrow()),
-            unit);
-    rows.checkFit(given.accept(), ownSchema);
+            terms,
+            log);
+    rows.checkFit(given.accept());
+    return rows;
+  }
+
+  @Override
+  public PrivateExamples readPrivately(SiteData source, Optional<String> unit, Path schemaFile) {
+    SiteTableArguments own = source.spec().bind(SiteTableArguments.class);
+    PrivateTable.Terms terms = terms(own, unit);
+    // The file may have changed since the site started
+    PrivateTable.check(own.request(), own.further(), terms, unlogged -> {});
+    PrivateTable rows = privateTable(arguments(source, schemaFile), terms, Runnable::run);
     Table table = rows.table();
     Split data = new Split(table.train(), table.test(), Optional.of(source.place()));
     return new PrivateExamples(

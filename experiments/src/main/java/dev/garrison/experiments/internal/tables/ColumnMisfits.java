@@ -42,37 +42,6 @@ final class ColumnMisfits {
     return found;
   }
 
-  /**
-   * The columns of numbers in which so many cells are far off that a site with a privacy budget
-   * stops. Each cell is judged alone. So for a uniform secret, one of n rows changes whether there
-   * is such a column with a probability of at most 2.5/n, whatever the schema. A shrunk column is
-   * not among them: one large cell is all that tells it from a skewed one.
-   *
-   * @param total the number of rows, with the unusable ones
-   * @param secret from 0 to 1; it places the threshold
-   */
-  static Map<String, String> gross(
-      Schema schema, Fields fields, Rows rows, int total, double secret, Notes notes) {
-    List<Column> columns = new ArrayList<>(Matching.table(schema, notes).columns());
-    columns.add(asColumn(schema.label()));
-    Map<String, String> found = new LinkedHashMap<>();
-    for (int k = 0; k < columns.size(); k++) {
-      if (columns.get(k) instanceof Column.Numeric column && hasScale(column)) {
-        Scaling scaling = column.scaling();
-        double[] values =
-            DoubleStream.of(rows.present(k))
-                .filter(value -> !isIndicator(new double[] {value}, scaling))
-                .toArray();
-
-        if (far(values, scaling) > (FAR_SHARE + 0.4 * secret) * total) {
-          Field field = fields.all().get(k);
-          found.put(field.name(), notes.about(field + ": " + farOff(Stats.of(values), scaling)));
-        }
-      }
-    }
-    return found;
-  }
-
   private static boolean hasScale(Column.Numeric column) {
     return !column.scaling().equals(Scaling.NONE) && !ConstantColumns.includes(column);
   }

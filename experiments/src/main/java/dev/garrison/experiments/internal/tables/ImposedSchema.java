@@ -56,6 +56,7 @@ final class ImposedSchema {
             .filter(
                 k ->
                     !names.isNameless(k)
+                        || (file.isPrivate() && !names.hasHeader())
                         || file.sample().stream().anyMatch(row -> !row.cell(k).isEmpty()))
             .max()
             .orElse(0);

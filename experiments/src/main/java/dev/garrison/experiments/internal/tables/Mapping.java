@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -25,11 +26,15 @@ final class Mapping {
       String name,
       String from,
       Vocabulary cells,
+      Optional<Vocabulary> otherwise,
       List<String> replacements,
       List<Boolean> numbers,
       Optional<DoubleUnaryOperator> conversion) {
     private int find(String cell) {
-      return replacements.isEmpty() ? Vocabulary.UNKNOWN : cells.find(cell);
+      if (replacements.isEmpty()) {
+        return Vocabulary.UNKNOWN;
+      }
+      return (cells.has(cell) ? cells : otherwise.orElse(cells)).find(cell);
     }
 
     boolean replaces(String cell) {
@@ -84,6 +89,25 @@ final class Mapping {
     return new Mapping(header, entries, Optional.of(schema));
   }
 
+  /** The same, but a cell that is not listed as it is written goes by its key. */
+  Mapping comparing(UnaryOperator<String> key) {
+    return new Mapping(
+        header,
+        entries.stream()
+            .map(
+                one ->
+                    new Entry(
+                        one.name(),
+                        one.from(),
+                        one.cells(),
+                        Optional.of(Vocabulary.byKey(one.cells().words(), key)),
+                        one.replacements(),
+                        one.numbers(),
+                        one.conversion()))
+            .toList(),
+        predicted);
+  }
+
   private static Entry entry(String name, UserJson json) {
     json.allowOnly("from", "values", "multiply", "divide", "add");
     Map<String, UserJson> values =
@@ -97,6 +121,7 @@ final class Mapping {
         name,
         json.find("from").map(UserJson::word).orElse(name),
         new Vocabulary(values.keySet().stream().map(Words::tidy).toList(), false),
+        Optional.empty(),
         values.values().stream()
             .map(value -> value.isNull() ? "" : Words.tidy(value.word()))
             .toList(),

@@ -49,7 +49,9 @@ final class Matching {
     names = file.names();
     notes = file.notes();
     table = table(schema, notes);
-    missing = new MissingValues(table.notation().missingValues(), file.format().literal());
+    missing =
+        new MissingValues(
+            table.notation().missingValues(), file::vocabulary, file.format().literal());
     computed = DatePart.sources(table);
     computed.keySet().removeIf(name -> names.find(name).isPresent());
     marks = MissingMarks.sources(table);
@@ -223,7 +225,20 @@ final class Matching {
   }
 
   private Field words(String name, List<String> known, Predicate<String> usual) {
-    Vocabulary vocabulary = new Vocabulary(known, file.format().literal());
+    Vocabulary vocabulary = file.vocabulary(known);
+    if (file.isPrivate()) {
+      known.stream()
+          .filter(word -> !known.get(vocabulary.find(word)).equals(word))
+          .findFirst()
+          .ifPresent(
+              word ->
+                  notes.warn(
+                      "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping"
+                          .formatted(
+                              name,
+                              Notes.quoted(word),
+                              Notes.quoted(known.get(vocabulary.find(word))))));
+    }
     return Field.ofWords(
         positions.get(name),
         name,

@@ -2,8 +2,10 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Says which cells stand for a missing value. An empty one always does. */
@@ -72,7 +74,14 @@ final class MissingValues {
    * @param given the user's spellings, in place of the usual ones
    */
   MissingValues(Optional<ImmutableList<String>> given, boolean literal) {
-    this.given = given.map(all -> new Vocabulary(all, literal));
+    this(given, all -> new Vocabulary(all, literal), literal);
+  }
+
+  MissingValues(
+      Optional<ImmutableList<String>> given,
+      Function<List<String>, Vocabulary> lookup,
+      boolean literal) {
+    this.given = given.map(lookup);
     this.literal = literal;
   }
 

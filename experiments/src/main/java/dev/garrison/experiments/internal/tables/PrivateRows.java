@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.privacy.ContentKeys;
 import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Column;
@@ -20,8 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads one file under a privacy budget. A row that does not fit the schema keeps its place, but
- * has no values. So the schema changes neither the number of rows, nor their groups, nor their
- * split. One thread.
+ * has no values. So the schema changes neither the number of rows nor their groups. One thread.
  */
 final class PrivateRows {
   private record Entry(long line, long splitKey, long group, Optional<double[]> values) {}
@@ -31,6 +31,11 @@ final class PrivateRows {
   private final Fields fields;
   private final RawRows reader;
   private final RowEncoder encoder;
+  private final CanonicalCells cells;
+
+  /** The column of {@code split-by}, unless that is the unit's. */
+  private final Optional<Integer> splitColumn;
+
   private final PersonKeys persons;
   private final List<Entry> entries = new ArrayList<>();
   private long unusable;
@@ -53,11 +58,16 @@ final class PrivateRows {
     persons = new PersonKeys(file.names(), splitBy);
     SplitKeys keys = new SplitKeys(file, fields, splitBy);
     Optional<UnitColumn> groups = unit.map(name -> new UnitColumn(file, name, file.notes()));
+    cells = new CanonicalCells(file.format());
+    splitColumn =
+        splitBy
+            .map(name -> file.names().resolve("split-by", name, file.names().size() - 1))
+            .filter(k -> groups.isEmpty() || groups.get().position() != k);
     for (Row row = file.next(); row != null; row = file.next()) {
       try {
         file.checkWidth(row);
         long group = groups.isPresent() ? groups.get().of(row) : entries.size();
-        long key = groups.isPresent() && splitBy.isEmpty() ? group : keys.of(row);
+        long key = splitColumn.isPresent() ? keys.of(cells.keyOnly(row, splitColumn.get())) : group;
         entries.add(new Entry(row.line(), key, group, values(row)));
         persons.add(row);
       } catch (Mistake e) {
@@ -81,7 +91,10 @@ final class PrivateRows {
   private Optional<double[]> values(Row row) {
     try {
       double[] values =
-          reader.values(row).orElseThrow(() -> new Mistake(row, () -> "a cell is missing"));
+          reader
+              .values(cells.of(row, file, fields))
+              .orElseThrow(() -> new Mistake(row, () -> "a cell is missing"));
+      CanonicalCells.roundLarge(values, fields);
       Optional<String> overflow = encoder.overflow(values, schema.label());
       if (overflow.isPresent()) {
         throw new Mistake(row, overflow::get);
@@ -109,7 +122,23 @@ final class PrivateRows {
     return IntStream.range(0, entries.size()).toArray();
   }
 
-  HeldOut split(double share, Seed seed) {
+  /** Whether a column decides the split, so that the sizes of its parts depend on no schema. */
+  boolean splitsByColumn() {
+    return splitColumn.isPresent();
+  }
+
+  /** Splits the rows. Examples that are made afterwards have the keys of this split. */
+  HeldOut split(double share, Seed seed, SchemaAnnotations annotations) {
+    if (!splitsByColumn()) {
+      int[] usable = IntStream.of(all()).filter(k -> entries.get(k).values().isPresent()).toArray();
+      long[] keys =
+          ContentKeys.of(
+              examples(usable, annotations), withValues(usable).mapToLong(Entry::group).toArray());
+      for (int k = 0; k < usable.length; k++) {
+        Entry entry = entries.get(usable[k]);
+        entries.set(usable[k], new Entry(entry.line(), keys[k], entry.group(), entry.values()));
+      }
+    }
     return HeldOut.byKey(entries.size(), index -> entries.get(index).splitKey(), share, seed);
   }
 

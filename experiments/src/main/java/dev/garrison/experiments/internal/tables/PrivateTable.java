@@ -7,58 +7,73 @@ import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * A site's table under a privacy budget. A server sees whether the site joins, so no single cell
- * that misfits the server's schema leads to a refusal. One thread.
+ * A site's table under a privacy budget. A server sees whether the site joins, so a server's schema
+ * is refused only for what the header says, never for a cell. One thread.
  */
 @Internal
 public final class PrivateTable {
-  /** Drawn once, so that a server gains nothing by having the site join again. */
-  private static final double SECRET = new SecureRandom().nextDouble();
-
   private final TableRequest request;
   private final TableOptions options;
   private final SchemaAnnotations annotations;
+  private final Terms terms;
+  private final Executor log;
   private final Notes notes;
   private final Schema schema;
   private final Map<String, String> misfits = new LinkedHashMap<>();
-  private final Map<String, String> grossMisfits = new LinkedHashMap<>();
   private final PrivateRows rows;
   private final PrivateRows testRows;
   private final int[] train;
   private final int[] test;
 
   /**
-   * Reads the table, and splits it by hash unless it has a test file.
+   * What the member has settled.
    *
    * @param unit the column that groups the rows; empty for none
+   * @param ownSchema whether the member has fixed the schema, so that any misfit can be refused
+   * @param lineBreaks whether a quoted cell may hold lines that look like rows
+   */
+  public record Terms(Optional<String> unit, boolean ownSchema, boolean lineBreaks) {}
+
+  /**
+   * Reads the table, and splits it by hash unless it has a test file.
+   *
+   * @param log runs or drops each logging call
    */
   public PrivateTable(
       TableRequest request,
       TableOptions options,
       SchemaAnnotations annotations,
-      Optional<String> unit) {
+      Terms terms,
+      Executor log) {
+    this.terms = terms;
+    this.log = log;
     this.request = request;
     this.options = options;
     this.annotations = annotations.withConstantWords(Set.of());
-    notes = new Notes(request.file());
+    notes = new Notes(request.file(), log);
     TableLoader.checkRequest(request, options, notes);
     schema = ImposedSchema.of(request, options, notes);
-    rows = read(request.file(), unit);
+    rows = read(request.file(), terms.unit());
     if (request.testFile().isPresent()) {
       testRows = read(request.testFile().get(), Optional.empty());
       train = rows.all();
       test = testRows.all();
     } else {
-      HeldOut division = rows.split(request.testShare(), TableLoader.splitSeed(request));
-      TableLoader.checkParts(division, unit.isPresent() || options.splitBy().isPresent(), notes);
+      HeldOut division =
+          rows.split(request.testShare(), TableLoader.splitSeed(request), this.annotations);
+      if (rows.splitsByColumn()) {
+        TableLoader.checkParts(division, true, notes);
+      }
       testRows = rows;
       train = division.kept();
       test = division.held();
@@ -68,17 +83,61 @@ public final class PrivateTable {
     }
   }
 
+  /**
+   * Makes the refusals that depend on cells, and that need no server's schema.
+   *
+   * @param request has a schema only if that is the member's own
+   */
+  public static void check(TableRequest request, TableOptions options, Terms terms, Executor log) {
+    // The reading for a task logs the notes on the layout
+    Notes notes = new Notes(request.file(), unlogged -> {});
+    TableLoader.checkRequest(request, options, notes);
+    try (TableFile file = open(request.file(), request, options, terms, notes)) {
+      PrivateColumns columns = new PrivateColumns(request, file);
+      ColumnNames names = file.names();
+      options
+          .splitBy()
+          .filter(name -> !terms.unit().equals(Optional.of(name)))
+          .ifPresent(name -> columns.checkSplit(names.resolve("split-by", name, names.size() - 1)));
+      columns.survey(
+          request.schema().map(own -> new Matching(file, own, SchemaAnnotations.NONE).fields(true)),
+          new Notes(request.file(), log));
+    }
+    if (request.testFile().isPresent()) {
+      Path path = request.testFile().get();
+      try (TableFile file = open(path, request, options, terms, new Notes(path, unlogged -> {}))) {
+        Stream.generate(file::next).takeWhile(Objects::nonNull).forEach(wellFormed -> {});
+      }
+    }
+  }
+
+  private static TableFile open(
+      Path path, TableRequest request, TableOptions options, Terms terms, Notes notes) {
+    boolean keyed = terms.unit().isPresent() && path.equals(request.file());
+    boolean named =
+        keyed
+            || request
+                .schema()
+                .map(schema -> Matching.table(schema, notes).notation().header())
+                .orElse(true);
+    return PrivateRecords.open(
+        path,
+        keyed || terms.ownSchema() ? request.format().orHeader(named) : request.format(),
+        named,
+        terms.lineBreaks(),
+        Mapping.of(options.mapping()),
+        notes);
+  }
+
   private PrivateRows read(Path path, Optional<String> unit) {
-    Notes own = new Notes(path);
-    Mapping mapping = Mapping.of(options.mapping());
-    boolean header = unit.isPresent() || Matching.table(schema, own).notation().header();
-    // The schema's names must not help to find the header: they could be one patient's cells
-    try (TableFile file =
-        TableFile.openPrivately(
-            path, request.format().orHeader(header), unit.stream().toList(), mapping, own)) {
+    Notes own = new Notes(path, log);
+    try (TableFile file = open(path, request, options, terms, own)) {
       Fields fields = new Matching(file, schema, annotations).fields(true);
       if (path.equals(request.file())) {
         ImposedSchema.checkColumns(request, file, fields);
+        if (!terms.ownSchema()) {
+          new PrivateColumns(request, file).checkNames(fields);
+        }
       }
       file.checkConversions(fields);
       PrivateRows read = new PrivateRows(file, schema, fields, options.splitBy(), unit);
@@ -88,8 +147,6 @@ public final class PrivateTable {
       Outliers.check(fields, usable, own);
       file.warnOfUnusedValues();
       ColumnMisfits.of(schema, fields, usable, own).forEach(misfits::putIfAbsent);
-      ColumnMisfits.gross(schema, fields, usable, read.all().length, SECRET, own)
-          .forEach(grossMisfits::putIfAbsent);
       return read;
     }
   }
@@ -98,26 +155,25 @@ public final class PrivateTable {
    * Reports the columns that are far off the schema.
    *
    * @param accept those that may be, like {@code a+b}
-   * @param ownSchema whether the member has fixed the schema, so that any misfit can be refused
    */
-  public void checkFit(Optional<String> accept, boolean ownSchema) {
+  public void checkFit(Optional<String> accept) {
     Set<String> accepted =
         accept.map(list -> SiteTable.columns(list, schema, notes)).orElse(Set.of());
     Optional<String> problem = SiteTable.problem(misfits, accepted);
-    if (!ownSchema) {
-      if (!accepted.containsAll(grossMisfits.keySet())) {
-        throw new UserException(SiteTable.problem(grossMisfits, accepted).orElseThrow());
-      }
+    if (!terms.ownSchema()) {
       problem.ifPresent(
           text ->
               LogManager.getLogger()
                   .warn(
-                      "{} (the site goes on, since a refusal would tell the server about its rows)",
+                      "{} (the site goes on, since a refusal would tell the server about its rows; with schema:FILE in --data, it would stop)",
                       text));
     } else if (problem.isPresent()) {
       throw new UserException(problem.get());
     } else if (units().count() == 0) {
-      throw rows.noneUsable();
+      throw rows.usable(rows.all()).size() == 0
+          ? rows.noneUsable()
+          : notes.refusal(
+              "the split leaves no training row; choose another data-seed or test-share");
     }
   }
 
@@ -138,14 +194,18 @@ public final class PrivateTable {
     return rows.units(train);
   }
 
-  /** The number of training rows, whether or not they fit the schema. */
+  /**
+   * A number of training rows that no schema changes: under a split by contents, the expected one.
+   */
   public int trainingRows() {
-    return train.length;
+    return train.length + test.length - testRows();
   }
 
   /** The same for the test rows. */
   public int testRows() {
-    return test.length;
+    return request.testFile().isPresent() || rows.splitsByColumn()
+        ? test.length
+        : (int) (request.testShare() * (train.length + test.length));
   }
 
   /** Whether any test row fits the schema. */

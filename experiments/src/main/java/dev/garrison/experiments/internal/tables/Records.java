@@ -31,6 +31,8 @@ final class Records implements RowSource {
   private final Notes notes;
   private final boolean literal;
   private final char separator;
+  private final String beginning;
+  private final List<Character> possible;
   private final CSVParser parser;
   private final Iterator<CSVRecord> records;
   private long rowLength;
@@ -55,6 +57,11 @@ final class Records implements RowSource {
               .separator()
               .orElse(literal ? Separators.ofFirstLine(head) : Separators.of(head, expected));
     }
+    beginning = head;
+    possible =
+        declared.lookingAt() || format.separator().isPresent()
+            ? List.of(separator)
+            : Separators.BY_NAME.values().asList();
     parser = Separators.parser(new Source(head), separator);
     records = parser.iterator();
   }
@@ -77,6 +84,16 @@ final class Records implements RowSource {
       text.close();
       throw e;
     }
+  }
+
+  /** The first lines, of which the skipped ones are empty. */
+  String beginning() {
+    return beginning;
+  }
+
+  /** The separator that the user or the file states, or else all, in the order of preference. */
+  List<Character> possibleSeparators() {
+    return possible;
   }
 
   @Override

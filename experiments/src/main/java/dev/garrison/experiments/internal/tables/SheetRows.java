@@ -12,7 +12,9 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Sheet;
 
-/** The rows of a sheet, filled up to one width as in a CSV export. */
+/**
+ * The rows of a sheet, filled up to one width as in a CSV export, except under a privacy budget.
+ */
 final class SheetRows implements RowSource {
   /** The rows that decide the width. The header is among them. */
   private static final int FIRST_ROWS = 200;
@@ -23,13 +25,16 @@ final class SheetRows implements RowSource {
   private final Notes notes;
   private final Iterator<Line> lines;
   private final int width;
+  private final boolean ragged;
   private long number;
   private boolean warnedOfWidth;
 
-  private SheetRows(ReadableWorkbook workbook, Sheet sheet, int skipped, Notes notes)
+  private SheetRows(
+      ReadableWorkbook workbook, Sheet sheet, int skipped, boolean ragged, Notes notes)
       throws IOException {
     this.workbook = workbook;
     this.notes = notes;
+    this.ragged = ragged;
     SheetCells cells = new SheetCells(notes);
     Iterator<Line> all =
         sheet
@@ -53,7 +58,7 @@ final class SheetRows implements RowSource {
           given.sheet().isPresent()
               ? SheetChoice.named(sheets, given.sheet().get(), notes)
               : SheetChoice.likeliest(sheets, expected, notes);
-      return new SheetRows(workbook, sheet, given.skipLines(), notes);
+      return new SheetRows(workbook, sheet, given.skipLines(), expected.privately(), notes);
     } catch (IOException | RuntimeException e) {
       workbook.close();
       throw e;
@@ -78,6 +83,9 @@ final class SheetRows implements RowSource {
         return null;
       }
       Line line = lines.next();
+      if (ragged) {
+        return new Row(line.number(), new StoredCells(line.values().toArray()));
+      }
       if (line.values().size() > width && !warnedOfWidth) {
         warnedOfWidth = true;
         notes.warn(

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import java.math.BigDecimal;
 import java.util.AbstractList;
+import java.util.Arrays;
 
 /**
  * A row's cells from a format that stores numbers as numbers. These need no guess about their
@@ -18,6 +19,11 @@ final class StoredCells extends AbstractList<String> {
   StoredCells(Object[] values) {
     this.values = values;
     texts = new String[values.length];
+  }
+
+  /** Cut off, or filled up with empty cells. */
+  StoredCells resized(int width) {
+    return new StoredCells(Arrays.copyOf(values, width));
   }
 
   /** NaN unless the cell is a finite number. */

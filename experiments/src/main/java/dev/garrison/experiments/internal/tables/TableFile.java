@@ -26,7 +26,10 @@ final class TableFile implements AutoCloseable {
   private final RowSource records;
   private final TableFormat format;
   private final Notes notes;
-  private final boolean rowsAlone;
+
+  /** Under a privacy budget, the names that the columns have or seem to have. */
+  private final Optional<Row> apparent;
+
   private final Optional<Row> header;
   private final ColumnNames written;
   private final ColumnNames names;
@@ -45,10 +48,9 @@ final class TableFile implements AutoCloseable {
       TableFormat format,
       List<String> expected,
       boolean numericNames,
-      boolean rowsAlone,
       Mapping mapping,
       Notes notes) {
-    this.rowsAlone = rowsAlone;
+    apparent = Optional.empty();
     this.records = records;
     this.format = format;
     this.notes = notes;
@@ -86,11 +88,30 @@ final class TableFile implements AutoCloseable {
       Row padded = new Row(top.line(), Stream.concat(Stream.of(""), top.cells().stream()).toList());
       written = new ColumnNames(Optional.of(padded), padded.width(), notes);
     } else {
-      written = new ColumnNames(header, rowsAlone ? top.width() : width(top), notes);
+      written = new ColumnNames(header, width(top), notes);
     }
     mapped = mapping.match(written, notes);
     names = mapped.isEmpty() ? written : renamed();
     sample.replaceAll(this::map);
+    ahead = sample.iterator();
+  }
+
+  private TableFile(
+      RowSource records,
+      Optional<Row> header,
+      Row apparent,
+      TableFormat format,
+      Mapping mapping,
+      Notes notes) {
+    this.records = records;
+    this.header = header;
+    this.apparent = Optional.of(apparent);
+    this.format = format;
+    this.notes = notes;
+    written = new ColumnNames(header, apparent.width(), notes);
+    mapped = mapping.comparing(new CanonicalCells(format)::key).match(written, notes);
+    names = mapped.isEmpty() ? written : renamed();
+    sample = List.of();
     ahead = sample.iterator();
   }
 
@@ -106,20 +127,7 @@ final class TableFile implements AutoCloseable {
     return new ColumnNames(Optional.of(new Row(headerLine(), cells)), cells.size(), notes);
   }
 
-  /** Adds or drops spare separators at a row's end, by the header alone. */
-  private Row fitted(Row row) {
-    int width = written.size();
-    Row longer = row.width() > width ? row : header.orElse(row);
-    int common = Math.min(width, row.width());
-    boolean spare =
-        longer.width() > common && longer.cells().stream().skip(common).allMatch(String::isEmpty);
-    return spare
-        ? new Row(row.line(), IntStream.range(0, width).mapToObj(row::cell).toList())
-        : row;
-  }
-
-  private Row map(Row read) {
-    Row row = rowsAlone && read != null ? fitted(read) : read;
+  private Row map(Row row) {
     if (row == null || mapped.isEmpty() || row.width() != written.size()) {
       return row;
     }
@@ -143,13 +151,15 @@ final class TableFile implements AutoCloseable {
   void warnOfUnusedValues() {
     mapped.forEach(
         (k, entry) -> {
-          if (!entry.replacements().isEmpty() && !replaced.contains(k) && !sample.isEmpty()) {
+          if (!entry.replacements().isEmpty()
+              && !replaced.contains(k)
+              && (!sample.isEmpty() || last != null)) {
             notes.warn(
                 "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping"
                     .formatted(
                         entry.name(),
                         Notes.some(entry.cells().words()),
-                        Notes.quoted(sample.get(0).cell(k))));
+                        Notes.quoted(Iterables.getFirst(sample, last).cell(k))));
           }
         });
   }
@@ -231,22 +241,11 @@ final class TableFile implements AutoCloseable {
       boolean numericNames,
       Mapping mapping,
       Notes notes) {
-    return open(file, format, expected, numericNames, false, mapping, notes);
-  }
-
-  private static TableFile open(
-      Path file,
-      TableFormat format,
-      List<String> expected,
-      boolean numericNames,
-      boolean rowsAlone,
-      Mapping mapping,
-      Notes notes) {
     List<String> sources = mapping.sources(expected);
     RowSource records =
-        FileFormat.rows(file, format, new FileFormat.Expectation(sources, rowsAlone), notes);
+        FileFormat.rows(file, format, new FileFormat.Expectation(sources, false), notes);
     try {
-      return new TableFile(records, format, sources, numericNames, rowsAlone, mapping, notes);
+      return new TableFile(records, format, sources, numericNames, mapping, notes);
     } catch (RuntimeException e) {
       records.close();
       throw e;
@@ -256,17 +255,27 @@ final class TableFile implements AutoCloseable {
   /** Reads a source that states its header. */
   static TableFile of(RowSource rows, TableFormat format, Notes notes) {
     try {
-      return new TableFile(rows, format, List.of(), false, false, Mapping.NONE, notes);
+      return new TableFile(rows, format, List.of(), false, Mapping.NONE, notes);
     } catch (RuntimeException e) {
       rows.close();
       throw e;
     }
   }
 
-  /** Opens a file so that no vote among its rows decides which of them have the right width. */
-  static TableFile openPrivately(
-      Path file, TableFormat format, List<String> expected, Mapping mapping, Notes notes) {
-    return open(file, format, expected, false, true, mapping, notes);
+  /** Reads rows whose layout is settled, and offers no {@link #sample} to guess from. */
+  static TableFile ofPrivate(
+      RowSource rows,
+      Optional<Row> header,
+      Row apparent,
+      TableFormat format,
+      Mapping mapping,
+      Notes notes) {
+    try {
+      return new TableFile(rows, header, apparent, format, mapping, notes);
+    } catch (RuntimeException e) {
+      rows.close();
+      throw e;
+    }
   }
 
   private List<Row> firstRows() {
@@ -324,7 +333,7 @@ final class TableFile implements AutoCloseable {
   }
 
   private Row nextFilled() {
-    if (records.header().isPresent()) {
+    if (isPrivate() || records.header().isPresent()) {
       return records.next();
     }
     for (Row row = records.next(); row != null; row = records.next()) {
@@ -394,7 +403,19 @@ final class TableFile implements AutoCloseable {
 
   /** Whether it is read under a privacy budget. */
   boolean isPrivate() {
-    return rowsAlone;
+    return apparent.isPresent();
+  }
+
+  /** A private table's name for a column, also if a schema takes the header for a row. */
+  String apparentName(int position) {
+    return header.isPresent() ? names.get(position) : apparent.orElseThrow().cell(position);
+  }
+
+  /** Numbers a schema's words, by which a private table's cells are told apart only by value. */
+  Vocabulary vocabulary(List<String> words) {
+    return isPrivate()
+        ? Vocabulary.byKey(words, new CanonicalCells(format)::key)
+        : new Vocabulary(words, format.literal());
   }
 
   /** 0 without a header. */

@@ -3,13 +3,17 @@ package dev.garrison.experiments.internal.tables;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The column that a privacy budget names. No schema has a say in how it is read. One thread. */
 final class UnitColumn {
+  private static final Pattern ROUNDED = Pattern.compile("-?\\d\\.\\d+[eE]\\+?\\d\\d");
+
   private final String name;
   private final int position;
   private final Notes notes;
   private final Map<String, String> spellings = new HashMap<>();
+  private final Map<String, Integer> numbers = new HashMap<>();
   private boolean warned;
 
   UnitColumn(TableFile file, String name, Notes notes) {
@@ -24,8 +28,12 @@ final class UnitColumn {
         .formatted(Notes.quoted(name), file.names().describe());
   }
 
+  int position() {
+    return position;
+  }
+
   /**
-   * The hash of a row's group, as under {@code split-by}.
+   * The number of a row's group.
    *
    * @throws Mistake if the row has no key, since it could then be anybody's
    */
@@ -36,7 +44,7 @@ final class UnitColumn {
           row, () -> "column " + name + ": the privacy budget needs each row's key; fill it in");
     }
     checkSpelling(row);
-    return SplitKeys.hash("", key.get());
+    return numbers.computeIfAbsent(key.get(), unused -> numbers.size());
   }
 
   /** Warns of the first key that resembles an earlier one. */
@@ -44,6 +52,12 @@ final class UnitColumn {
     Optional<String> key = PersonKeys.of(row.cell(position));
     if (warned || key.isEmpty()) {
       return;
+    }
+    if (ROUNDED.matcher(key.get()).matches()) {
+      warned = true;
+      notes.warn(
+          "column %s: keys like %s may have lost digits, so that several persons share one; export the keys as text"
+              .formatted(name, Notes.quoted(key.get())));
     }
     String first = spellings.computeIfAbsent(PersonKeys.alike(key.get()), unused -> key.get());
     if (!first.equals(key.get())) {

@@ -21,10 +21,11 @@ public final class UnitWarnings {
     Notes found = new Notes(request.file(), unlogged -> {});
     // The reading for a task logs the notes on the file's layout
     try (TableFile file =
-        TableFile.openPrivately(
+        PrivateRecords.open(
             request.file(),
-            request.format().orHeader(true),
-            unit.stream().toList(),
+            unit.isPresent() ? request.format().orHeader(true) : request.format(),
+            true,
+            true,
             Mapping.of(options.mapping()),
             new Notes(request.file(), unlogged -> {}))) {
       if (unit.isEmpty()) {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Numbers the categories or classes of a column. One thread. */
 final class Vocabulary {
@@ -15,6 +16,7 @@ final class Vocabulary {
   private final Map<String, Integer> spellings = new HashMap<>();
   private final Map<String, Integer> same = new HashMap<>();
   private final Map<String, Integer> alike = new HashMap<>();
+  private UnaryOperator<String> key = UnaryOperator.identity();
 
   /** Starts empty, for {@link #learn}. */
   Vocabulary(boolean literal) {
@@ -32,13 +34,27 @@ final class Vocabulary {
     }
   }
 
+  /** A schema's words, of which lookups see only the keys. The first word with a key has it. */
+  static Vocabulary byKey(List<String> known, UnaryOperator<String> key) {
+    Vocabulary all = new Vocabulary(false);
+    all.key = key;
+    for (String word : known) {
+      String own = key.apply(word);
+      if (all.spellings.putIfAbsent(own, all.words.size()) == null) {
+        all.alike.merge(Words.alike(own), all.words.size(), (first, second) -> UNKNOWN);
+      }
+      all.words.add(word);
+    }
+    return all;
+  }
+
   /** A word's number; a new one gets the next. Its shortest spelling names it. */
   int learn(String word) {
     Integer known = spellings.get(word);
     if (known != null) {
       return known;
     }
-    int number = same.computeIfAbsent(literal ? word : Words.same(word), key -> words.size());
+    int number = same.computeIfAbsent(literal ? word : Words.same(word), unused -> words.size());
     spellings.put(word, number);
     if (number == words.size()) {
       words.add(word);
@@ -49,7 +65,8 @@ final class Vocabulary {
   }
 
   /** The number of this word, or of the only one that is spelt alike; else {@link #UNKNOWN}. */
-  int find(String word) {
+  int find(String spelling) {
+    String word = key.apply(spelling);
     int exact = spellings.getOrDefault(word, UNKNOWN);
     return exact != UNKNOWN || literal
         ? exact
@@ -57,7 +74,7 @@ final class Vocabulary {
   }
 
   boolean has(String spelling) {
-    return spellings.containsKey(spelling);
+    return spellings.containsKey(key.apply(spelling));
   }
 
   List<String> words() {

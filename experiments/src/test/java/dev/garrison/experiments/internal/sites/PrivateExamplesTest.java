@@ -66,11 +66,9 @@ class PrivateExamplesTest extends SiteTables {
   }
 
   @Test
-  void aBudgetForRowsKeepsItsSplitAndFindsThePatients() throws IOException {
+  void aBudgetForRowsSamplesRowsAndFindsThePatients() throws IOException {
     PrivateExamples examples = read(visits(0), Optional.empty());
-    assertEquals(
-        rows(IndependentRows.of(data(visits(0))).read(schema()).train()),
-        rows(examples.data().train()));
+    assertEquals(120, examples.usableTrainingRows() + examples.usableTestRows());
     assertEquals(examples.data().train().size(), examples.units().count());
     assertEquals(Map.of("patient", 4), examples.repeatedKeys());
   }
@@ -141,10 +139,14 @@ class PrivateExamplesTest extends SiteTables {
   }
 
   @Test
-  void aColumnInAnotherUnitStopsTheSiteUnlessItIsAccepted() throws IOException {
+  void aColumnInAnotherUnitStopsOnlyASiteWithItsOwnSchema() throws IOException {
     Path days = table("units.csv", "age,sex,ill", 40, k -> 365 * age(k) + ",0,no");
-    assertRefused("column age: is far off", () -> read(days, Optional.empty()));
-    assertTrue(read(days, Optional.empty(), "accept:age").units().count() > 0);
+    String own = "schema:" + schema();
+    assertRefused(
+        "column age: is far off",
+        () -> PrivateExamples.checkContents(data(days, own), Optional.empty()));
+    assertTrue(read(days, Optional.empty()).units().count() > 0);
+    assertTrue(read(days, Optional.empty(), own, "accept:age").units().count() > 0);
     // The schema's classes leave only this row usable, so it must not decide
     Path file =
         table("one.csv", "age,sex,ill", 40, k -> k == 0 ? "9999,0,no" : age(k) + ",0,other");

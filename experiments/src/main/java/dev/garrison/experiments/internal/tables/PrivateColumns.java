@@ -1,0 +1,181 @@
+package dev.garrison.experiments.internal.tables;
+
+import com.google.common.primitives.Ints;
+import dev.garrison.experiments.schema.Notation;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Keeps a schema from the columns whose values could all change with one row. One thread. */
+final class PrivateColumns {
+  private static final String INDEX =
+      "(?i)|unnamed: \\d+.*|index|idx|level_\\d|__index_level_\\d+__|_?row[ _.]?(id|no|nr|num|number|index|names?)|rn|#|\\.\\.\\.1";
+  private static final String INDEX_OR_KEY = INDEX + "|id|nr\\.?|no\\.|seq";
+  private static final int FEWEST_ROWS = 10;
+
+  private final TableFile file;
+  private final Set<Integer> dropped = new HashSet<>();
+  private final Set<Integer> declared = new HashSet<>();
+
+  PrivateColumns(TableRequest request, TableFile file) {
+    this.file = file;
+    request
+        .kinds()
+        .forEach(
+            (kind, list) ->
+                file.names()
+                    .split(list)
+                    .forEach(
+                        name ->
+                            position(name)
+                                .ifPresent((kind == Kind.DROP ? dropped : declared)::add)));
+    position(request.label()).ifPresent(declared::add);
+  }
+
+  private Optional<Integer> position(String name) {
+    return file.names()
+        .find(name)
+        .or(
+            () ->
+                IntStream.range(0, file.names().size())
+                    .boxed()
+                    .filter(k -> file.apparentName(k).equalsIgnoreCase(name))
+                    .findFirst())
+        .or(() -> Optional.ofNullable(Ints.tryParse(name)))
+        .or(() -> Optional.of(file.names().size() - 1).filter(last -> name.equals("last")));
+  }
+
+  /**
+   * Judges a server's schema by the header alone, so that the refusal tells nothing about a row.
+   */
+  void checkNames(Fields fields) {
+    for (Field field : fields.all()) {
+      if (dropped.contains(field.position())) {
+        throw file.notes()
+            .refusal(
+                field
+                    + ": drop contradicts the schema; leave the argument out, or edit the schema");
+      }
+      checkName(field.position());
+    }
+  }
+
+  private void checkName(int position) {
+    if (!declared.contains(position) && file.apparentName(position).matches(INDEX_OR_KEY)) {
+      String name = file.names().get(position);
+      throw file.notes()
+          .refusal(
+              "column %s: the schema uses it, but the privacy budget does not cover row numbers, which one row can all change; take it out of the schema, or say %s or %s if it holds something else"
+                  .formatted(
+                      name, Notes.argument("number", name), Notes.argument("category", name)));
+    }
+  }
+
+  /** Refuses a split by row numbers. */
+  void checkSplit(int position) {
+    if (file.apparentName(position).matches(INDEX)) {
+      throw file.notes()
+          .refusal(
+              "split-by names row numbers, by which one row could move others across the split; leave it out");
+    }
+  }
+
+  /**
+   * Reads all rows, and judges the cells of the columns that a schema could use.
+   *
+   * @param own the fields of the member's own schema; never those of a server's
+   */
+  void survey(Optional<Fields> own, Notes warnings) {
+    List<Survey> columns =
+        IntStream.range(0, file.names().size())
+            .filter(k -> !dropped.contains(k))
+            .filter(
+                k ->
+                    own.isEmpty()
+                        || own.get().all().stream().anyMatch(field -> field.position() == k))
+            .mapToObj(Survey::new)
+            .toList();
+    ColumnNames names = file.names();
+    if (own.isEmpty()
+        && file.format().header().isEmpty()
+        && file.headerLine() > 0
+        && IntStream.range(0, names.size()).mapToObj(names::get).anyMatch(Layout::isValue)) {
+      warnings.warn(
+          "line %d is taken for the header; if it is an example, say header:false, or a server's schema could test what it holds"
+              .formatted(file.headerLine()));
+    }
+    int rows = 0;
+    for (Row row = file.next(); row != null; row = file.next()) {
+      if (row.width() == file.names().size()) {
+        rows++;
+        for (Survey column : columns) {
+          column.add(row);
+        }
+      }
+    }
+    for (Survey column : columns) {
+      column.checkDecimalMark();
+      column.checkCounting(rows, own.isPresent(), warnings);
+    }
+  }
+
+  /** What the cells of one column show. */
+  private final class Survey {
+    private static final int LARGEST_NUMBER = 1 << 22;
+
+    private final int position;
+    private final BitSet wholeNumbers = new BitSet();
+    private boolean hasWord;
+    private boolean hasPoint;
+    private boolean hasThousands;
+
+    Survey(int position) {
+      this.position = position;
+    }
+
+    void add(Row row) {
+      double stored = row.stored(position);
+      Readings cell = Double.isNaN(stored) ? Numbers.read(row.cell(position)) : Readings.of(stored);
+      if (cell.any() >= 0 && cell.any() < LARGEST_NUMBER && cell.any() == Math.rint(cell.any())) {
+        wholeNumbers.set((int) cell.any());
+      }
+      hasWord |= !cell.isValid();
+      hasPoint |= Convention.of(cell) == Convention.FIRST;
+      hasThousands |= cell.isAmbiguous() && row.cell(position).contains(".");
+    }
+
+    void checkDecimalMark() {
+      if (file.format().decimal() == Notation.Decimal.COMMA
+          && hasWord
+          && hasPoint
+          && hasThousands) {
+        String name = file.names().get(position);
+        throw file.notes()
+            .refusal(
+                "column %s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s"
+                    .formatted(name, Notes.argument("drop", name)));
+      }
+    }
+
+    void checkCounting(int rows, boolean used, Notes warnings) {
+      int distinct = wholeNumbers.cardinality();
+      if (used && rows >= FEWEST_ROWS && 2 * distinct > rows) {
+        checkName(position);
+      }
+      boolean counts =
+          distinct >= Math.max(FEWEST_ROWS, 0.9 * rows)
+              && wholeNumbers.length() - wholeNumbers.nextSetBit(0) <= 1.1 * rows;
+      if (counts
+          && !declared.contains(position)
+          && !file.apparentName(position).matches(INDEX_OR_KEY)) {
+        String name = file.names().get(position);
+        warnings.warn(
+            "column %s: seems to number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out"
+                .formatted(name, Notes.argument("drop", name)));
+      }
+    }
+  }
+}
