@@ -14,8 +14,9 @@ from clients import JavaClient
 from conftest import HOME, finish, result
 from safetensors.numpy import load_file, save_file
 
-from garrison import Site
+from garrison import GarrisonError, Outcome, Site
 from garrison._moved import MOVED
+from garrison._sites.privacy.ledger import open_ledger
 
 RELEASES = [
     line.split()[0] for line in (HOME / "release/releases.txt").read_text().splitlines()[1:]
@@ -183,3 +184,28 @@ def test_the_api_check_notices_a_removal(file, before, after, named, start, tmp_
     source.write_text(source.read_text().replace(before, after))
     check = start(sys.executable, HOME / ".ci/python_api.py", released, tmp_path / "src")
     assert named in finish(check, 1)
+
+
+def test_a_ledger_of_0_4_0_keeps_its_unit_and_what_it_has_spent(tmp_path):
+    shutil.copy(HOME / "python/tests/releases/49a17966/privacy.json", tmp_path)
+    for spent in 100, 150:
+        with open_ledger(tmp_path) as ledger:
+            assert (ledger.account.unit, ledger.account.gradients) == ("patient", spent)
+            assert ledger.charge(0.05, 1.75, 50)
+
+
+def test_an_outcome_of_0_4_0_has_the_scores_that_it_printed():
+    outcome = Outcome.read(HOME / "tools/src/test/resources/releases/49a17966/short")
+    assert (outcome.step, round(outcome.scores["r2"], 4)) == (2, 0.5424)
+
+
+def test_saved_tensors_of_0_4_0_start_a_run_with_their_labels(federation):
+    shutil.copy(HOME / "python/tests/releases/49a17966/initial.safetensors", federation.folder)
+    member = federation.invite("a")
+    server = federation.listen("--aggregator average --nb-workers 1 --max-step 1")
+    with pytest.raises(GarrisonError, match="labels differ"):
+        list(Site(*member, labels=["yes", "no"]))
+    for one in (site := Site(*member, labels=["no", "yes"])):
+        one.send({"w": one.tensors["w"] + 2}, 0.5)
+    finish(server)
+    assert site.tensors["w"].tolist() == [3, 4]

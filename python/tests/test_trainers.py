@@ -1,11 +1,14 @@
 """What the adapters for Transformers and Lightning must do alike."""
 
+import functools
+import shutil
+
 import lightning
 import pytest
 import torch
-from conftest import finish, result
+from conftest import HOME, finish, result
 from grpc import StatusCode
-from trainers import LightningScript, TransformersScript
+from trainers import LightningScript, TransformersScript, join_scripted
 
 from garrison import GarrisonError
 from garrison._adapters.metrics import Metrics
@@ -21,20 +24,7 @@ def script(request, tmp_path):
 
 @pytest.fixture
 def join(server):
-    """Joins a scripted run of ten rounds. Only the head's bias travels."""
-
-    def join(script, *calls, **options):
-        *local, bias = script.model.state_dict()
-        server.task = {
-            "dimension": 2,
-            "planned_steps": 10,
-            "tensors": [{"name": bias, "shape": [2]}],
-            "held_tensors": [{"name": name, "role": "LOCAL"} for name in local],
-        }
-        server.calls = list(calls)
-        return script.join(server.invitation, server.home, **options)
-
-    return join
+    return functools.partial(join_scripted, server)
 
 
 def test_ten_rounds_of_four_steps_are_forty_steps_alone(script, federation):
@@ -64,6 +54,17 @@ def test_a_restart_changes_nothing(script, join, rounds):
     assert first.net.seen + second.net.seen == whole.net.seen
     assert (first.rates + second.rates, second.step_count()) == (whole.rates, 40)
     torch.testing.assert_close(second.net.state_dict(), whole.net.state_dict(), atol=0, rtol=0)
+
+
+def test_the_progress_of_release_0_4_0_is_taken_up(script, join, server):
+    join(whole := script(adam=True), [{"run": "b" * 32}, *range(10), "final"])
+    for file in HOME.glob("python/tests/releases/49a17966/*-progress.pt"):
+        shutil.copyfile(file, server.home / file.name)
+    join(rest := script(adam=True), [{}, *range(4, 10), "final"])
+    # Four rounds were two epochs of 43 rows, and four steps of 8
+    assert (rest.net.seen, rest.rates) == (whole.net.seen[118:], whole.rates[16:])
+    # Adam magnifies the last bits of the processor that made the files; one step moves up to 0.1
+    torch.testing.assert_close(rest.net.state_dict(), whole.net.state_dict(), atol=5e-3, rtol=0)
 
 
 def test_the_schedule_follows_missed_and_repeated_rounds_and_the_data_go_on(script, join):

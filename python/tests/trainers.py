@@ -128,3 +128,16 @@ class LightningScript:
 
     def step_count(self):
         return self.trainer.global_step
+
+
+def join_scripted(server, script, *calls, **options):
+    """Joins a scripted run of ten rounds. Only the head's bias travels."""
+    *local, bias = script.model.state_dict()
+    server.task = {
+        "dimension": 2,
+        "planned_steps": 10,
+        "tensors": [{"name": bias, "shape": [2]}],
+        "held_tensors": [{"name": name, "role": "LOCAL"} for name in local],
+    }
+    server.calls = list(calls)
+    return script.join(server.invitation, server.home, **options)

@@ -10,6 +10,7 @@ import com.google.common.io.MoreFiles;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
+import dev.garrison.tools.data.Data;
 import dev.garrison.tools.redteam.RedTeam;
 import dev.garrison.tools.signsgd.SignSgd;
 import dev.garrison.tools.site.internal.Site;
@@ -32,6 +33,8 @@ record StoredFolder(Path original, Path dir, List<String> line) {
   private static final Path RELEASES = Path.of("src/test/resources/releases");
   private static final ImmutableMap<String, Class<?>> PROGRAMS =
       ImmutableMap.of(
+          "data",
+          Data.class,
           "runner",
           Main.class,
           "redteam",

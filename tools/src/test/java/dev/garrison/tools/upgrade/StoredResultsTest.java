@@ -29,7 +29,13 @@ class StoredResultsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"7340539/redteam", "977222c0/redteam", "92ac3638/redteam", "b80da6d9/redteam"})
+      strings = {
+        "7340539/redteam",
+        "977222c0/redteam",
+        "92ac3638/redteam",
+        "b80da6d9/redteam",
+        "49a17966/redteam"
+      })
   @Tag("gate")
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
     StoredFolder team = StoredFolder.copy(name, folder);
@@ -80,7 +86,8 @@ class StoredResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"977222c0/sweeps", "92ac3638/sweeps", "b80da6d9/sweeps"})
+  @ValueSource(
+      strings = {"977222c0/sweeps", "92ac3638/sweeps", "b80da6d9/sweeps", "49a17966/sweeps"})
   void aSweepIsQueriedAsItIs(String name) throws IOException {
     StoredFolder sweeps = StoredFolder.copy(name, folder);
     Path sweep = sweeps.dir().resolve("grid");
