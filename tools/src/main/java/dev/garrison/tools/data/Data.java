@@ -69,6 +69,12 @@ public final class Data {
     if (request.manifest().isPresent()) {
       ShardCommands.writeManifest(request, registry);
       return;
+    } else if (request.summary().isPresent()) {
+      ShardCommands.writeSummary(request, registry);
+      return;
+    } else if (!request.merged().isEmpty()) {
+      ShardCommands.mergeSummaries(request);
+      return;
     }
     PluginSpec spec = request.experiment().orElseThrow();
     Supplier<Experiment> source = () -> Experiment.create(registry, spec, SEED);

@@ -31,10 +31,18 @@ final class DataOptions {
         "write-manifest",
         "FILE",
         "list a folder's Parquet, CSV or TFRecord files as shards, with their schema, for garrison train --dataset shards,file:FILE");
+    all.one(
+        "write-summary",
+        "FILE",
+        "summarize this host's folder of Parquet or CSV shards, for --merge");
+    all.one(
+        "f",
+        "N",
+        "how many of the shards or summaries may be outvoted when their schema is made; default a third");
     all.many(
         "merge",
         "FILE",
-        "in place of NAME, with --write-manifest: join the manifests that hosts wrote, in the order of their nodes");
+        "in place of NAME, with --write-manifest: join the manifests that hosts wrote, in the order of their nodes; with only --write-schema: merge their summaries");
     all.many("plugins", "PATH", "jars and class folders with experiments of your own");
     return all.options();
   }

@@ -6,21 +6,31 @@ import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.shards.Manifest;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
+import dev.garrison.experiments.internal.tables.SummaryMerge;
+import dev.garrison.experiments.internal.tables.TableSummary;
+import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.tools.common.TextTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.logging.log4j.LogManager;
 
 /** What {@code garrison data} does for shards. */
@@ -33,32 +43,108 @@ final class ShardCommands {
   static void writeManifest(DataRequest request, PluginRegistry registry) {
     Path file = request.manifest().orElseThrow();
     OutputPlace.checkFile(OPTION, file);
-    Manifest manifest =
-        request
-            .experiment()
-            .map(
-                data ->
-                    ManifestMaker.of(
-                        registry.knows(Experiment.KIND, data.name())
-                            ? registry.spelled(Experiment.KIND, data)
-                            : data))
+    Optional<PluginSpec> data = data(request, registry);
+    Manifest made =
+        data.map(spec -> ManifestMaker.of(spec, request.f()))
             .orElseGet(() -> Manifest.merge(request.merged()));
-    byte[] json = manifest.checkedJson(file).getBytes(UTF_8);
+    Manifest manifest =
+        data.filter(spec -> request.f().isEmpty() && differs(file, made.toJson()))
+            .flatMap(spec -> withoutVote(spec, file))
+            .orElse(made);
+    write(OPTION, file, manifest.checkedJson(file));
+    print(manifest.rows(), manifest.size(), manifest.schema());
+    System.out.print("\nmanifest written to " + file + "\n");
+    request.schema().ifPresent(path -> Data.write(manifest.schema(), manifest.annotations(), path));
+  }
+
+  /** The manifest in the file, if it is of these shards and was made without a vote. */
+  private static Optional<Manifest> withoutVote(PluginSpec data, Path file) {
+    Manifest pooled;
     try {
-      if (Files.exists(file)
-          && Files.size(file) > 0
-          && !MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(json))) {
+      pooled = ManifestMaker.of(data, OptionalInt.of(0));
+    } catch (UserException e) {
+      throw occupied(OPTION, file).because(e);
+    }
+    if (differs(file, pooled.toJson())) {
+      return Optional.empty();
+    }
+    LogManager.getLogger()
+        .warn(
+            "{} was made without a vote, and stays as it is; delete it to get the voted schema",
+            file);
+    return Optional.of(pooled);
+  }
+
+  static void writeSummary(DataRequest request, PluginRegistry registry) {
+    Path file = request.summary().orElseThrow();
+    OutputPlace.checkFile("write-summary", file);
+    write(
+        "write-summary",
+        file,
+        ManifestMaker.summary(data(request, registry).orElseThrow(), request.f()).toJson());
+    System.out.println("summary written to " + file);
+  }
+
+  static void mergeSummaries(DataRequest request) {
+    Map<String, TableSummary> hosts = new LinkedHashMap<>();
+    for (Path file : request.merged()) {
+      if (UserJson.read(file).find("shards").isPresent()) {
         throw UserException.option(
-            OPTION, file, "exists with other content; delete it, or name another file");
+            "merge",
+            file,
+            "is a manifest; add --write-manifest FILE, or name the files of --write-summary");
+      } else if (hosts.put(file.normalize().toString(), TableSummary.read(file)) != null) {
+        throw UserException.option("merge", file, "is given twice; each host has one summary");
       }
+    }
+    Vote vote = new Vote(request.f());
+    SummaryMerge merge = SummaryMerge.ofShards(hosts, vote);
+    vote.log(
+        "check the shards of such hosts; --f says how many may be outvoted, and --f 0 trusts all");
+    System.out.println(
+        new TextTable(List.of("column", "in the schema"), merge.overview())
+            .in(TextTable.Format.TEXT));
+    String json = merge.toJson();
+    Data.write(
+        Schema.parse(json, "--merge"),
+        SchemaAnnotations.parse(json, "--merge"),
+        request.schema().orElseThrow());
+  }
+
+  private static Optional<PluginSpec> data(DataRequest request, PluginRegistry registry) {
+    return request
+        .experiment()
+        .map(
+            data ->
+                registry.knows(Experiment.KIND, data.name())
+                    ? registry.spelled(Experiment.KIND, data)
+                    : data);
+  }
+
+  private static boolean differs(Path file, String json) {
+    try {
+      return file.toFile().length() > 0
+          && !MoreFiles.asByteSource(file).contentEquals(ByteSource.wrap(json.getBytes(UTF_8)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static UserException occupied(String option, Path file) {
+    return UserException.option(
+        option, file, "exists with other content; delete it, or name another file");
+  }
+
+  private static void write(String option, Path file, String json) {
+    if (differs(file, json)) {
+      throw occupied(option, file);
+    }
+    try {
       Durable.createFolders(file.toAbsolutePath().getParent());
       DurableFiles.write(file.toAbsolutePath(), json);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    print(manifest.rows(), manifest.size(), manifest.schema());
-    System.out.print("\nmanifest written to " + file + "\n");
-    request.schema().ifPresent(path -> Data.write(manifest.schema(), manifest.annotations(), path));
   }
 
   static void describe(ShardedDataset data, DataRequest request) {

@@ -15,6 +15,8 @@ class DataOptionsTest {
             --check
             --write-schema here.json
             --write-manifest here.json
+            --write-summary here.json
+            --f 1 | refused
             --merge a.json | refused
             --plugins here
             """);

@@ -2,6 +2,11 @@ package dev.garrison.experiments.internal.shards;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.gson.FormattingStyle;
@@ -18,6 +23,8 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +33,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * The shards of a data set, with their one schema. Its parts are the folders that it was merged
@@ -33,6 +41,10 @@ import java.util.stream.Stream;
  */
 @Internal
 public final class Manifest {
+  /** The keys of its file. */
+  static final ImmutableList<String> KEYS =
+      ImmutableList.of(StoredFormat.KEY, "schema", "reading", "folders", "left-out", "shards");
+
   private static final Gson GSON =
       new GsonBuilder()
           .disableHtmlEscaping()
@@ -44,20 +56,29 @@ public final class Manifest {
   private final String reading;
   private final List<String> folders;
   private final List<Shard> shards;
+  private final List<String> leftOut;
 
   /** Takes the schema as text, and the arguments that say how the files are written. */
-  Manifest(String source, String schema, String reading, List<String> folders, List<Shard> shards) {
+  Manifest(
+      String source,
+      String schema,
+      String reading,
+      List<String> folders,
+      List<Shard> shards,
+      List<String> leftOut) {
     this.schema = Schema.parse(schema, source);
     annotations = SchemaAnnotations.parse(schema, source);
     this.reading = reading;
     this.folders = List.copyOf(folders);
     this.shards = List.copyOf(shards);
+    this.leftOut = List.copyOf(leftOut);
     if (shards.isEmpty() || shards.stream().map(Shard::part).distinct().count() < folders.size()) {
       throw new UserException(source + ": has a folder without examples; name one that has shards");
     } else if (shards.stream().mapToLong(Shard::rows).sum() > Integer.MAX_VALUE) {
+      Shard largest = Collections.max(shards, Comparator.comparingInt(Shard::rows));
       throw new UserException(
-          "%s: has more than the limit of %d rows; leave shards out"
-              .formatted(source, Integer.MAX_VALUE));
+          "%s: has more than the limit of %d rows, of which %s claims %d; leave shards out"
+              .formatted(source, Integer.MAX_VALUE, name(largest), largest.rows()));
     }
     Set<String> listed = new HashSet<>();
     for (Shard shard : shards) {
@@ -81,7 +102,7 @@ public final class Manifest {
 
   static Manifest of(Path file, UserJson json) {
     StoredFormat.MANIFEST.check(file, json.get(StoredFormat.KEY).word());
-    json.allowOnly(StoredFormat.KEY, "schema", "reading", "folders", "shards");
+    json.allowOnly(KEYS.toArray(String[]::new));
     String schema = json.get("schema").tree().toString();
     int classes = Schema.parse(schema, file.toString()).shape().classes();
     List<String> folders = json.get("folders").items().stream().map(UserJson::text).toList();
@@ -92,21 +113,32 @@ public final class Manifest {
         folders,
         json.get("shards").items().stream()
             .map(shard -> Shard.read(shard, folders.size(), classes))
+            .toList(),
+        json.find("left-out").stream()
+            .flatMap(list -> list.items().stream())
+            .map(UserJson::text)
             .toList());
   }
 
   /** Joins at least one manifest, keeping their parts in order. It reads no shard. */
   public static Manifest merge(List<Path> files) {
-    Manifest first = read(files.get(0));
+    Map<Path, Manifest> parts = Maps.toMap(files, Manifest::read);
+    Multiset<String> decodings =
+        HashMultiset.create(parts.values().stream().map(Manifest::decoding).toList());
+    Path usual =
+        Collections.max(
+            files, Comparator.comparingInt(file -> decodings.count(parts.get(file).decoding())));
+    Manifest first = parts.get(usual);
+    List<String> leftOut = new ArrayList<>();
     List<String> folders = new ArrayList<>();
     List<Shard> shards = new ArrayList<>();
     Map<String, Path> owners = new HashMap<>();
     for (Path file : files) {
-      Manifest one = read(file);
+      Manifest one = parts.get(file);
       if (!one.decoding().equals(first.decoding())) {
         throw new UserException(
             "%s: has another schema or other arguments than %s; make one schema with --write-schema, and write every part with the same schema:FILE"
-                .formatted(file, files.get(0)));
+                .formatted(file, usual));
       }
       for (Shard shard : one.shards) {
         if (owners.containsKey(shard.contents())) {
@@ -118,13 +150,23 @@ public final class Manifest {
       }
       one.shards.forEach(shard -> owners.put(shard.contents(), file));
       folders.addAll(one.folders);
+      leftOut.addAll(one.leftOut);
+      if (one.folders.size() > 1) {
+        LogManager.getLogger()
+            .warn(
+                "{}: lists {} folders, and so takes the places of as many hosts; if one host wrote it, write it again",
+                file,
+                one.folders.size());
+      }
     }
-    return new Manifest("--merge", first.schemaJson(), first.reading, folders, shards);
+    return new Manifest("--merge", first.schemaJson(), first.reading, folders, shards, leftOut);
   }
 
   /**
    * Gives each worker the numbers of its shards. Workers take the parts in turn, as they take a
-   * cluster's nodes, and a part deals its shards out to its workers. Stored runs depend on this.
+   * cluster's nodes, and a part deals its shards out to its workers. Where files were left out, as
+   * many workers may repeat a shard of their part, so that the number of workers can stay. Stored
+   * runs depend on this.
    *
    * @throws UserException if a worker would get none
    */
@@ -138,8 +180,12 @@ public final class Manifest {
       next[group] = next[group] + groups < workers ? next[group] + groups : group;
     }
     int[][] assigned = own.stream().map(some -> some.build().toArray()).toArray(int[][]::new);
+    int spare = leftOut.size();
     for (int worker = 0; worker < workers; worker++) {
-      if (assigned[worker].length == 0) {
+      if (assigned[worker].length == 0 && spare-- > 0) {
+        int group = worker % groups;
+        assigned[worker] = assigned[worker - next[group] + group];
+      } else if (assigned[worker].length == 0) {
         throw UserException.option(
             "nb-workers",
             workers,
@@ -152,12 +198,15 @@ public final class Manifest {
 
   /** The text of its file, a line per shard. */
   public String toJson() {
-    return "{\n  \"format\": %s,\n  \"schema\": %s,\n  \"reading\": %s,\n  \"folders\": %s,\n  \"shards\": [\n    %s\n  ]\n}\n"
+    return "{\n  \"format\": %s,\n  \"schema\": %s,\n  \"reading\": %s,\n  \"folders\": %s,%s\n  \"shards\": [\n    %s\n  ]\n}\n"
         .formatted(
-            reading.contains(RecordShards.FROM_ZERO) ? StoredFormat.MANIFEST.current() : 1,
+            reading.contains(RecordShards.FROM_ZERO) || !leftOut.isEmpty()
+                ? StoredFormat.MANIFEST.current()
+                : 1,
             schemaJson().indent(2).strip(),
             GSON.toJson(reading),
             GSON.toJson(folders),
+            leftOut.isEmpty() ? "" : "\n  \"left-out\": " + GSON.toJson(leftOut) + ",",
             shards.stream().map(GSON::toJson).collect(Collectors.joining(",\n    ")));
   }
 
@@ -198,6 +247,17 @@ public final class Manifest {
 
   List<Shard> shards() {
     return shards;
+  }
+
+  /** The files whose labels did not fit the schema. */
+  List<String> leftOut() {
+    return leftOut;
+  }
+
+  /** A shard's name for messages. */
+  String name(Shard shard) {
+    return Escape.oneLine(Ascii.truncate(shard.name(), 200, "..."))
+        + (folders.size() > 1 ? " of part " + shard.part() : "");
   }
 
   Path folder(Shard shard) {

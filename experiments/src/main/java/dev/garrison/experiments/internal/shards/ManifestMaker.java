@@ -14,6 +14,9 @@ import dev.garrison.experiments.datasets.StreamedRecords;
 import dev.garrison.experiments.internal.PartFiles;
 import dev.garrison.experiments.internal.tables.SampledSchema;
 import dev.garrison.experiments.internal.tables.TableOptions;
+import dev.garrison.experiments.internal.tables.TableRequest;
+import dev.garrison.experiments.internal.tables.TableSummary;
+import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -22,12 +25,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 
@@ -39,11 +43,27 @@ public final class ManifestMaker {
   private static final ImmutableList<String> NOTATION =
       ImmutableList.of("separator", "header", "decimal", "date-order", "encoding", "skip-lines");
 
+  private static final String ADVICE =
+      "correct or remove such files, since each can spoil a worker; --f says how many may be outvoted, and --f 0 trusts all";
+
   private ManifestMaker() {}
 
   /** Those of the experiment csv that concern data. */
   public record TableArguments(
-      @ArgGroup CsvChoices choices, @ArgGroup CsvOptions reading, @ArgGroup TableOptions further) {}
+      @ArgGroup CsvChoices choices, @ArgGroup CsvOptions reading, @ArgGroup TableOptions further) {
+    TableRequest request() {
+      return CsvTable.request(choices, reading, further);
+    }
+
+    Path folder() {
+      Path path = choices.file().toAbsolutePath();
+      return Files.isDirectory(path) ? path : path.getParent();
+    }
+
+    List<Path> files() {
+      return tableFiles(choices.file().toAbsolutePath());
+    }
+  }
 
   /** Those of the experiment imagenet that concern TFRecord files, and a schema. */
   public record RecordArguments(
@@ -63,7 +83,56 @@ public final class ManifestMaker {
 
   /** Takes {@code csv,file:FOLDER} or {@code imagenet,data-dir:FOLDER}, with further arguments. */
   public static Manifest of(PluginSpec data) {
+    return of(data, OptionalInt.empty());
+  }
+
+  /** The same with the number of files that may be outvoted. It warns of those that disagree. */
+  public static Manifest of(PluginSpec data, OptionalInt f) {
+    Vote vote = new Vote(f);
+    try {
+      return of(data, vote);
+    } finally {
+      vote.log(
+          data.args().containsKey("schema")
+              ? "correct or remove such files; if they are right, make the schema from the shards themselves, for a new run"
+              : ADVICE);
+    }
+  }
+
+  /** The same, leaving the files that disagree to the caller. */
+  public static Manifest of(PluginSpec data, Vote vote) {
+    checkArguments("write-manifest", data);
+    return switch (data.name()) {
+      case "csv" -> table(data, vote);
+      case "imagenet" -> records(data.bind(RecordArguments.class), vote);
+      default ->
+          throw UserException.option(
+              "write-manifest",
+              "takes csv,file:FOLDER for Parquet and CSV files, or imagenet,data-dir:FOLDER for TFRecord files");
+    };
+  }
+
+  /** Summarizes one host's table, for a merge into all hosts' schema. */
+  public static TableSummary summary(PluginSpec data, OptionalInt f) {
+    String option = "write-summary";
+    if (!data.name().equals("csv")) {
+      throw UserException.option(option, "takes csv,file:FOLDER for Parquet and CSV files");
+    }
+    checkArguments(option, data);
+    refuse(option, data, "has no part in a summary; leave it out", "schema", "scale");
+    TableArguments given = data.bind(TableArguments.class);
+    Vote vote = new Vote(f);
+    try {
+      return SampledSchema.summary(
+          given.request(), given.further(), given.folder(), given.files(), vote);
+    } finally {
+      vote.log(ADVICE);
+    }
+  }
+
+  private static void checkArguments(String option, PluginSpec data) {
     refuse(
+        option,
         data,
         "every row of a shard is for training; leave it out, and give test-file to the experiment shards",
         "test-file",
@@ -72,37 +141,35 @@ public final class ManifestMaker {
         "split-by",
         "data-seed");
     refuse(
-        data, "does not go with shards; leave it out", "mapping", "reading", "revision", "sheet");
-    return switch (data.name()) {
-      case "csv" -> table(data);
-      case "imagenet" -> records(data.bind(RecordArguments.class));
-      default ->
-          throw UserException.option(
-              "write-manifest",
-              "takes csv,file:FOLDER for Parquet and CSV files, or imagenet,data-dir:FOLDER for TFRecord files");
-    };
+        option,
+        data,
+        "does not go with shards; leave it out",
+        "mapping",
+        "reading",
+        "revision",
+        "sheet");
   }
 
-  private static void refuse(PluginSpec data, String why, String... arguments) {
+  private static void refuse(String option, PluginSpec data, String why, String... arguments) {
     for (String argument : arguments) {
       if (data.args().containsKey(argument)) {
-        throw UserException.option("write-manifest", argument + ": " + why);
+        throw UserException.option(option, argument + ": " + why);
       }
     }
   }
 
-  private static Manifest table(PluginSpec data) {
+  private static Manifest table(PluginSpec data, Vote vote) {
     TableArguments given = data.bind(TableArguments.class);
-    Path path = given.choices().file().toAbsolutePath();
-    Path folder = Files.isDirectory(path) ? path : path.getParent();
-    List<Path> files = tableFiles(path);
+    Path folder = given.folder();
+    List<Path> files = given.files();
     String schema =
         SampledSchema.of(
-            CsvTable.request(given.choices(), given.reading(), given.further()),
+            given.request(),
             given.further(),
             given.reading().schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE),
             folder,
-            files);
+            files,
+            vote);
     return survey(
         schema,
         NOTATION.stream()
@@ -110,7 +177,9 @@ public final class ManifestMaker {
             .map(key -> key + ":" + data.args().get(key))
             .collect(Collectors.joining(",")),
         folder,
-        files);
+        files,
+        vote,
+        given.reading().schema().isPresent());
   }
 
   /** Without manifests and schemas, which may lie beside the shards. */
@@ -135,7 +204,7 @@ public final class ManifestMaker {
     return files;
   }
 
-  private static Manifest records(RecordArguments given) {
+  private static Manifest records(RecordArguments given, Vote vote) {
     Path folder = given.folder().toAbsolutePath();
     List<Path> files = StreamedRecords.trainingFiles(folder);
     if (files.isEmpty()) {
@@ -151,15 +220,10 @@ public final class ManifestMaker {
             .schema()
             .map(Schema::read)
             .orElseGet(
-                () -> {
-                  IntSummaryStatistics labels = new IntSummaryStatistics();
-                  files.forEach(
-                      file ->
-                          StreamedRecords.scan(
-                              file, given.firstLabel(), (offset, label) -> labels.accept(label)));
-                  return StreamedRecords.schema(
-                      given.side().orElse(USUAL_SIDE), Math.max(2, labels.getMax() + 1));
-                });
+                () ->
+                    StreamedRecords.schema(
+                        given.side().orElse(USUAL_SIDE),
+                        ClassVote.classes(files, given.firstLabel(), vote)));
     if (!(schema.inputs() instanceof ImageInputs images
         && given.side().orElse(images.height()) == images.height())) {
       throw new UserException(
@@ -169,13 +233,16 @@ public final class ManifestMaker {
         schema.toJson(),
         RecordShards.reading(!given.augment().equals("none"), given.firstLabel()),
         folder,
-        files);
+        files,
+        vote,
+        given.schema().isPresent());
   }
 
-  private static Manifest survey(String json, String reading, Path folder, List<Path> files) {
+  private static Manifest survey(
+      String json, String reading, Path folder, List<Path> files, Vote vote, boolean imposed) {
     String source = folder.toString();
     Schema schema = Schema.parse(json, source);
-    ShardFormat format = ShardFormat.of(schema, SchemaAnnotations.parse(json, source), reading);
+    SchemaAnnotations annotations = SchemaAnnotations.parse(json, source);
     AtomicInteger notes = new AtomicInteger();
     Executor log =
         note -> {
@@ -183,10 +250,25 @@ public final class ManifestMaker {
             note.run();
           }
         };
-    List<Shard> shards =
-        files.stream()
-            .flatMap(file -> ShardSurvey.of(format, schema.shape(), folder, file, log).stream())
-            .toList();
+    ScalingVote scalings = new ScalingVote(vote, vote.f(files.size()), imposed);
+    Set<Path> leftOut = vote.leftOut();
+    BiFunction<Schema, Executor, List<Shard>> read =
+        (under, logged) -> {
+          ShardFormat format = ShardFormat.of(under, annotations, reading);
+          return files.stream()
+              .filter(file -> !leftOut.contains(file))
+              .flatMap(
+                  file ->
+                      ShardSurvey.of(format, under.shape(), folder, file, logged, scalings)
+                          .stream())
+              .toList();
+        };
+    List<Shard> shards = read.apply(schema, log);
+    Schema voted = scalings.decide(schema);
+    if (!voted.equals(schema)) {
+      // The means change, and a cell may now be too large for a float
+      shards = read.apply(voted, alreadyLogged -> {});
+    }
     if (notes.get() > MOST_NOTES) {
       LogManager.getLogger()
           .warn("{} further notes on the shards are not shown", notes.get() - MOST_NOTES);
@@ -195,6 +277,12 @@ public final class ManifestMaker {
       LogManager.getLogger()
           .warn("{}: some files have the same contents, so their rows count twice", folder);
     }
-    return new Manifest(source, json, reading, List.of(source), shards);
+    return new Manifest(
+        source,
+        annotations.toJson(voted),
+        reading,
+        List.of(source),
+        shards,
+        leftOut.stream().map(file -> folder.relativize(file).toString()).toList());
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.shards;
 
+import com.google.common.math.StatsAccumulator;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /** Counts and averages the rows of one file, for its entry in a manifest. One thread. */
 final class ShardSurvey {
@@ -18,19 +20,26 @@ final class ShardSurvey {
   private final Batch example;
   private final int[] classes;
   private final double[] sums;
+  private final List<StatsAccumulator> moments;
   private boolean averaged;
   private int rows;
 
   private ShardSurvey(ShardFormat format, DataShape shape) {
     this.format = format;
     example = new Batch(shape, 1);
+    moments = Stream.generate(StatsAccumulator::new).limit(format.width()).toList();
     classes = new int[shape.classes()];
     sums = new double[Math.min(MEANS, shape.features()) + 1];
   }
 
   /** Empty for a file without rows. */
   static Optional<Shard> of(
-      ShardFormat format, DataShape shape, Path folder, Path file, Executor log) {
+      ShardFormat format,
+      DataShape shape,
+      Path folder,
+      Path file,
+      Executor log,
+      ScalingVote scalings) {
     String stamp = LocalShard.stampOf(file);
     ShardSurvey seen = new ShardSurvey(format, shape);
     format.read(folder, file, log, seen::add);
@@ -48,11 +57,17 @@ final class ShardSurvey {
                     .toList()
                 : List.of());
     LocalShard.checkStamp(file, stamp);
+    scalings.add(file, seen.moments.stream().map(StatsAccumulator::snapshot).toList());
     return seen.rows == 0 ? Optional.empty() : Optional.of(shard);
   }
 
   private void add(double[] row) {
     rows = Math.incrementExact(rows);
+    for (int k = 0; k < row.length; k++) {
+      if (!Double.isNaN(row[k])) {
+        moments.get(k).add(row[k]);
+      }
+    }
     if (classes.length > 0) {
       classes[(int) row[row.length - 1]]++;
     }

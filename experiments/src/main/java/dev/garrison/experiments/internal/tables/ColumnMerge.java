@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Merges what the sites tell about one column, of which f reports may be false. */
-final class ColumnMerge {
-  private final List<ColumnSummary> reports;
-  private final int f;
+sealed class ColumnMerge permits ShardColumnMerge {
+  final List<ColumnSummary> reports;
+  final int f;
 
   /** Takes at most one report of each site, and at least one in all. */
   ColumnMerge(List<ColumnSummary> reports, int f) {
@@ -47,8 +47,20 @@ final class ColumnMerge {
 
   /** The column; empty if too few reports agree on its kind and its values. */
   Optional<Column> column() {
-    return elected(reports.stream().map(ColumnSummary::kind).filter(kind -> kind != Kind.DROP), f)
-        .flatMap(kind -> kind == Kind.CATEGORY ? categorical() : numeric(kind));
+    return kind()
+        .flatMap(
+            kind ->
+                kind == Kind.CATEGORY
+                    ? categorical()
+                    : scaling(kind)
+                        .map(
+                            scaling ->
+                                new Column.Numeric(
+                                    name(), kind == Kind.DATE, scaling, scaling.mean())));
+  }
+
+  Optional<Kind> kind() {
+    return elected(reports.stream().map(ColumnSummary::kind).filter(kind -> kind != Kind.DROP), f);
   }
 
   /**
@@ -56,7 +68,7 @@ final class ColumnMerge {
    * only if it is close to f others, so that it or one of them is honest. Constant columns do not
    * vote: among their zeros, a false deviation just above zero could be the median.
    */
-  private Optional<Column> numeric(Kind kind) {
+  Optional<Scaling> scaling(Kind kind) {
     List<ColumnSummary> varying =
         reports.stream().filter(one -> one.kind() == kind && one.deviation() > 0).toList();
     List<ColumnSummary> voters =
@@ -68,13 +80,22 @@ final class ColumnMerge {
     if (voters.isEmpty()) {
       return Optional.empty();
     }
-    double mean = Quantiles.median().compute(voters.stream().map(ColumnSummary::mean).toList());
-    List<Double> spreads = voters.stream().map(one -> one.spreadAround(mean)).toList();
+    double mean = centre(voters);
+    return Optional.of(rounded(mean, Quantiles.median().compute(spreads(voters, mean))));
+  }
 
-    double deviation = Quantiles.median().compute(spreads);
-    Scaling scaling =
-        new Scaling(Summarizer.rounded(mean, deviation), Summarizer.rounded(deviation, deviation));
-    return Optional.of(new Column.Numeric(name(), kind == Kind.DATE, scaling, scaling.mean()));
+  static double centre(List<ColumnSummary> voters) {
+    return Quantiles.median().compute(voters.stream().map(ColumnSummary::mean).toList());
+  }
+
+  /** In ascending order. */
+  static double[] spreads(List<ColumnSummary> voters, double centre) {
+    return voters.stream().mapToDouble(one -> one.spreadAround(centre)).sorted().toArray();
+  }
+
+  static Scaling rounded(double mean, double deviation) {
+    return new Scaling(
+        Summarizer.rounded(mean, deviation), Summarizer.rounded(deviation, deviation));
   }
 
   private static boolean areClose(ColumnSummary one, ColumnSummary other) {
@@ -83,7 +104,7 @@ final class ColumnMerge {
   }
 
   /** The categories that more than f sites have, in one spelling or else in similar ones. */
-  private Optional<Column> categorical() {
+  Optional<Column> categorical() {
     Multiset<String> same = votes(Words::same);
     Multiset<String> alike = votes(Words::alike);
     Set<String> chosen =
@@ -105,7 +126,7 @@ final class ColumnMerge {
   }
 
   /** Each site votes once for a word, in however many spellings it lists it. */
-  private Multiset<String> votes(UnaryOperator<String> spelling) {
+  Multiset<String> votes(UnaryOperator<String> spelling) {
     return HashMultiset.create(
         reports.stream()
             .flatMap(one -> one.categories().keySet().stream().map(spelling).distinct())

@@ -42,7 +42,7 @@ final class ColumnMisfits {
     return found;
   }
 
-  private static boolean hasScale(Column.Numeric column) {
+  static boolean hasScale(Column.Numeric column) {
     return !column.scaling().equals(Scaling.NONE) && !ConstantColumns.includes(column);
   }
 

@@ -2,19 +2,23 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
+import com.google.common.math.Stats;
+import com.google.common.primitives.Ints;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a site tells about one column.
+ * What a site or a shard tells about one column.
  *
  * @param kind {@link Kind#DROP} if the column has too few values to tell anything
  * @param count cells that are not missing
  * @param deviation of the population; 0 for categories and constants
  * @param categories their counts, without the rare ones
  */
-record ColumnSummary(
+@Internal
+public record ColumnSummary(
     String name,
     Kind kind,
     int count,
@@ -27,6 +31,20 @@ record ColumnSummary(
 
   static ColumnSummary withheld(String name) {
     return new ColumnSummary(name, Kind.DROP, 0, 0, 0, "", ImmutableMap.of());
+  }
+
+  /** Of a column of numbers, which may be empty. */
+  public static ColumnSummary of(String name, Stats values) {
+    return values.count() == 0
+        ? withheld(name)
+        : new ColumnSummary(
+            name,
+            Kind.NUMBER,
+            Ints.saturatedCast(values.count()),
+            values.mean(),
+            values.populationStandardDeviation(),
+            "",
+            ImmutableMap.of());
   }
 
   static ColumnSummary read(UserJson json) {

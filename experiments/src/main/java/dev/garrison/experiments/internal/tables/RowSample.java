@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -66,19 +67,23 @@ final class RowSample {
         .toList();
   }
 
-  /** Reads a file to its end. */
-  void add(TableFile file) {
+  void checkColumns(TableFile file) {
     if (!names(file).equals(names)) {
       throw file.notes()
           .refusal(
-              "has other columns than the first shard, or another order (%s); write all alike, or give schema:FILE"
-                  .formatted(file.names().describe()));
+              "has other columns than the first shard (%s), or another order (%s); write all alike, or give schema:FILE"
+                  .formatted(first.names().describe(), file.names().describe()));
     }
+  }
+
+  /** Reads a file with {@linkplain #checkColumns the same columns}, and hands each row on. */
+  void add(TableFile file, Consumer<Row> sink) {
     IntStream.range(0, names.size())
         .forEach(k -> file.statedKind(k).ifPresent(kind -> kinds.putIfAbsent(k, kind)));
     kinds.forEach((k, kind) -> codes.set(k, codes.get(k) || kind == Kind.CATEGORY));
     for (Row row = file.next(); row != null; row = file.next()) {
       garbage.after(row);
+      sink.accept(row);
       if (isNovel(row)) {
         novel.add(row);
       } else if (candidates++ < size) {

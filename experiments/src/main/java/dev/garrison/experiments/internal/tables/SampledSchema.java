@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
@@ -16,7 +17,8 @@ public final class SampledSchema {
   private SampledSchema() {}
 
   /**
-   * The text of the request's schema, or else of one that is learnt from a {@link RowSample}.
+   * The text of the request's schema, or else of one that is learnt from a {@link RowSample} of the
+   * files that a {@link KindVote} accepts.
    *
    * @param annotations of the request's schema
    * @param files at least one, below the root
@@ -26,7 +28,8 @@ public final class SampledSchema {
       TableOptions options,
       SchemaAnnotations annotations,
       Path root,
-      List<Path> files) {
+      List<Path> files,
+      Vote vote) {
     Notes notes = new Notes(request.file());
     if (request.schema().isPresent()) {
       Schema schema = ImposedSchema.of(request, options, notes);
@@ -37,14 +40,64 @@ public final class SampledSchema {
             request, file, new Matching(file, schema, annotations).fields(true));
       }
       return annotations.withConstantWords(Set.of()).toJson(schema);
-    } else if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
+    }
+    return fromSample(
+        request,
+        options,
+        root,
+        files,
+        vote,
+        (file, fields, rows) -> {
+          SchemaFit fit = new SchemaFit(file, fields, request, rows.values(), rows.values(), true);
+          Schema schema = fit.schema();
+          return fit.annotations().withConstantWords(Set.of()).toJson(schema);
+        });
+  }
+
+  /** The summary of such a sample, which may be of one class. */
+  public static TableSummary summary(
+      TableRequest request, TableOptions options, Path root, List<Path> files, Vote vote) {
+    return fromSample(
+        request,
+        options,
+        root,
+        files,
+        vote,
+        (file, fields, rows) -> Summarizer.of(file, fields, rows, request, 1));
+  }
+
+  private interface Fit<T> {
+    T of(TableFile file, Fields fields, Rows rows);
+  }
+
+  private static <T> T fromSample(
+      TableRequest request,
+      TableOptions options,
+      Path root,
+      List<Path> files,
+      Vote vote,
+      Fit<T> fit) {
+    Notes notes = new Notes(request.file());
+    if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
       throw notes.refusal(
           "argument label is missing; name the column to predict with label:NAME, or give schema:FILE");
     }
-    RowSample sample = sample(request, root, files);
+    KindVote kinds;
+    try (TableFile first = open(request, root, files.get(0))) {
+      kinds = new KindVote(first.names(), request, vote, vote.f(files.size()));
+    }
+    RowSample sample = sample(request, root, files, Optional.of(kinds));
+    TableRequest settled = kinds.decide();
+    List<Path> accepted = files.stream().filter(kinds::accepts).toList();
+    if (accepted.isEmpty()) {
+      throw notes.refusal(
+          "every file disagrees with the others in some column; correct them, or give --f 0");
+    } else if (accepted.size() < files.size()) {
+      sample = sample(request, root, accepted, Optional.empty());
+    }
     Fields fields;
     try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
-      fields = new Inference(file, request, options, Set.of()).fields();
+      fields = new Inference(file, settled, options, Set.of()).fields();
     }
     try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
       file.checkConversions(fields);
@@ -52,32 +105,33 @@ public final class SampledSchema {
       Placeholders.check(fields, rows.values(), notes);
       Leaks.check(fields, rows, notes);
       Outliers.check(fields, rows, notes);
-      SchemaFit fit = new SchemaFit(file, fields, request, rows.values(), rows.values(), true);
-      Schema schema = fit.schema();
-      return fit.annotations().withConstantWords(Set.of()).toJson(schema);
+      return fit.of(file, fields, rows);
     }
   }
 
-  private static RowSample sample(TableRequest request, Path root, List<Path> files) {
+  private static RowSample sample(
+      TableRequest request, Path root, List<Path> files, Optional<KindVote> kinds) {
     RowSample sample = null;
     for (Path path : files) {
-      Notes quiet = new Notes(path, unlogged -> {});
-      try (TableFile file =
-          StreamedTable.part(root, path, request.format(), quiet)
-              .orElseGet(
-                  () ->
-                      TableFile.open(
-                          path,
-                          request.format(),
-                          List.of(request.label()),
-                          true,
-                          Mapping.NONE,
-                          quiet))) {
+      try (TableFile file = open(request, root, path)) {
         sample = sample == null ? new RowSample(file, request) : sample;
-        sample.add(file);
+        if (kinds.isPresent()) {
+          kinds.get().add(path, file, sample);
+        } else {
+          sample.add(file, row -> {});
+        }
       }
     }
     return sample;
+  }
+
+  private static TableFile open(TableRequest request, Path root, Path path) {
+    Notes quiet = new Notes(path, unlogged -> {});
+    return StreamedTable.part(root, path, request.format(), quiet)
+        .orElseGet(
+            () ->
+                TableFile.open(
+                    path, request.format(), List.of(request.label()), true, Mapping.NONE, quiet));
   }
 
   /** A few mistakes are left to the pass over the shards, which can name their files. */

@@ -4,15 +4,19 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.math.Quantiles;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -31,6 +37,7 @@ public final class SummaryMerge {
   private final ImmutableMap<String, TableSummary> sites;
   private final int f;
   private final int quorum;
+  private final BiFunction<List<ColumnSummary>, Integer, ColumnMerge> merges;
   private final Map<String, String> units = new HashMap<>();
   private final List<List<String>> overview = new ArrayList<>();
   private final Schema schema;
@@ -43,6 +50,15 @@ public final class SummaryMerge {
    * @throws UserException if there are too few, or they agree on no label or no input
    */
   public SummaryMerge(Map<String, TableSummary> sites, int malformed, int f) {
+    this(sites, malformed, f, ColumnMerge::new);
+  }
+
+  private SummaryMerge(
+      Map<String, TableSummary> sites,
+      int malformed,
+      int f,
+      BiFunction<List<ColumnSummary>, Integer, ColumnMerge> merges) {
+    this.merges = merges;
     this.sites = ImmutableMap.copyOf(sites);
     this.f = f;
     int n = sites.size() + malformed;
@@ -75,6 +91,38 @@ public final class SummaryMerge {
             label);
   }
 
+  /** Merges the summaries of hosts' shards, by their files, and tells the vote which disagree. */
+  @Internal
+  public static SummaryMerge ofShards(Map<String, TableSummary> hosts, Vote vote) {
+    SummaryMerge all = new SummaryMerge(hosts, 0, vote.f(hosts.size()), ShardColumnMerge::new);
+    all.compare(all.schema.label().name(), TableSummary::label, vote);
+    for (Column column : ((TableInputs) all.schema.inputs()).columns()) {
+      all.compare(column.name(), host -> host.columns().get(ColumnNames.key(column.name())), vote);
+    }
+    return all;
+  }
+
+  private void compare(String column, Function<TableSummary, ColumnSummary> report, Vote vote) {
+    Map<String, ColumnSummary> reports =
+        Maps.filterValues(
+            Maps.transformValues(sites, report::apply),
+            own -> own != null && own.key().equals(ColumnNames.key(column)));
+    ShardColumnMerge merge = new ShardColumnMerge(List.copyOf(reports.values()), f);
+    for (String host : sites.keySet()) {
+      ColumnSummary own = reports.get(host);
+      if (own == null) {
+        vote.disagrees(Path.of(host), column, "is absent");
+      } else if (own.kind() != Kind.DROP && own.kind() != merge.kind().orElseThrow()) {
+        vote.disagrees(
+            Path.of(host), column, "is of another kind: " + SummaryDifferences.describe(own));
+      } else {
+        merge
+            .difference(own, column.equals(schema.label().name()))
+            .ifPresent(how -> vote.disagrees(Path.of(host), column, how));
+      }
+    }
+  }
+
   private ImmutableList<Column> columns() {
     ListMultimap<String, Integer> positions = ArrayListMultimap.create();
     for (TableSummary site : sites.values()) {
@@ -105,7 +153,7 @@ public final class SummaryMerge {
   }
 
   private Optional<Column> merge(List<ColumnSummary> reports, String role) {
-    ColumnMerge merge = new ColumnMerge(reports, f);
+    ColumnMerge merge = merges.apply(reports, f);
     Optional<Column> column = merge.column();
     column
         .filter(Column.Numeric.class::isInstance)

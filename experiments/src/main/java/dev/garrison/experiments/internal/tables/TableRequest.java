@@ -58,4 +58,20 @@ public record TableRequest(
         scale,
         schema);
   }
+
+  TableRequest asClassification() {
+    return new TableRequest(
+        file,
+        format,
+        testFile,
+        testShare,
+        dataSeed,
+        label,
+        Optional.of(true),
+        kinds,
+        missing,
+        missingValues,
+        scale,
+        schema);
+  }
 }
