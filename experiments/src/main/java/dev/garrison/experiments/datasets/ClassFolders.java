@@ -7,6 +7,7 @@ import dev.garrison.experiments.internal.splits.HeldOut;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
@@ -67,6 +68,18 @@ final class ClassFolders {
 
   /** Lists the images, whose classes are numbered as given. */
   Split read(ImmutableList<String> classes, int side, FolderOptions options) {
+    Function<Path, FolderImages> listing =
+        part -> FolderImages.list(part, classes, options.displayed());
+    return read(classes, side, options, listing, listing);
+  }
+
+  /** The same with a way to list each part. */
+  Split read(
+      ImmutableList<String> classes,
+      int side,
+      FolderOptions options,
+      Function<Path, FolderImages> ofTraining,
+      Function<Path, FolderImages> ofTests) {
     Optional<Path> test = test();
     if (!train.equals(root)) {
       tests.stream()
@@ -84,16 +97,11 @@ final class ClassFolders {
       LOG.info(
           "training images are cropped and mirrored at random; if position or direction tells the class, say augment:none");
     }
-    FolderImages images = FolderImages.list(train, classes, options.displayed());
+    FolderImages images = ofTraining.apply(train);
     if (test.isPresent()) {
       options.share().refuseFor(root);
       return EncodedImageDataset.split(
-          images,
-          FolderImages.list(test.get(), classes, options.displayed()),
-          classes.size(),
-          side,
-          root,
-          options.augmented());
+          images, ofTests.apply(test.get()), classes.size(), side, root, options.augmented());
     }
     HeldOut division = images.holdOut(options.share());
     int[] held = division.held();

@@ -2,6 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -107,6 +109,21 @@ final class FolderImages implements EncodedImages {
     }
     DimImages.warning(images.sample().map(Path::of)).ifPresent(LOG::warn);
     return images;
+  }
+
+  /** Lists the images of all folders, and marks those of an unknown class, which get class 0. */
+  static FolderImages listMarking(
+      Path root, ImmutableList<String> classes, boolean displayed, BitSet unknown) {
+    FolderImages all =
+        list(
+            root,
+            ImmutableSet.<String>builder().addAll(classes).addAll(folders(root)).build().asList(),
+            displayed);
+    IntStream.range(0, all.size())
+        .filter(i -> all.labels[i] >= classes.size())
+        .forEach(unknown::set);
+    unknown.stream().forEach(i -> all.labels[i] = 0);
+    return new FolderImages(classes, all.folders, all.folder, all.names, all.labels, displayed);
   }
 
   private Stream<String> sample() {

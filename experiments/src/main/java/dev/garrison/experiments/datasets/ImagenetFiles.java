@@ -8,6 +8,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.images.FolderOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -138,11 +139,7 @@ public final class ImagenetFiles {
   /** Finds images of some of the classes, with further options. */
   public static Split ofClasses(
       Path folder, ImmutableList<String> classes, int side, FolderOptions options) {
-    ClassFolders layout = new ClassFolders(folder);
-    if (layout.classes().isEmpty()) {
-      throw new UserException(
-          folder + ": has no class folders; put the images in train/CLASS and val/CLASS");
-    }
+    ClassFolders layout = withClasses(folder);
     for (Path one : layout.all().toList()) {
       if (!classes.contains(one.getFileName().toString())) {
         throw new UserException(
@@ -150,6 +147,33 @@ public final class ImagenetFiles {
       }
     }
     return layout.read(classes, side, options);
+  }
+
+  /** The same for a folder with a test part, but it marks the images of an unknown class. */
+  @Internal
+  public static Split ofClassesMarking(
+      Path folder,
+      ImmutableList<String> classes,
+      int side,
+      FolderOptions options,
+      BitSet train,
+      BitSet test) {
+    return withClasses(folder)
+        .read(
+            classes,
+            side,
+            options,
+            part -> FolderImages.listMarking(part, classes, options.displayed(), train),
+            part -> FolderImages.listMarking(part, classes, options.displayed(), test));
+  }
+
+  private static ClassFolders withClasses(Path folder) {
+    ClassFolders layout = new ClassFolders(folder);
+    if (layout.classes().isEmpty()) {
+      throw new UserException(
+          folder + ": has no class folders; put the images in train/CLASS and val/CLASS");
+    }
+    return layout;
   }
 
   /** Whether a folder has class folders of test images, so that none are held out. */

@@ -91,7 +91,7 @@ public record NpzData(Split split, ImmutableList<String> classes) {
 
   /** Reads a file whose targets a schema describes. It may lack classes. */
   public static NpzData load(Path file, Label label) {
-    return described(file, label, parts -> {});
+    return described(file, label, NpzLabels::among, parts -> {});
   }
 
   /** The same, but it marks the examples with a non-finite value or an unknown class. */
@@ -100,13 +100,18 @@ public record NpzData(Split split, ImmutableList<String> classes) {
     return described(
         file,
         label,
+        PrivateLabels::among,
         parts -> {
           parts.train().markUnusableIn(train);
           parts.test().ifPresent(array -> array.markUnusableIn(test));
         });
   }
 
-  private static NpzData described(Path file, Label label, Consumer<NpzParts> prepare) {
+  private static NpzData described(
+      Path file,
+      Label label,
+      BiFunction<ImmutableList<String>, NpzParts, NpzLabels> among,
+      Consumer<NpzParts> prepare) {
     if (label instanceof Label.Value value && !value.scaling().equals(Scaling.NONE)) {
       throw new UserException(
           file
@@ -122,7 +127,7 @@ public record NpzData(Split split, ImmutableList<String> classes) {
               x,
               y,
               label instanceof Label.Classes classes
-                  ? NpzLabels.among(classes.names(), y)
+                  ? among.apply(classes.names(), y)
                   : NpzLabels.read(y, CsvChoices.Task.REGRESSION, OptionalInt.empty()));
         },
         false);

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.sites;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
@@ -51,6 +52,14 @@ public final class ImageData implements SiteFormat {
   @Override
   public Split read(
       SiteData source, Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
+    return list(source, schemaFile, ImagenetFiles::ofClasses);
+  }
+
+  private interface Listing {
+    Split of(Path folder, ImmutableList<String> classes, int side, FolderOptions options);
+  }
+
+  private static Split list(SiteData source, Path schemaFile, Listing listing) {
     Schema schema = Schema.read(schemaFile);
     boolean displayed = SchemaAnnotations.read(schemaFile).displayedImages();
     // Stored runs have revision:1 added, and a schema that agrees with it
@@ -67,7 +76,7 @@ public final class ImageData implements SiteFormat {
       throw source.misfit("it describes no classes of images");
     }
     Split data =
-        ImagenetFiles.ofClasses(
+        listing.of(
             source.place(),
             classes.names(),
             images.height(),
@@ -85,8 +94,17 @@ public final class ImageData implements SiteFormat {
 
   @Override
   public PrivateExamples readPrivately(SiteData source, Optional<String> unit, Path schemaFile) {
-    Split images = source.read(schemaFile);
-    return PrivateExamples.without(images, unreadable(images.train()), unreadable(images.test()));
+    BitSet train = new BitSet();
+    BitSet test = new BitSet();
+    Split images =
+        list(
+            source,
+            schemaFile,
+            (folder, classes, side, options) ->
+                ImagenetFiles.ofClassesMarking(folder, classes, side, options, train, test));
+    train.or(unreadable(images.train()));
+    test.or(unreadable(images.test()));
+    return PrivateExamples.without(images, train, test);
   }
 
   private static BitSet unreadable(Dataset data) {

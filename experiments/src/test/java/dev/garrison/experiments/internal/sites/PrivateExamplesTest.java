@@ -187,7 +187,7 @@ class PrivateExamplesTest extends SiteTables {
   }
 
   @Test
-  void aDamagedImageIsLeftOut() throws IOException {
+  void aDamagedImageAndOneOfAnUnknownClassAreLeftOut() throws IOException {
     for (String folder : List.of("train/a", "train/b", "val/a", "val/b")) {
       ImageIO.write(
           new BufferedImage(40, 40, BufferedImage.TYPE_INT_RGB),
@@ -199,19 +199,44 @@ class PrivateExamplesTest extends SiteTables {
             "images.json",
             ImagenetFiles.ofClasses(dir, ImmutableList.of("a", "b"), 32).test().schema().toJson());
     write("train/a/0.png", "damaged");
+    Files.copy(
+        dir.resolve("train/a/1.png"),
+        Files.createDirectory(dir.resolve("train/rare")).resolve("1.png"));
     try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
       PrivateExamples images =
           PrivateExamples.read(
               new SiteData(registry, PluginSpec.of("imagenet").set("data-dir", dir.toString())),
               Optional.empty(),
               schema);
-      assertEquals(List.of(3, 2), List.of(images.trainingRows(), groups(images).size()));
+      assertEquals(List.of(4, 2), List.of(images.trainingRows(), groups(images).size()));
+    }
+  }
+
+  @Test
+  void oneOddRowAmongOneHotLabelsDecidesNoRefusal() throws IOException {
+    Path file = dir.resolve("arrays.npz");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+      for (String part : List.of("train", "test")) {
+        array(zip, "x_" + part, 1, 2, 3);
+        shaped(zip, "y_" + part, "3, 2", 1, 0, 0, 0, 0, 1);
+      }
+    }
+    Path schema = write("arrays.json", Schema.of(new DataShape(ImmutableList.of(1), 2)).toJson());
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
+      SiteData arrays = new SiteData(registry, PluginSpec.of("npz").set("file", file.toString()));
+      assertEquals(
+          List.of("[1.0]0.0", "[3.0]1.0"),
+          rows(PrivateExamples.read(arrays, Optional.empty(), schema).data().train()));
     }
   }
 
   private static void array(ZipOutputStream zip, String name, float... values) throws IOException {
-    String header =
-        "{'descr': '<f4', 'fortran_order': False, 'shape': (" + values.length + ",), }\n";
+    shaped(zip, name, values.length + ",", values);
+  }
+
+  private static void shaped(ZipOutputStream zip, String name, String shape, float... values)
+      throws IOException {
+    String header = "{'descr': '<f4', 'fortran_order': False, 'shape': (" + shape + "), }\n";
     zip.putNextEntry(new ZipEntry(name + ".npy"));
     zip.write(
         ("\223NUMPY\1\0" + (char) header.length() + "\0" + header)
