@@ -86,11 +86,12 @@
     <!-- The options with which .ci/processors imitates another processor -->
     <garrison.test.processor/>
     <garrison.test.excluded>long | gate</garrison.test.excluded>
+    <!-- The tag that surefire leaves to failsafe: "process" in the modules that declare failsafe -->
+    <garrison.test.failsafe>nothing</garrison.test.failsafe>
     <garrison.full>false</garrison.full>
     <!-- Surefire's and failsafe's own properties, so that a command line can change them -->
     <forkCount>2</forkCount>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <surefire.printSummary>false</surefire.printSummary>
     <!-- For -pl MODULE -am, whose other modules lack the class that is asked for -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -476,11 +477,45 @@
           <configuration>
             <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Tests that start JVMs: those are failsafe's, and all others are not -->
-            <excludedGroups>process | ${garrison.test.excluded}</excludedGroups>
+            <excludedGroups>${garrison.test.failsafe} | ${garrison.test.excluded}</excludedGroups>
             <environmentVariables>
               <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
               <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto</GARRISON_JAVA_OPTS>
+            </environmentVariables>
+            <systemPropertyVariables>
+              <garrison.root>${project.basedir}/..</garrison.root>
+              <garrison.full>${garrison.full}</garrison.full>
+              <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+        <plugin>
+          <!-- For the modules with programs, whose tests start them once the jars are there -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.5.4</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <includes>
+              <include>**/*Test.java</include>
+              <include>**/*IT.java</include>
+            </includes>
+            <!-- Not as groups, which the profile "gate" gives -->
+            <excludedGroups>!process | ${garrison.test.excluded}</excludedGroups>
+            <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
+            <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
+              <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
+              <!-- No class archive: the process that makes one would outlast its test -->
+              <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto ${garrison.test.jit}</GARRISON_JAVA_OPTS>
             </environmentVariables>
             <systemPropertyVariables>
               <garrison.root>${project.basedir}/..</garrison.root>
@@ -559,41 +594,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <!-- Tests that start JVMs, of the distribution too: after the jars are there -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <includes>
-            <include>**/*Test.java</include>
-            <include>**/*IT.java</include>
-          </includes>
-          <!-- Not as groups, which the profile "gate" gives -->
-          <excludedGroups>!process | ${garrison.test.excluded}</excludedGroups>
-          <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
-          <trimStackTrace>false</trimStackTrace>
-          <environmentVariables>
-            <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
-            <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
-            <!-- No class archive: the process that makes one would outlast its test -->
-            <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto ${garrison.test.jit}</GARRISON_JAVA_OPTS>
-          </environmentVariables>
-          <systemPropertyVariables>
-            <garrison.root>${project.basedir}/..</garrison.root>
-            <garrison.full>${garrison.full}</garrison.full>
-            <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -12,6 +12,7 @@
   <description>Machines on EC2 for a cluster</description>
 
   <properties>
+    <garrison.test.failsafe>process</garrison.test.failsafe>
     <!-- No library -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
@@ -158,6 +159,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
       <plugin>
         <!-- No jar of an older SDK stays behind -->
         <groupId>org.apache.maven.plugins</groupId>

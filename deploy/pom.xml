@@ -11,6 +11,10 @@
   <name>Garrison deploy</name>
   <description>Starting a cluster over SSH, Slurm, MPI or Kubernetes</description>
 
+  <properties>
+    <garrison.test.failsafe>process</garrison.test.failsafe>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.garrison</groupId>
@@ -78,6 +82,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
       <plugin>
         <!-- Beside the runner's distribution -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -11,6 +11,10 @@
   <name>Garrison release</name>
   <description>The tarball, the Javadoc site, and tests of the pages against the programs</description>
 
+  <properties>
+    <garrison.test.failsafe>process</garrison.test.failsafe>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.garrison</groupId>
@@ -95,6 +99,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>

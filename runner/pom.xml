@@ -11,6 +11,10 @@
   <name>Garrison runner</name>
   <description>The parameter server, its command line, optimizers, checkpoints and metrics</description>
 
+  <properties>
+    <garrison.test.failsafe>process</garrison.test.failsafe>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.garrison</groupId>
@@ -103,6 +107,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
       <plugin>
         <!-- The git revision for run.json; empty where there is no git checkout -->
         <groupId>io.github.git-commit-id</groupId>

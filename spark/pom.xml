@@ -12,6 +12,7 @@
   <description>Runs Garrison in child processes of a Spark application</description>
 
   <properties>
+    <garrison.test.failsafe>process</garrison.test.failsafe>
     <!-- No library -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
@@ -106,6 +107,10 @@
   <build>
     <finalName>garrison-spark</finalName>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

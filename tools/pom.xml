@@ -12,6 +12,7 @@
   <description>Programs around the runner: sweeps, replay, red team, study of signSGD, figures</description>
 
   <properties>
+    <garrison.test.failsafe>process</garrison.test.failsafe>
     <!-- No library -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
