@@ -141,7 +141,13 @@ class Home:
             LOG.warning("%s: other users have access; run chmod 700 on it", self.path)
             return
         self.path.chmod(0o700)
-        if names:
+        if self._is_open():
+            LOG.warning(
+                "%s: other users have access, and chmod has no effect there, as in WSL's /mnt/c;"
+                " use a Linux folder",
+                self.path,
+            )
+        elif names:
             LOG.warning("%s: other users had access, so its mode is now 700", self.path)
 
     def _require_private(self) -> None:

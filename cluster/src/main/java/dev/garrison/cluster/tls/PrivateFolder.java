@@ -147,7 +147,11 @@ public record PrivateFolder(Path path, long owner) {
                 + ": others than its owner have access ("
                 + PosixFilePermissions.toString(permissions)
                 + "); if nobody used it, chmod go= "
-                + place);
+                + place
+                // A file system without modes shows all permissions
+                + (permissions.size() == PosixFilePermission.values().length
+                    ? "; where chmod has no effect, as in WSL's /mnt/c, use a Linux folder"
+                    : ""));
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.garrison.cluster.tls;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
 import dev.garrison.testing.Syncs;
@@ -65,5 +66,12 @@ class PrivateFolderTest {
             + ": others than its owner have access (rwxrwx---); if nobody used it, chmod go= "
             + folder.path(),
         assertThrows(UserException.class, () -> folder.read("key")).getMessage());
+  }
+
+  @Test
+  void aFolderThatMayHaveNoModesGetsAnotherRemedy() throws IOException {
+    Files.setPosixFilePermissions(folder.path(), PosixFilePermissions.fromString("rwxrwxrwx"));
+    String message = assertThrows(UserException.class, folder::create).getMessage();
+    assertTrue(message.endsWith("use a Linux folder"), message);
   }
 }
