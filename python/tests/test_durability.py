@@ -4,11 +4,15 @@ import errno
 import fcntl
 import os
 import sys
+from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
-from garrison._sites.storage.files import write_private
+from garrison import GarrisonError
+from garrison._sites.storage.files import sync_folder, write_private
 from garrison._sites.storage.home import Home
+from garrison._sites.storage.lock import locked
 from garrison._sites.storage.log import Log
 
 
@@ -56,3 +60,25 @@ def test_only_an_unsupported_flush_falls_back(tmp_path, synced, monkeypatch):
     with pytest.raises(OSError, match="no flush"):
         write_private(tmp_path / "ledger", [b"2"])
     assert (tmp_path / "ledger").read_bytes() == b"1"
+
+
+def test_a_folder_may_lack_a_sync_but_not_fail_at_it(tmp_path, synced, monkeypatch):
+    errors = [OSError(errno.ENOTSUP, "unsupported"), OSError(errno.EIO, "lost")]
+    monkeypatch.setattr(os, "fsync", Mock(side_effect=errors))
+    sync_folder(tmp_path)
+    with pytest.raises(OSError, match="lost"):
+        sync_folder(tmp_path)
+
+
+@pytest.mark.parametrize("code", [errno.EACCES, errno.EAGAIN])
+def test_a_held_lock_keeps_a_site_out(tmp_path, monkeypatch, code):
+    monkeypatch.setattr(fcntl, "lockf", Mock(side_effect=OSError(code, "held")))
+    with pytest.raises(GarrisonError, match="another site"), locked(tmp_path, alone=False):
+        pass
+
+
+def test_a_home_on_which_chmod_has_no_effect_is_named(tmp_path, monkeypatch, caplog):
+    tmp_path.chmod(0o777)
+    monkeypatch.setattr(Path, "chmod", Mock())
+    Home(tmp_path, "0" * 16)
+    assert "use a Linux folder" in caplog.text

@@ -80,7 +80,7 @@ def sync_folder(folder: Path) -> None:
             sync(descriptor)
         except OSError as error:
             # Some network file systems cannot sync a folder
-            if error.errno != errno.EINVAL:
+            if error.errno not in (errno.EINVAL, errno.ENOTSUP, errno.EOPNOTSUPP):
                 raise
         finally:
             os.close(descriptor)

@@ -1,5 +1,6 @@
 """The lock that a running site holds on its home, as Java sites do."""
 
+import errno
 import logging
 import os
 import sys
@@ -56,12 +57,13 @@ def _lock(home: Path, alone: bool, name: str) -> int | None:
         descriptor = os.open(home / name, os.O_RDWR | os.O_CREAT, 0o600)
         try:
             fcntl.lockf(descriptor, (fcntl.LOCK_EX if alone else fcntl.LOCK_SH) | fcntl.LOCK_NB)
-        except OSError:
+        except OSError as error:
             os.close(descriptor)
+            # POSIX allows either for a lock that another process holds
+            if error.errno in (errno.EACCES, errno.EAGAIN):
+                raise _in_use(home) from None
             raise
         return descriptor
-    except BlockingIOError:
-        raise _in_use(home) from None
     except OSError as error:
         if alone:
             raise GarrisonError(f"{home}: limits need a file lock, but: {error}") from None

@@ -161,8 +161,15 @@ public final class Durable {
     }
   }
 
-  /** Java gives only an error's translated text, so this compares with a file that has no sync. */
-  private static boolean meansUnsupported(IOException failure) {
+  /**
+   * Java gives only an error's translated text, so this compares with a file that has no sync.
+   * ENOTSUP has no such file, and is known only in English. EIO may mean lost data, and stays an
+   * error.
+   */
+  static boolean meansUnsupported(IOException failure) {
+    if ("Operation not supported".equals(failure.getMessage())) {
+      return true;
+    }
     try {
       force(Path.of("/dev/null"), READ);
       return false;

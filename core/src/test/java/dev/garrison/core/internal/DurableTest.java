@@ -2,6 +2,7 @@ package dev.garrison.core.internal;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,5 +50,11 @@ class DurableTest {
   void aFileSystemThatCannotSyncFoldersIsToleratedButOtherFailuresAreNot() {
     assertDoesNotThrow(() -> Durable.syncFolder(Path.of("/proc/self")));
     assertThrows(IOException.class, () -> Durable.syncFolder(dir.resolve("absent")));
+  }
+
+  @Test
+  void anUnsupportedSyncIsToldFromALostWrite() {
+    assertTrue(Durable.meansUnsupported(new IOException("Operation not supported")));
+    assertFalse(Durable.meansUnsupported(new IOException("Input/output error")));
   }
 }
