@@ -109,4 +109,26 @@ class ExportCommandTest {
         runtime.get("spec", "mlPolicy", "numNodes").toString(),
         KubernetesObjects.variables(job.getSpec().getTemplate()).get("GARRISON_SIZE"));
   }
+
+  @Test
+  void thePodForFilesPrefersTheServersMachine() throws Exception {
+    KubernetesObjects objects = KubernetesObjects.read(export("lab", "--max-step 9"));
+    Map<String, String> wanted =
+        objects
+            .of(Pod.class)
+            .get(0)
+            .getSpec()
+            .getAffinity()
+            .getPodAffinity()
+            .getPreferredDuringSchedulingIgnoredDuringExecution()
+            .get(0)
+            .getPodAffinityTerm()
+            .getLabelSelector()
+            .getMatchLabels();
+    assertEquals(
+        List.of(objects.pods().get(3)),
+        objects.pods().stream()
+            .filter(pod -> pod.getMetadata().getLabels().entrySet().containsAll(wanted.entrySet()))
+            .toList());
+  }
 }

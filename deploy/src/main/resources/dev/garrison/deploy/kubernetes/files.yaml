@@ -9,6 +9,15 @@ spec:
   terminationGracePeriodSeconds: 1
   automountServiceAccountToken: false
   enableServiceLinks: false
+  # Only one machine can mount the volume. This is a preference, since the server may have ended
+  affinity:
+    podAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 100
+          podAffinityTerm:
+            topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels: {garrison/cluster: "${name}", garrison/role: server}
   securityContext:
     runAsNonRoot: true
     runAsUser: 10001
