@@ -11,10 +11,16 @@ import java.util.stream.Stream;
  * Explains why TensorFlow's library did not load, since its loader hides a failure to unpack it.
  */
 final class NativeLibrary {
-  private static final long NEEDED_MB = 700;
+  private static final long NEEDED_MB =
+      neededMegabytes(System.getProperty("os.name"), System.getProperty("os.arch"));
   private static final String PROPERTY = "org.bytedeco.javacpp.cachedir";
 
   private NativeLibrary() {}
+
+  /** The unpacked size, rounded up. The deployer's bootstrap.sh has the same figures. */
+  static long neededMegabytes(String system, String architecture) {
+    return system.equals("Linux") && architecture.equals("aarch64") ? 800 : 700;
+  }
 
   /** The cause and the remedy, if a failure comes from too little space for that library. */
   static Optional<String> behind(Throwable failure) {

@@ -17,12 +17,22 @@ class NativeLibraryTest {
     String before = System.setProperty(PROPERTY, folder.toString());
     try {
       String said = NativeLibrary.behind(failure, any -> 260_000_000).orElseThrow();
-      assertTrue(said.contains(folder + ", which needs 700 MB and has 260 MB free"), said);
-      assertEquals(Optional.empty(), NativeLibrary.behind(failure, any -> 700_000_000));
+      long needed =
+          NativeLibrary.neededMegabytes(
+              System.getProperty("os.name"), System.getProperty("os.arch"));
+      assertTrue(
+          said.contains(folder + ", which needs " + needed + " MB and has 260 MB free"), said);
+      assertEquals(Optional.empty(), NativeLibrary.behind(failure, any -> needed * 1_000_000));
       assertEquals(
           Optional.empty(), NativeLibrary.behind(new UnsatisfiedLinkError("no mpi"), any -> 0));
     } finally {
       System.getProperties().compute(PROPERTY, (name, value) -> before);
     }
+  }
+
+  @Test
+  void theLibraryForArm64NeedsMoreSpace() {
+    assertEquals(700, NativeLibrary.neededMegabytes("Linux", "amd64"));
+    assertEquals(800, NativeLibrary.neededMegabytes("Linux", "aarch64"));
   }
 }

@@ -195,6 +195,7 @@ lack_of_space() {
     [ -w "$HOME" ] || [ -w "$garrison_cache" ] || garrison_cache=/tmp/.javacpp-$(id -un 2>/dev/null)/cache
   fi
   garrison_need=700
+  [ "$(uname -sm)" != 'Linux aarch64' ] || garrison_need=800
   [ -z "$(find "$garrison_cache/." -name 'libtensorflow_cc*' -type f 2>/dev/null)" ] || garrison_need=0
   garrison_disk=$(disk_of "$garrison_base")
   if [ -n "$garrison_disk" ] && [ "${garrison_disk%% *}" -lt "$1" ]; then
