@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.core.OptionValues;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.QuickCases;
 import dev.garrison.tools.detox.TinyMnist;
@@ -17,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,13 +39,12 @@ class EclScriptsTest {
           + " --train_data_length 10000 --cuda_device_no 0 --skip_plots --scheduler StepLR"
           + " --step_size 410 --gamma 0.9 --sleep_factor 0";
 
+  private static final int MODEL_BYTES = (28 * 28 + 1) * 10 * Float.BYTES;
+
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"PdmmISVR", "AdmmISVR", "DSgd"})
-  @QuickCases(1)
-  @Tag("gate")
-  void theyTrain(String method) throws Exception {
+  @BeforeEach
+  void writeFiles() throws Exception {
     TinyMnist.write(folder.resolve("datas"), 300, 20);
     Files.writeString(
         folder.resolve("nodes"),
@@ -57,9 +61,18 @@ class EclScriptsTest {
                     "{\"name\":\"node%s\",\"addr\":\"localhost\",\"port\":\"%s\"}"
                         .formatted(k, ports[k]))
             .collect(joining(",", "{\"hosts\":[", "]}")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PdmmISVR", "AdmmISVR", "DSgd"})
+  @QuickCases(1)
+  @Tag("gate")
+  void theyExchangeModels(String method) throws Exception {
     FutureTask<Integer> other = new FutureTask<>(() -> run(method, "node1"));
     new Thread(other).start();
     assertEquals(List.of(0, 0), List.of(run(method, "node0"), other.get()));
+    long sent = 0;
+    long received = 0;
     for (String node : List.of("node0", "node1")) {
       List<StepMetrics> rounds = new ArrayList<>();
       MetricsFile.read(folder.resolve("results/" + node + "/metrics.csv"), rounds::add);
@@ -71,20 +84,39 @@ class EclScriptsTest {
       assertEquals(0, scores.get(0).step());
       List<Double> losses = scores.stream().map(s -> s.metrics().get(EvaluationLine.LOSS)).toList();
       assertNotEquals(losses.get(0), losses.get(losses.size() - 1));
-      // A node that runs ahead fits only its own examples, and a late neighbour can undo that
-      assertTrue(
-          losses.stream().anyMatch(loss -> loss < losses.get(0))
-              || rounds.stream()
-                  .anyMatch(one -> one.meanHonestLoss() < rounds.get(0).meanHonestLoss()),
-          () -> losses + " " + rounds);
+      sent += rounds.stream().mapToLong(StepMetrics::bytesOut).sum();
+      received += rounds.stream().mapToLong(StepMetrics::bytesIn).sum();
     }
+    assertTrue(Math.min(sent, received) >= MODEL_BYTES, sent + " sent, " + received + " received");
+  }
+
+  /** What real nodes learn depends on which of them runs ahead, so this is in virtual time. */
+  @ParameterizedTest
+  @ValueSource(strings = {"PdmmISVR", "AdmmISVR", "DSgd"})
+  @QuickCases(1)
+  @Tag("gate")
+  void theyLearn(String method) {
+    OptionValues options =
+        PeerRequest.parse(words(method, "node0"))
+            .orElseThrow()
+            .run()
+            .options()
+            .without(Set.of("peers", "node", "insecure", "swap-timeout"));
+    double loss = Training.run(RunConfig.of(options)).evaluation().loss();
+    // The classes are equally frequent, so no model that ignores the image gets below log 10. The
+    // slowest method, DSgd, gets 0.29 below it.
+    assertTrue(loss < Math.log(10) - 0.2, "test loss " + loss);
   }
 
   private int run(String method, String node) throws InterruptedException {
+    return Peer.run(new StopSignal(), words(method, node));
+  }
+
+  private String[] words(String method, String node) {
     List<String> words = new ArrayList<>(List.of(folder + "/datas", folder + "/results"));
     words.addAll(List.of(OPTIONS.split(" ")));
     words.addAll(List.of(method, node, folder + "/nodes", folder + "/hosts"));
     words.addAll(List.of("--lr", "0.002", "--swap_timeout", "10", "--async_step"));
-    return Peer.run(new StopSignal(), words.toArray(String[]::new));
+    return words.toArray(String[]::new);
   }
 }
