@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.testing.Engines;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.QuickCases;
@@ -68,8 +69,23 @@ class SameBitsTest {
     assumeTrue(
         Vectors.implementation().startsWith("vector-"),
         "compared where this machine's own vectors are");
-    Outcome outcome =
-        Outcome.of(OwnJvm.with(List.of(OwnJvm.VECTORS, option), BitsOfEveryPlugin.class));
+    assertSameBits(OwnJvm.with(List.of(OwnJvm.VECTORS, option), BitsOfEveryPlugin.class), kernels);
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("extras")
+  @Tag("long") // Emulated, with the optimizing compiler
+  void withTheVectorsOfArm64() throws IOException, InterruptedException {
+    ProcessBuilder program = OwnJvm.with(List.of(OwnJvm.VECTORS), BitsOfEveryPlugin.class);
+    program.command().set(0, Engines.installed("arm64").resolve("jdk/bin/java").toString());
+    assumeTrue(Vectors.implementation().startsWith("vector-"), "the scalar run would repeat it");
+    assertSameBits(program, "vector-128");
+  }
+
+  private static void assertSameBits(ProcessBuilder program, String kernels)
+      throws IOException, InterruptedException {
+    Outcome outcome = Outcome.of(program);
     assertEquals(0, outcome.status(), outcome.err());
     List<String> lines = outcome.out().lines().toList();
     assertTrue(lines.get(0).matches(kernels), lines.get(0));
