@@ -18,6 +18,7 @@ class SiteOptions(TypedDict, total=False):
     examples: int
     max_wait: float
     send_scores: bool
+    validate: bool
     stay: bool
     dtype: DTypeLike
     local_attack: str | None

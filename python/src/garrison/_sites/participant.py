@@ -50,6 +50,7 @@ class Contribution:
     labels: Labels = Labels()
     counts_examples: bool = False
     """Whether its answers may state the number of examples."""
+    validates: bool = False
 
 
 class Participant:
@@ -65,7 +66,7 @@ class Participant:
         """That of the latest call in which the site joined."""
 
     def join(self, call: Call) -> Iterator[Round]:
-        call.send(hello(self._home.limits.evaluate_only))
+        call.send(hello(self._home.limits.evaluate_only, self._offer.validates))
         if (first := next(call.frames, None)) is None:
             return
         kind, message = wire.read_control(first)
@@ -89,7 +90,7 @@ class Participant:
         unit = budget.ledger.account.unit if budget else ""
         answers.join(examples, scores, self._remark(task), unit, self.awaits_result)
         task.layout.receive_frozen(call.frames)
-        self.session = Session(answers, self._home, self._results, scores)
+        self.session = Session(answers, self._home, self._results, scores, self._validates(task))
         seat = "to evaluate" if task.evaluate_only else f"in seat {message.seat} of {message.seats}"
         LOG.info("joined %s %s", self._identity.address, seat)
         yield from self.session.rounds(call.frames, lambda: self._return_if_spent(answers))
@@ -217,12 +218,17 @@ class Participant:
             return 0, False
         return self._offer.examples, self._offer.scores
 
+    def _validates(self, task: Task) -> bool:
+        is_private = task.is_private() or self._home.has_budget()
+        return task.validates and self._offer.validates and not is_private
+
     def _describe(self, task: Task) -> list[str]:
         examples, scores = self._disclosed(task)
         sent = {
             "an update in each step": not task.evaluate_only,
             "the loss that it is given": not (task.evaluate_only or task.is_private()),
             "its scores": scores,
+            "its validation loss": self._validates(task),
             "its number of examples": examples or self._offer.counts_examples,
         }
         sends = ", ".join(what for what, is_sent in sent.items() if is_sent) or "nothing"

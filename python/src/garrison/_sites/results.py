@@ -9,6 +9,7 @@ from typing import Any
 
 import numpy as np
 
+from garrison._errors import GarrisonError
 from garrison._sites.model.layout import Tensors
 from garrison._sites.network.downloads import Model
 from garrison._sites.round import Trained
@@ -30,6 +31,7 @@ class Results:
         self._tensors: Tensors | None = None
         self._run, self._step = "", 0
         self._is_scored = False
+        self.validate: Evaluate | None = None
         self.scores: Scores = {}
         self.trained: Trained | None = None
         self.around_evaluate: Callable[[], AbstractContextManager[None]] = nullcontext
@@ -66,6 +68,14 @@ class Results:
             shown = " ".join(f"{name}={value:.6g}" for name, value in self.scores.items())
             LOG.info("this site's scores at step %d: %s", self._step, shown)
         return self.scores
+
+    def validation_loss(self) -> float:
+        assert self.validate
+        with self.around_evaluate():
+            scores = read_scores(self.validate(self.copy()))
+        if "loss" not in scores:
+            raise GarrisonError('validate: expected a loss, or scores with one named "loss"')
+        return scores["loss"]
 
     def score_unless_done(self) -> None:
         if not self._is_scored:

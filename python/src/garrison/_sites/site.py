@@ -46,6 +46,9 @@ class Site:
             holds the final model after a complete run.
         evaluate: Gets the server's tensors between rounds and at the end. It returns a loss,
             `(loss, accuracy)`, or scores by name, such as `{"loss": 0.3, "auc": 0.9}`.
+        validate: Like `evaluate`, on examples that serve neither training nor testing. Only its
+            loss is sent, for the server's `--keep-best` and `--early-stopping`. True says that
+            `evaluate` scores such examples.
         examples: The number of training examples that the site claims to have.
         max_wait: For how many seconds the site dials in vain, or waits for an approval.
         send_scores: If False, `evaluate` scores only the final model, and only for this site.
@@ -93,9 +96,15 @@ class Site:
         answer_time: float | None = None,
         labels: Iterable[str] | None = None,
         require_final_model: bool | None = None,
+        validate: Evaluate | bool = False,
     ) -> None:
         if dtype not in ("float32", "float64", np.float32, np.float64, float):
             raise GarrisonError(f'dtype: expected "float32" or "float64", got {dtype!r}')
+        validator = evaluate if validate is True else validate or None
+        if validate and not callable(validator):
+            raise GarrisonError("validate: expected a function, or True at a site that evaluates")
+        if validate and not send_scores:
+            raise GarrisonError("validate: sends a loss, which send_scores=False forbids; drop one")
         if local_attack is not None:
             # A mistake shows before the site dials
             drill.local_attack(local_attack)
@@ -104,7 +113,9 @@ class Site:
         described = None if tensors is None else describe(tensors)
         scores = send_scores and evaluate is not None
         named = labels_of(tensors, labels)
-        self._offer = Contribution(described, examples, scores, local_attack, max_wait, named)
+        self._offer = Contribution(
+            described, examples, scores, local_attack, max_wait, named, validates=bool(validate)
+        )
         self._home = Home(Path(home).expanduser().absolute(), invited.token_hash)
         of_budget = {"budget_per_run": budget_per_run, "answer_time": answer_time}
         for name, value in of_budget.items():
@@ -122,6 +133,7 @@ class Site:
             set_budget(self._home, budget)
         self._identity = Identity(invited, self._home)
         self._results = Results(self._home, evaluate, np.dtype(dtype))
+        self._results.validate = validator
         self._stay = stay
         self._require_final_model, self._has_final_model = require_final_model, False
 

@@ -18,16 +18,17 @@ from garrison._sites.stages import STAGES
 _PROTOCOLS = (1, 2)
 _EVALUATE_ONLY = "evaluate-only"
 AWAIT_RESULT = "await-result"
+_VALIDATION = "validation"
 _FEATURES = ("same-model", "settings", _EVALUATE_ONLY, AWAIT_RESULT, *layout.FEATURES)
 
 
-def hello(evaluate_only: bool) -> bytes:
+def hello(evaluate_only: bool, validates: bool = False) -> bytes:
     return wire.control(
         "hello",
         protocols=_PROTOCOLS,
         stages=sorted(STAGES),
         codecs=sorted({name.partition(",")[0] for name in CODECS}),
-        features=_FEATURES,
+        features=(*_FEATURES, _VALIDATION) if validates else _FEATURES,
         required_features=[_EVALUATE_ONLY] if evaluate_only else [],
     )
 
@@ -40,6 +41,7 @@ class Task:
     ) -> None:
         self.message, self.evaluate_only = message, evaluate_only
         self.run: str = message.run
+        self.validates = _VALIDATION in message.features
         if unknown := next(_unknown(message), None):
             raise wire.unknown(unknown)
         if not message.tensors:
@@ -104,7 +106,8 @@ class Task:
 def _unknown(task: Any) -> Iterator[str]:
     if task.protocol not in _PROTOCOLS:
         yield f"protocol {task.protocol}"
-    yield from (f"the feature {name}" for name in task.features if name not in _FEATURES)
+    known = (*_FEATURES, _VALIDATION)
+    yield from (f"the feature {name}" for name in task.features if name not in known)
     for part in task, *task.stages, *task.tensors, *task.held_tensors:
         for field in UnknownFieldSet(part):
             yield f"field {field.field_number} of {part.DESCRIPTOR.name}"

@@ -102,6 +102,15 @@ class Answers:
         )
         self._send("scores", step, len(frame), [frame])
 
+    def validation(self, step: int, loss: float | None) -> None:
+        if loss is None:
+            self.notify("evaluated", step=step, problem="it reports no scores")
+            return
+        frame = wire.control("evaluated", step=step, loss=loss)
+        text = f"validation: loss {loss}"
+        self._log.add(self.task.run, "scores", step=step, size=len(frame), text=text)
+        self._call.send(frame)
+
     def checkpoint(self, request: int) -> None:
         channel = self.task.message.seats + 1
         for name, state in self.task.pipeline.checkpoint().items():

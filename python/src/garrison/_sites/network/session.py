@@ -16,10 +16,18 @@ LOG = logging.getLogger("garrison")
 
 
 class Session:
-    def __init__(self, answers: Answers, home: Home, results: Results, send_scores: bool) -> None:
+    def __init__(
+        self,
+        answers: Answers,
+        home: Home,
+        results: Results,
+        send_scores: bool,
+        validates: bool = False,
+    ) -> None:
         self.task, self._answers = answers.task, answers
         self._home, self._results, self._send_scores = home, results, send_scores
         self._downloads = Downloads(self.task.message, self.task.pipeline.codec)
+        self._validates = validates
         self._last_step = -1
         self._may_be_final = False
         self.has_final_model = self.has_saved_it = False
@@ -30,6 +38,12 @@ class Session:
                 self._downloads.add_averages(message.values)
             elif kind == "notice":
                 LOG.warning("the server says: %s", wire.printable(message.text, 1000))
+            elif kind == "evaluation_asked" and message.validation:
+                if not self.task.validates:
+                    raise wire.violation("a validation that the task does not have")
+                self._receive(kind, message, frames)
+                loss = self._results.validation_loss() if self._validates else None
+                self._answers.validation(message.step, loss)
             elif kind == "evaluation_asked":
                 self._receive(kind, message, frames)
                 self._may_be_final = message.step > self._last_step

@@ -106,6 +106,7 @@ class OptionsByTrainerTest {
           HostFlags.SITE_SETTINGS,
           Flags.SCHEMA,
           Flags.TEST_DATA,
+          Flags.VALIDATION_DATA,
           Flags.PERSONAL,
           Flags.SITE_DATA,
           Flags.SITE_TRAINING);

@@ -8,6 +8,7 @@ import dev.garrison.cluster.wire.RunningAverages;
 import dev.garrison.cluster.wire.proto.Averages;
 import dev.garrison.cluster.wire.proto.EvaluationAsked;
 import dev.garrison.cluster.wire.proto.ToNode;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -86,6 +87,12 @@ public final class ModelSender {
 
   /** Requests an evaluation. */
   public void askEvaluation(long step, Parameters model) {
+    askEvaluation(step, model, false);
+  }
+
+  /** The same, on a site's validation examples if so chosen. */
+  @Internal
+  public void askEvaluation(long step, Parameters model, boolean validation) {
     together(
         () -> {
           boolean same = keeps && model.equals(parametersOf);
@@ -94,7 +101,11 @@ public final class ModelSender {
           }
           outbox.send(
               ToNode.newBuilder()
-                  .setEvaluationAsked(EvaluationAsked.newBuilder().setStep(step).setSameModel(same))
+                  .setEvaluationAsked(
+                      EvaluationAsked.newBuilder()
+                          .setValidation(validation)
+                          .setStep(step)
+                          .setSameModel(same))
                   .build());
           if (!same) {
             sendParameters(step, model);

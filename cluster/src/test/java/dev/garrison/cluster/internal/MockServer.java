@@ -154,6 +154,14 @@ final class MockServer {
       return next();
     }
 
+    ToServer validate(long step) throws InterruptedException {
+      send(
+          ToNode.newBuilder()
+              .setEvaluationAsked(EvaluationAsked.newBuilder().setStep(step).setValidation(true)));
+      sendModel(step);
+      return next();
+    }
+
     ToServer deliver(long step) throws InterruptedException {
       send(ToNode.newBuilder().setFinalModel(FinalModel.newBuilder().setStep(step)));
       sendModel(step);

@@ -21,6 +21,8 @@ import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.SendsFiles;
 import dev.garrison.experiments.internal.shards.Manifest;
 import dev.garrison.experiments.internal.shards.ShardedExamples;
+import dev.garrison.experiments.internal.validation.ServerValidation;
+import dev.garrison.experiments.internal.validation.TestOverlap;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
@@ -35,7 +37,7 @@ import java.util.function.Supplier;
     summary =
         "Parquet, CSV or TFRecord files that stream from the workers' own disks, listed in a manifest; default model logistic, for values linregnet, for images resnet18")
 @Internal
-public final class Shards implements Experiment, SendsFiles {
+public final class Shards implements Experiment, ServerValidation, SendsFiles {
   private static final PluginSpec IID = PluginSpec.of("iid");
   private static final PluginSpec BALANCED = PluginSpec.of("class-balanced");
 
@@ -45,6 +47,7 @@ public final class Shards implements Experiment, SendsFiles {
   private final Manifest manifest;
   private final ShardedExamples train;
   private final Supplier<Dataset> test;
+  private final Supplier<Optional<Dataset>> validation;
   private final Supplier<Model> model;
 
   /** Reads only the manifest, since a server has no shard and a node has no test file. */
@@ -57,6 +60,10 @@ public final class Shards implements Experiment, SendsFiles {
                   "the test examples, which only the server needs; unset: the shards can be checked, but not trained on")
           Optional<Path> testFile,
       @Arg(
+              name = "validation-file",
+              help = "examples at the server for --keep-best and --early-stopping; unset: none")
+          Optional<Path> validationFile,
+      @Arg(
               name = "data-dir",
               help =
                   "folder of the shards; unset: $GARRISON_SHARD_DIR, else where they were when the manifest was made")
@@ -65,7 +72,7 @@ public final class Shards implements Experiment, SendsFiles {
     balanced = List.of(BALANCED, BALANCED.set("of", IID.name())).contains(options.partition());
     if (!balanced && !options.partition().equals(IID)) {
       throw new UserException(
-          "shards: partition %s needs all rows in one place; leave out --partition, --validation-share, --early-stopping and --keep-best"
+          "shards: partition %s needs all rows in one place; leave out --partition and --validation-share, and validate on validation-file:FILE"
               .formatted(options.partition()));
     }
     this.options = options;
@@ -89,6 +96,7 @@ public final class Shards implements Experiment, SendsFiles {
                         () ->
                             new UserException(
                                 "shards: argument test-file is missing; name a file of examples that are in no shard"))));
+    validation = Suppliers.memoize(() -> validationFile.map(this::readValidation));
     String usual =
         !(manifest.schema().inputs() instanceof TableInputs)
             ? "resnet18"
@@ -101,6 +109,17 @@ public final class Shards implements Experiment, SendsFiles {
                 registry,
                 () -> new Split(train, train, Optional.empty())) {}
             ::model;
+  }
+
+  private Dataset readValidation(Path path) {
+    Dataset examples = train.validation(path);
+    TestOverlap.refuse("shards: validation-file", schema(), examples, test());
+    return examples;
+  }
+
+  @Override
+  public Optional<Dataset> serverValidation() {
+    return validation.get();
   }
 
   private static Optional<Path> variable(String name) {

@@ -4,10 +4,8 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.RunOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Translates {@code --validation-share} and {@code --class-weights} into partitions around the
@@ -22,12 +20,13 @@ final class PartitionOptions {
   static PluginSpec apply(OptionValues options, PluginSpec experiment) {
     PluginSpec spec = experiment;
     Optional<Double> share = Flags.VALIDATION_SHARE.unusual(options);
-    if (share.isPresent()) {
-      spec =
-          wrap(
-              spec,
-              Flags.VALIDATION_SHARE,
-              PluginSpec.of("validation-split").set("share", share.get().toString()));
+    if (share.isPresent() && spec.name().equals("sites")) {
+      spec = spec.set("validation", share.get().toString());
+    } else if (share.isPresent() && spec.name().equals(Tensors.NAME)) {
+      throw Flags.VALIDATION_SHARE.refusal(
+          "each Python site brings its own validation examples; leave it out, and give garrison.Site the argument validate");
+    } else if (share.isPresent()) {
+      spec = wrap(spec, PluginSpec.of("validation-split").set("share", share.get().toString()));
     }
     boolean balanced = Flags.CLASS_WEIGHTS.unusual(options).isPresent();
     if (balanced && spec.name().equals(Tensors.NAME)) {
@@ -36,14 +35,12 @@ final class PartitionOptions {
     }
     // Sites have no partition, and get a stage instead
     return balanced && !spec.name().equals("sites")
-        ? wrap(spec, Flags.CLASS_WEIGHTS, PluginSpec.of("class-balanced"))
+        ? wrap(spec, PluginSpec.of("class-balanced"))
         : spec;
   }
 
-  private static PluginSpec wrap(PluginSpec experiment, RunOption<?> option, PluginSpec layer) {
-    if (Set.of("sites", Tensors.NAME).contains(experiment.name())) {
-      throw option.refusal("each site draws its batches from its own examples; leave it out");
-    }
+  private static PluginSpec wrap(PluginSpec experiment, PluginSpec layer) {
+
     String key = Flags.PARTITION.name();
     PluginSpec partition =
         OptionValues.spec(key, experiment.args().getOrDefault(key, "iid"), List.of());

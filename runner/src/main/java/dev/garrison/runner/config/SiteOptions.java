@@ -37,6 +37,9 @@ final class SiteOptions {
           "with --schema the sites bring the examples; leave it out, or give only saved-model,path:DIR");
     }
     args.put(Flags.SCHEMA.name(), Flags.SCHEMA.get(options));
+    Flags.VALIDATION_DATA
+        .find(options)
+        .ifPresent(spec -> args.put(Flags.VALIDATION_DATA.name(), spec));
     Flags.TEST_DATA.find(options).ifPresent(spec -> args.put(Flags.TEST_DATA.name(), spec));
     Flags.SITE_DATA
         .find(options)

@@ -135,7 +135,9 @@ public final class AddedArguments {
             .without(Set.of(option + "-args"))
             .with(option, specs.stream().map(PluginSpec::toString).toList());
     // Shorthands stay options of their own, since they outlast --from RUN --experiment OTHER
-    for (String shorthand : Iterables.concat(Flags.SHORTHANDS, List.of(Flags.TEST_DATA.name()))) {
+    for (String shorthand :
+        Iterables.concat(
+            Flags.SHORTHANDS, List.of(Flags.TEST_DATA.name(), Flags.VALIDATION_DATA.name()))) {
       if (option.equals("experiment")
           && options.has(shorthand)
           && specs.get(0).args().containsKey(shorthand)) {

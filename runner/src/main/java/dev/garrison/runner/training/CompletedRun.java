@@ -40,12 +40,16 @@ record CompletedRun(PreparedRun run) {
     if (run.onlyDelivers()) {
       deliver(chosen);
     }
+    run.further.endsAt(chosen.step());
+    boolean scoredBySites = run.parts.experiment().test() instanceof AbsentExamples;
     Evaluation evaluation =
-        recorded().filter(line -> !run.selection.keepsBest()).orElseGet(() -> evaluateHere(chosen));
+        recorded()
+            .filter(line -> scoredBySites || !run.selection.keepsBest())
+            .orElseGet(() -> evaluateHere(chosen));
     if (run.selection.keepsBest()) {
       run.further.keep(chosen);
     }
-    run.further.endsAt(chosen.step());
+
     run.verdict.conclude(run.further.complete(chosen.step(), chosen.model()), false);
     run.config
         .outputs()

@@ -61,6 +61,10 @@ final class Conclusion {
       Optional<Degradation> degradation) {
     try {
       OutcomeBuilder facts = new OutcomeBuilder(run.identity, dir, step, skipped());
+      if (run.further.latest().containsKey(EvaluationLine.BEST_STEP)) {
+        // The kept step is known even if no site sends test scores
+        facts.scores(run.further.step(), run.further.latest());
+      }
       evaluation
           .filter(Evaluator::isScored)
           .ifPresent(last -> facts.scores(run.further.step(), scores(last)));

@@ -10,6 +10,7 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.validation.ServerValidation;
 import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
@@ -64,7 +65,7 @@ final class FurtherScores {
     validation =
         experiment.partition().holdsOut()
             ? trainer.assignments().unused(experiment.train())
-            : federation.flatMap(Federated::validation);
+            : federation.flatMap(Federated::validation).or(() -> ServerValidation.of(experiment));
     sites =
         experiment instanceof Federated federated
             ? federated.rehearsed().stream().map(Split::test).toList()
@@ -84,8 +85,11 @@ final class FurtherScores {
     }
   }
 
-  /** Names the run's last step, after which sites choose their personal models. */
+  /** Names the step of the run's result, from which sites choose their personal models. */
   synchronized void endsAt(long step) {
+    if (personal && step != last) {
+      card = Scorecard.empty(-1);
+    }
     last = step;
   }
 

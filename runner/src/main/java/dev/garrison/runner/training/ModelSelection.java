@@ -2,22 +2,16 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.ShardedDataset;
-import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.runner.internal.validation.Validation;
 import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.BestModel;
 import dev.garrison.runner.trainers.DivergedException;
-import dev.garrison.runner.trainers.Trainer;
-import dev.garrison.runner.trainers.TrainerParts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * Follows the validation loss for {@code --early-stopping} and {@code --keep-best}. It measures in
@@ -28,64 +22,35 @@ final class ModelSelection {
   private final int patience;
   private final int delta;
   private final boolean keepsBest;
-  private final String lossName;
-  private final Optional<String> warning;
 
   /** Empty if neither option is on. */
-  private final Optional<? extends ToDoubleFunction<Parameters>> loss;
+  private final Optional<Validation> validation;
 
   private Optional<BestModel> best = Optional.empty();
 
-  /** Measured again after a resume, which may have changed the validation examples. */
-  private OptionalDouble lowest = OptionalDouble.empty();
-
-  ModelSelection(
-      OptionValues options,
-      Optional<? extends ToDoubleFunction<Parameters>> loss,
-      String lossName,
-      Optional<String> warning) {
+  ModelSelection(OptionValues options, Optional<Validation> validation) {
     this.patience = Flags.EARLY_STOPPING.get(options);
     this.delta = Flags.VALIDATION_DELTA.get(options);
     this.keepsBest = Flags.KEEP_BEST.isGiven(options);
-    this.loss = loss;
-    this.lossName = lossName;
-    this.warning = warning;
-  }
-
-  /** That of a run. Refuses the options if there are no validation examples. */
-  static ModelSelection of(TrainerParts parts, Trainer trainer) {
-    OptionValues options = parts.config().options();
-    Optional<ValidationLoss> loss =
-        Stream.<RunOption<?>>of(Flags.EARLY_STOPPING, Flags.KEEP_BEST)
-            .filter(option -> option.unusual(options).isPresent())
-            .findFirst()
-            .map(
-                option ->
-                    ValidationLoss.of(parts, trainer)
-                        .orElseThrow(
-                            () ->
-                                option
-                                    .refusal("needs validation examples")
-                                    .withRemedy(
-                                        parts.experiment() instanceof Federated
-                                            ? "sites keep theirs, so leave it out"
-                                            : parts.experiment().train() instanceof ShardedDataset
-                                                ? "shards have none, so leave it out"
-                                                : "give --validation-share 0.1")));
-    return new ModelSelection(
-        options,
-        loss,
-        loss.map(ValidationLoss::description).orElse(""),
-        loss.flatMap(ValidationLoss::warning));
+    this.validation = validation;
   }
 
   /** A line if the validation examples are too few to choose by. */
   Optional<String> warning() {
-    return warning;
+    return validation.flatMap(Validation::warning);
+  }
+
+  /** A line if a run that ends at this step validates only its last model. */
+  Optional<String> tooShort(long last) {
+    return validation.isPresent() && last > 0 && last <= delta
+        ? Optional.of(
+            "the run has %d steps and validates every %d, so it has no models to choose from; lower --validation-delta"
+                .formatted(last, delta))
+        : Optional.empty();
   }
 
   void restore(Checkpoint checkpoint) {
-    if (loss.isPresent()) {
+    if (validation.isPresent()) {
       best = BestModel.in(checkpoint).map(model -> model.withKept(keepsBest && model.isKept()));
     }
   }
@@ -100,18 +65,22 @@ final class ModelSelection {
   void step(long step, Supplier<Parameters> parameters, boolean last) {
     boolean due = step % delta == 0;
     boolean better = false;
-    if (loss.isPresent() && (due || (last && keepsBest))) {
+    if (validation.isPresent() && (due || (last && keepsBest))) {
       Parameters model = parameters.get();
-      double now = loss.get().applyAsDouble(model);
-      if (!Double.isFinite(now)) {
-        throw new DivergedException(
-            "step %d: the loss on the validation examples is %s: the model diverged"
-                .formatted(step, now));
+      if (best.isPresent() && !best.get().fits(model)) {
+        LogManager.getLogger()
+            .warn(
+                "step {}: tensors were unfrozen, so the choice of the best model begins anew",
+                step);
+        best = Optional.empty();
       }
-      better = now < lowest();
+      Validation.Result result = validation.get().compare(step, model, best);
+      better = result == Validation.Result.BETTER;
       if (better && due) {
         best = Optional.of(BestModel.copyOf(step, model));
-        lowest = OptionalDouble.of(now);
+        validation.get().adopt();
+      } else if (result == Validation.Result.UNDECIDED && due) {
+        best = best.map(earlier -> earlier.undecidedAt(step));
       }
     }
     boolean kept = keepsBest && !better;
@@ -120,20 +89,12 @@ final class ModelSelection {
     }
   }
 
-  private double lowest() {
-    if (lowest.isEmpty() && best.isPresent()) {
-      try (Parameters model = best.get().model()) {
-        lowest = OptionalDouble.of(loss.orElseThrow().applyAsDouble(model));
-      }
-    }
-    return lowest.orElse(Double.POSITIVE_INFINITY);
-  }
-
   /** Whether the run stops at a step. Before {@link #step}, whether it will unless it improves. */
   boolean stopsAt(long step) {
     return patience > 0
         && step % delta == 0
         && best.isPresent()
+        && !best.get().isUndecidedAt(step)
         && step - best.get().step() >= patience;
   }
 
@@ -158,6 +119,7 @@ final class ModelSelection {
 
   /** A line on why the run ended at a step, or which model it keeps; empty if it chose neither. */
   String note(long step) {
+    String lossName = validation.map(Validation::description).orElse("");
     if (stopsAt(step)) {
       return "stopped early at step %d: %s was lowest at step %d%s\n"
           .formatted(

@@ -5,10 +5,12 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.internal.validation.Validations;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -59,7 +61,7 @@ final class PreparedRun implements AutoCloseable {
     this.folder = folder;
 
     this.attack = new AttackTracker(parts);
-    this.selection = ModelSelection.of(parts, trainer);
+    this.selection = new ModelSelection(config.options(), Validations.of(parts, trainer));
     this.here = new LocalEvaluator(parts.experiment(), parts.replica());
     this.further = new FurtherScores(parts, trainer, attack.measured(), here);
     this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
@@ -107,7 +109,12 @@ final class PreparedRun implements AutoCloseable {
             Streams.concat(
                     ShardConditions.warnings(parts, trainer::assignments).stream(),
                     RareClassWarning.of(parts, trainer).stream(),
-                    selection.warning().stream())
+                    selection.warning().stream(),
+                    // Federations often have few, long steps
+                    selection
+                        .tooShort(lastStep())
+                        .filter(line -> parts.experiment() instanceof Federated)
+                        .stream())
                 .toList());
     config.outputs().runDir().filter(dir -> restored).ifPresent(verdict::resume);
     for (RunOption<?> option : Flags.all().toList()) {

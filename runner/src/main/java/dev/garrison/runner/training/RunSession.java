@@ -213,6 +213,9 @@ final class RunSession {
       if (trainer.step() > before) {
         run.selection.step(trainer.step(), trainer::parameters, !more);
         more &= !run.endsEarlyAt(trainer.step());
+      } else if (!more && run.endsEarlyAt(before)) {
+        // The sites' budgets are spent, so the previous step was the last
+        run.selection.step(before, trainer::parameters, true);
       }
       latest.step();
       if (more || !run.selection.keepsBest()) {
@@ -277,6 +280,9 @@ final class RunSession {
   }
 
   private void evaluate(Moment left, ResultModel chosen) {
+    if (isComplete()) {
+      run.further.endsAt(chosen.step());
+    }
     Evaluation result =
         run.selection.keepsBest()
             ? evaluateKept(left.step(), chosen)

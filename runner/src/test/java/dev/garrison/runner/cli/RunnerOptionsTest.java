@@ -37,6 +37,8 @@ class RunnerOptionsTest {
             --pace 3=10 | --trainer asynchronous
             --schema s.json
             --test-data digits | --schema s.json
+            --validation-data digits | --schema s.json
+            --site-metrics | --schema s.json --sites fed
             --site-data digits | --schema s.json
             --personal
             --site-training batch-size:4 | --schema s.json --site-data digits
@@ -191,6 +193,7 @@ class RunnerOptionsTest {
             + Flags.SITE_TRAINING.find(run.config().options())
             + HostFlags.NO_SEND_DATA.find(run.config().options())
             + HostFlags.MAX_UNUSED_SHARE.find(run.config().options())
+            + HostFlags.SITE_METRICS.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.DELIVER_TO.find(run.config().options())
             + HostFlags.SITE_SETTINGS.find(run.config().options())

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.internal.validation.LowestLoss;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.BestModel;
 import dev.garrison.runner.state.internal.StoredModel;
@@ -27,9 +28,7 @@ class ModelSelectionTest {
             .with("early-stopping", patience)
             .with("validation-delta", delta)
             .with("keep-best", List.of()),
-        Optional.of(loss),
-        "the loss",
-        Optional.empty());
+        Optional.of(new LowestLoss(loss, "the loss", Optional.empty())));
   }
 
   private static void step(ModelSelection selection, int step, float loss, boolean last) {

@@ -148,8 +148,10 @@ final class ShardCommands {
   }
 
   static void describe(ShardedDataset data, DataRequest request) {
-    if (request.experiment().orElseThrow().args().containsKey("test-file")) {
-      LogManager.getLogger().info("test-file is ignored, since only a run reads it");
+    for (String argument : List.of("test-file", "validation-file")) {
+      if (request.experiment().orElseThrow().args().containsKey(argument)) {
+        LogManager.getLogger().info("{} is ignored, since only a run reads it", argument);
+      }
     }
     if (request.check()) {
       List<String> problems = data.problems(true);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import dev.garrison.cluster.node.Limits;
 import dev.garrison.cluster.node.NodeOptions;
@@ -14,6 +15,8 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.FreePorts;
@@ -24,8 +27,11 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +78,7 @@ class ShardedRunsTest {
     return run;
   }
 
+  /** Slow, since each of two runs first waits for the node that refuses it. */
   @Test
   @Tag("gate")
   void aLostShardShowsInTheResultAndFailsTheRunOnlyBeyondALimit() throws IOException {
@@ -106,5 +113,37 @@ class ShardedRunsTest {
       assertEquals(4, SavedRun.read(run).format());
       train(0, until + "4 --max-unused-share 0.25");
     }
+  }
+
+  @Test
+  @Tag("gate")
+  void theModelWithTheLowestLossOnTheValidationFileIsKeptAcrossAResume() throws IOException {
+    write("validation.csv", 3, 200);
+    String until =
+        "--experiment-args validation-file:@validation.csv --keep-best --early-stopping 60 --validation-delta 2 --evaluation-delta 2 --checkpoint-dir @run --until-step ";
+    train(0, until + 41);
+    train(0, until + 900);
+
+    List<EvaluationLine> lines =
+        EvaluationFile.read(folder.resolve("run/eval")).stream()
+            .filter(line -> line.step() > 0 && !line.metrics().containsKey("best-step"))
+            .toList();
+    long best =
+        Collections.min(lines, Comparator.comparing(line -> line.metrics().get("validation-loss")))
+            .step();
+    RunOutcome outcome = RunOutcome.read(folder.resolve("run"));
+    assertEquals(OptionalLong.of(best), outcome.keptStep());
+    assertEquals(best + 60, outcome.step());
+    assertTrue(outcome.scores().get("loss") < Iterables.getLast(lines).metrics().get("loss"));
+  }
+
+  @Test
+  void testRowsAndShardsAreRefusedForValidation() throws IOException {
+    write("part-of-test.csv", 2, 50);
+    String on = "--keep-best --checkpoint-dir - --experiment-args validation-file:@";
+
+    assertTrue(train(2, on + "test.csv").err().contains("repeats test examples"));
+    assertTrue(train(2, on + "part-of-test.csv").err().contains("repeats test examples"));
+    assertTrue(train(2, on + "d/0.csv").err().contains("is also a shard"));
   }
 }

@@ -41,6 +41,7 @@ class RedTeamOptionsTest {
                 --init-from trained
                 --schema s.json
                 --test-data digits | --schema s.json
+                --validation-data digits | --schema s.json
                 --site-data digits | --schema s.json
                 --personal
                 --site-training batch-size:4 | --schema s.json --site-data digits

@@ -25,5 +25,11 @@ public final class SiteFeatures {
   /** A site whose privacy budget runs out can wait for the final model, and the run will end. */
   @Internal public static final String AWAIT_RESULT = "await-result";
 
+  /** The site reports its loss on validation examples when it is asked to. */
+  @Internal public static final String VALIDATION = "validation";
+
+  /** The site adds the AUC and the balanced accuracy to its test scores. */
+  @Internal public static final String METRICS = "metrics";
+
   private SiteFeatures() {}
 }

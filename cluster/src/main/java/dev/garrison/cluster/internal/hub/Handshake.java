@@ -21,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /** Leads a site from its Hello to its seat, and hears why it leaves. The registry's thread. */
 final class Handshake {
@@ -54,6 +55,12 @@ final class Handshake {
     Task.Builder task = offer.task().toBuilder().clearPlannedSteps().setLocalSteps(localSteps);
     steps.ifPresent(task::setPlannedSteps);
     offer = new TaskOffer(task.build(), offer.files(), offer.frozen());
+  }
+
+  /** Adds to the task, before any site has it. */
+  void extend(UnaryOperator<Task.Builder> more) {
+    offer =
+        new TaskOffer(more.apply(offer.task().toBuilder()).build(), offer.files(), offer.frozen());
   }
 
   /** From now on only these sites can join, and they take no seat. Any thread. */
@@ -195,6 +202,11 @@ final class Handshake {
     if (seats.note(member, remark) && !remark.isEmpty()) {
       log.remark(member, remark);
     }
+    session
+        .negotiation
+        .omissions()
+        .filter(line -> recipients.isEmpty())
+        .ifPresent(line -> log.remark(member, line));
     if (joined.getKernelFallback() && fallenBack.add("site " + member.name())) {
       log.warn(member, "oneDNN failed its check there, so it computes without, which is slower");
     }

@@ -20,6 +20,8 @@ record Negotiation(Hello hello, Task task) {
       ImmutableSet.of(
           SiteFeatures.LABELS,
           SiteFeatures.SAME_MODEL,
+          SiteFeatures.VALIDATION,
+          SiteFeatures.METRICS,
           SiteFeatures.SETTINGS,
           SiteFeatures.HELD_TENSORS,
           SiteFeatures.EVALUATE_ONLY,
@@ -46,6 +48,33 @@ record Negotiation(Hello hello, Task task) {
   /** Whether the site's scores would reveal what the noise on its updates is to hide. */
   boolean isPrivate() {
     return !evaluatesOnly() && stages().contains("private-gradient");
+  }
+
+  /** Only sites with a seat validate, since f counts no others. */
+  boolean validates() {
+    return wantsValidation() && has(SiteFeatures.VALIDATION);
+  }
+
+  private boolean wantsValidation() {
+    return task.getFeaturesList().contains(SiteFeatures.VALIDATION) && !evaluatesOnly();
+  }
+
+  /** A line on the scores that the run asks for and the site cannot give. It joins all the same. */
+  Optional<String> omissions() {
+    List<String> lacking = new ArrayList<>();
+    if (wantsValidation() && !validates()) {
+      lacking.add("validation loss");
+    }
+    if (task.getFeaturesList().contains(SiteFeatures.METRICS) && !has(SiteFeatures.METRICS)) {
+      lacking.add("AUC or balanced accuracy");
+    }
+    return lacking.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "reports no %s; it needs Garrison 0.5.0 or later%s"
+                .formatted(
+                    String.join(", ", lacking),
+                    task.getTensorsCount() > 0 ? ", and the argument validate" : ""));
   }
 
   /** Why the two cannot work together; empty if they can. */
@@ -105,7 +134,14 @@ record Negotiation(Hello hello, Task task) {
 
   /** The task in the site's version. */
   Task.Builder agreed() {
-    Task.Builder agreed = task.toBuilder();
+    Task.Builder agreed = task.toBuilder().clearFeatures();
+    task.getFeaturesList().stream()
+        .filter(name -> !name.equals(SiteFeatures.VALIDATION) || validates())
+        .filter(name -> !name.equals(SiteFeatures.METRICS) || has(name))
+        .forEach(agreed::addFeatures);
+    if (!validates()) {
+      agreed.clearValidationShare();
+    }
     if (!has(SiteFeatures.LABELS)) {
       agreed.clearLabels();
     }

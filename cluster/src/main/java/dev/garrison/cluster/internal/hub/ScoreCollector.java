@@ -1,5 +1,6 @@
 package dev.garrison.cluster.internal.hub;
 
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.internal.federation.Member;
 import dev.garrison.cluster.internal.federation.SiteScores;
 import dev.garrison.experiments.Parameters;
@@ -12,11 +13,13 @@ import java.util.Optional;
 /** Asks the sites for their scores of one model, and waits for them. One thread at a time. */
 final class ScoreCollector implements AutoCloseable {
   private final long step;
+  private final boolean validation;
   private final Parameters model;
   private final Map<SiteSession, ScoreRequests.Request> requests = new LinkedHashMap<>();
   private int connected;
 
-  ScoreCollector(long step, Parameters model) {
+  ScoreCollector(long step, Parameters model, boolean validation) {
+    this.validation = validation;
     this.step = step;
     this.model = model.retain();
   }
@@ -29,8 +32,10 @@ final class ScoreCollector implements AutoCloseable {
       boolean fits =
           site.negotiation.task().getStateSize()
               <= model.state().map(Parameters::dimension).orElse(0);
-      if (fits && site.reportsScores && !requests.containsKey(site)) {
-        requests.put(site, site.call.scores().add(step, model));
+      if (fits
+          && (validation ? site.negotiation.validates() : site.reportsScores)
+          && !requests.containsKey(site)) {
+        requests.put(site, site.call.scores().add(step, model, validation));
       }
     }
   }
@@ -38,7 +43,7 @@ final class ScoreCollector implements AutoCloseable {
   /**
    * The scores that come in time, one for each member. Does not wait for a site that is overdue.
    */
-  List<SiteScores> await(AnswerLimit limit, long modelBytes, SiteLog log) {
+  Map<SiteSession, SiteScores> await(AnswerLimit limit, long modelBytes, SiteLog log) {
     long start = System.nanoTime();
     Map<SiteSession, TransferAllowance> open = new HashMap<>();
     requests.keySet().stream()
@@ -56,7 +61,7 @@ final class ScoreCollector implements AutoCloseable {
       for (SiteSession site : List.copyOf(open.keySet())) {
         if (limit.isOver(elapsed, open.get(site).unexplained(elapsed, site.call.moved()))) {
           open.remove(site);
-          String late = limit.exceeded("score step " + step);
+          String late = limit.exceeded((validation ? "validate step " : "score step ") + step);
           log.warn(site.member, late);
           site.tell("this site " + late);
         }
@@ -65,15 +70,15 @@ final class ScoreCollector implements AutoCloseable {
     return scores();
   }
 
-  private List<SiteScores> scores() {
-    Map<Member, SiteScores> byMember = new LinkedHashMap<>();
+  private Map<SiteSession, SiteScores> scores() {
+    Map<Member, Map.Entry<SiteSession, SiteScores>> byMember = new LinkedHashMap<>();
     requests.forEach(
         (site, request) ->
             request
                 .answer()
                 .getNow(Optional.empty())
-                .ifPresent(scores -> byMember.put(site.member, scores)));
-    return List.copyOf(byMember.values());
+                .ifPresent(scores -> byMember.put(site.member, Map.entry(site, scores))));
+    return ImmutableMap.copyOf(byMember.values());
   }
 
   @Override

@@ -17,7 +17,11 @@ import java.util.stream.Stream;
  */
 final class ScoreRequests {
   /** One evaluation; the answer is empty if the site has no scores, or is gone. */
-  record Request(long step, Parameters model, CompletableFuture<Optional<SiteScores>> answer) {}
+  record Request(
+      long step,
+      Parameters model,
+      boolean validation,
+      CompletableFuture<Optional<SiteScores>> answer) {}
 
   private final ModelSender sender;
   private final Consumer<String> disconnect;
@@ -35,14 +39,14 @@ final class ScoreRequests {
     this.disconnect = disconnect;
   }
 
-  /** Has all scores reported, also late ones. */
+  /** Has all test scores reported, also late ones. */
   synchronized void reportTo(Consumer<SiteScores> listener) {
     this.listener = listener;
   }
 
   /** Adds a request. The model must stay open until it is answered or {@link #abandon}ed. */
-  synchronized Request add(long step, Parameters model) {
-    Request request = new Request(step, model, new CompletableFuture<>());
+  synchronized Request add(long step, Parameters model, boolean validation) {
+    Request request = new Request(step, model, validation, new CompletableFuture<>());
     if (closed) {
       request.answer().complete(Optional.empty());
     } else {
@@ -54,7 +58,7 @@ final class ScoreRequests {
 
   /** The same, unless the last request was for this step. */
   synchronized Request addOnce(long step, Parameters model) {
-    return lastSent != null && lastSent.step() == step ? lastSent : add(step, model);
+    return lastSent != null && lastSent.step() == step ? lastSent : add(step, model, false);
   }
 
   private void sendNext() {
@@ -67,7 +71,7 @@ final class ScoreRequests {
     }
     lastSent = queued.remove();
     awaited = true;
-    sender.askEvaluation(lastSent.step(), lastSent.model());
+    sender.askEvaluation(lastSent.step(), lastSent.model(), lastSent.validation());
   }
 
   private boolean owes() {
@@ -80,7 +84,9 @@ final class ScoreRequests {
       return false;
     }
     Optional<SiteScores> scores = SiteScores.of(claim);
-    scores.ifPresent(listener);
+    if (!lastSent.validation()) {
+      scores.ifPresent(listener);
+    }
     awaited = false;
     lastSent.answer().complete(scores);
     sendNext();

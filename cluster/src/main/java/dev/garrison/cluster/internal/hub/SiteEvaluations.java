@@ -1,7 +1,9 @@
 package dev.garrison.cluster.internal.hub;
 
+import dev.garrison.cluster.internal.WithheldLoss;
 import dev.garrison.cluster.internal.federation.SiteScores;
 import dev.garrison.experiments.Parameters;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,7 @@ final class SiteEvaluations {
   }
 
   void request(long step, Parameters model) {
-    ScoreCollector collector = new ScoreCollector(step, model);
+    ScoreCollector collector = new ScoreCollector(step, model, false);
     collector.ask(registry.joined());
     Optional.ofNullable(requested.put(step, collector)).ifPresent(ScoreCollector::close);
   }
@@ -30,9 +32,23 @@ final class SiteEvaluations {
   List<SiteScores> await(long step, Parameters model, long modelBytes) {
     try (ScoreCollector collector =
         Optional.ofNullable(requested.remove(step))
-            .orElseGet(() -> new ScoreCollector(step, model))) {
+            .orElseGet(() -> new ScoreCollector(step, model, false))) {
       collector.ask(registry.joined());
-      return collector.await(new AnswerLimit(patience), modelBytes, log);
+      return List.copyOf(collector.await(new AnswerLimit(patience), modelBytes, log).values());
+    }
+  }
+
+  /** Asks for validation losses and waits for them, beside any evaluation that is awaited. */
+  Map<Object, Double> validate(long step, Parameters model, long modelBytes) {
+    try (ScoreCollector collector = new ScoreCollector(step, model, true)) {
+      collector.ask(
+          registry.joined().stream().filter(site -> site.negotiation.validates()).toList());
+      Map<Object, Double> losses = new HashMap<>();
+      collector
+          .await(new AnswerLimit(patience), modelBytes, log)
+          .forEach((site, scores) -> losses.put(site, scores.evaluation().loss()));
+      losses.values().removeIf(loss -> WithheldLoss.is(loss));
+      return losses;
     }
   }
 

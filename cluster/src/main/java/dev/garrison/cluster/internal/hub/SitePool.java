@@ -17,6 +17,7 @@ import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.cluster.internal.TensorSites;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.Member;
+import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.federation.SiteScores;
 import dev.garrison.cluster.internal.update.UpdateSpec;
@@ -148,6 +149,27 @@ public final class SitePool implements SeatedPool, TensorSites {
   @Internal
   public void offerSettings(Map<String, String> settings) {
     handshake.replace(handshake.offer().with(settings));
+  }
+
+  /** Asks the sites that can to validate on a share of their examples, before {@link #listen}. */
+  @Internal
+  public void offerValidation(double share) {
+    handshake.extend(task -> task.addFeatures(SiteFeatures.VALIDATION).setValidationShare(share));
+  }
+
+  /** Asks the sites that can for their AUC and balanced accuracy, before {@link #listen}. */
+  @Internal
+  public void offerMetrics() {
+    handshake.extend(task -> task.addFeatures(SiteFeatures.METRICS));
+  }
+
+  /**
+   * The validation losses that the sites claim, within the time limits of {@link #namedScores}. A
+   * site has a new key after each reconnection, when it reads its data anew.
+   */
+  @Internal
+  public Map<Object, Double> validationLosses(long step, Parameters model) {
+    return evaluations.validate(step, model, modelBytes);
   }
 
   /** See {@link RemotePool#skipDeclinedSteps}. */

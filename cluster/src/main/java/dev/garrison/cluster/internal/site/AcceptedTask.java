@@ -17,7 +17,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
@@ -34,6 +36,7 @@ final class AcceptedTask implements AutoCloseable {
   private final PluginSpec data;
   private final HomeModels models;
   private final Experiment experiment;
+  private final TaskExamples examples;
   private final Custody custody;
   private final List<String> farOff;
   private final boolean hasTests;
@@ -57,6 +60,7 @@ final class AcceptedTask implements AutoCloseable {
     this.farOff = farOff;
     this.hasTests = hasTests;
     this.experiment = experiment;
+    examples = TaskExamples.of(offer, experiment, member.consent());
   }
 
   OfferedTask offer() {
@@ -77,18 +81,53 @@ final class AcceptedTask implements AutoCloseable {
                 + PeerText.clean(String.join(", ", farOff)));
   }
 
+  /** A line for the operator if the site does not validate although the task asks it to. */
+  Optional<String> abstention() {
+    return offer.validates() && examples.validation().isEmpty()
+        ? Optional.of(
+            "reports no validation loss, since its examples or its limits do not allow this --validation-share")
+        : Optional.empty();
+  }
+
+  /** What the worker trains on, which excludes any validation examples. */
   Experiment experiment() {
-    return experiment;
+    return examples.training();
+  }
+
+  /** Empty if the site has no validation examples, or the evaluation fails. */
+  Optional<Double> validationLoss(ModelValues model) {
+    return examples
+        .validation()
+        .flatMap(
+            set ->
+                measure(
+                    model, tensors -> set.loss(replica(), tensors, experiment.evalBatchSize())));
+  }
+
+  /** The further test scores that the task asks for. */
+  Map<String, Double> metrics(ModelValues model) {
+    return member
+        .metrics()
+        .filter(scorer -> offer.asksForMetrics())
+        .flatMap(scorer -> measure(model, tensors -> scorer.of(experiment, replica(), tensors)))
+        .orElse(Map.of());
+  }
+
+  private static <T> Optional<T> measure(ModelValues model, Function<Parameters, T> score) {
+    try (Parameters tensors = model.tensors()) {
+      return Optional.of(score.apply(tensors));
+    } catch (RuntimeException | OutOfMemoryError e) {
+      LOG.error("step {}: the evaluation failed", model.step(), e);
+      return Optional.empty();
+    }
   }
 
   /** Scores a model on the test examples, and tells the member; empty if that fails. */
   Optional<Evaluation> score(String name, ModelValues model) {
     try (Parameters tensors = model.tensors()) {
-      if (replica.isEmpty()) {
-        replica = Optional.of(member.policy().replica(offer.task(), experiment));
-      }
+
       Evaluation scores =
-          replica.get().evaluate(tensors, experiment.test(), experiment.evalBatchSize());
+          replica().evaluate(tensors, experiment.test(), experiment.evalBatchSize());
       // Only after the work, or its absence would tell the server that no row fits its schema
       if (!hasTests) {
         member.notices().accept(name + ": no scores, since no test example can be used\n");
@@ -138,6 +177,13 @@ final class AcceptedTask implements AutoCloseable {
     }
     kept = true;
     return true;
+  }
+
+  private Replica replica() {
+    if (replica.isEmpty()) {
+      replica = Optional.of(member.policy().replica(offer.task(), experiment));
+    }
+    return replica.get();
   }
 
   boolean hasResult() {

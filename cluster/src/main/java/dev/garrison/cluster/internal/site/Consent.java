@@ -188,6 +188,15 @@ final class Consent {
     }
   }
 
+  /** Refuses a validation loss over fewer training examples than a gradient must cover. */
+  void checkValidation(int rows) {
+    if (rows < limits.get(Limit.MIN_BATCH)) {
+      throw new UserException(
+          "%s validation examples are fewer than --min-batch %s; ask for a larger --validation-share, or lower the limit"
+              .formatted(rows, limits.get(Limit.MIN_BATCH)));
+    }
+  }
+
   /** What a task will cost of the privacy budget, in lines; none without a budget. */
   String price(OfferedTask offer) {
     return budget.map(guard -> guard.price(offer, onlyEvaluates() ? 0 : updatesLeft())).orElse("");

@@ -142,6 +142,12 @@ final class DialledCall {
     }
   }
 
+  /** Sends scores that the log must tell from test scores. */
+  synchronized void sendValidation(ToServer.Builder message) {
+    exit.labelNext("validation: ");
+    send(message);
+  }
+
   void request(int frames) {
     call.request(frames);
   }

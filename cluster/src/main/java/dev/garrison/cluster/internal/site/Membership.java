@@ -2,6 +2,7 @@ package dev.garrison.cluster.internal.site;
 
 import dev.garrison.experiments.internal.sites.IndependentRows;
 import dev.garrison.experiments.internal.sites.SiteData;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -10,7 +11,12 @@ import java.util.function.Consumer;
  * @param notices gets whole lines for the member
  */
 record Membership(
-    SiteHome home, SitePolicy policy, Consent consent, SiteLog log, Consumer<String> notices) {
+    SiteHome home,
+    SitePolicy policy,
+    Consent consent,
+    SiteLog log,
+    Consumer<String> notices,
+    Optional<SiteMetrics> metrics) {
   /** The examples. If the site never trains, all rows of its table are test rows. */
   SiteData data() {
     SiteData data = consent.neverTrains() ? policy.data().forTests() : policy.data();

@@ -46,6 +46,14 @@ record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec up
     return task.getFeaturesList().contains(SiteFeatures.AWAIT_RESULT);
   }
 
+  boolean validates() {
+    return task.getFeaturesList().contains(SiteFeatures.VALIDATION);
+  }
+
+  boolean asksForMetrics() {
+    return task.getFeaturesList().contains(SiteFeatures.METRICS);
+  }
+
   boolean onlyEvaluates() {
     return task.getFeaturesList().contains(SiteFeatures.EVALUATE_ONLY);
   }

@@ -25,6 +25,7 @@ final class OutgoingFilter {
   private boolean withholds = true;
   private int updateChannel;
   private long updateBytes;
+  private String label = "";
 
   OutgoingFilter(SiteLog log, Consent consent) {
     this.log = log;
@@ -51,6 +52,7 @@ final class OutgoingFilter {
     if (frame instanceof Frame.Control<ToServer> control) {
       ToServer message = disclosed(control.message());
       log(message);
+      label = "";
       return new Frame.Control<>(message);
     } else if (!(frame instanceof OutgoingPiece<ToServer> piece)) {
       consent.countUpdate();
@@ -60,6 +62,11 @@ final class OutgoingFilter {
       log.send(Send.UPDATE, OptionalLong.of(piece.header().step()), updateBytes, "");
     }
     return frame;
+  }
+
+  /** Sets what the log says before the text of the next message. */
+  void labelNext(String text) {
+    label = text;
   }
 
   private ToServer disclosed(ToServer message) {
@@ -128,7 +135,8 @@ final class OutgoingFilter {
         scores ? Send.SCORES : message.hasJoined() ? Send.JOINED : Send.NOTICE,
         scores ? OptionalLong.of(message.getEvaluated().getStep()) : OptionalLong.empty(),
         message.getSerializedSize(),
-        CharMatcher.whitespace()
-            .trimAndCollapseFrom(TextFormat.printer().printToString(message), ' '));
+        label
+            + CharMatcher.whitespace()
+                .trimAndCollapseFrom(TextFormat.printer().printToString(message), ' '));
   }
 }

@@ -72,7 +72,10 @@ final class Requests implements DialledCall.Handler {
           averages.add(message.getAverages().getValues()), "running averages");
     } else if (message.hasEvaluationAsked()) {
       Preconditions.checkArgument(!evaluating.getAndSet(true), "two evaluations at once");
-      expect(message.getEvaluationAsked().getStep(), this::evaluate);
+      boolean validation = message.getEvaluationAsked().getValidation();
+      Preconditions.checkArgument(
+          !validation || task.offer().validates(), "a validation that the task does not have");
+      expect(message.getEvaluationAsked().getStep(), validation ? this::validate : this::evaluate);
     } else if (message.hasFinalModel()) {
       Preconditions.checkArgument(
           !delivered && !task.offer().isOfVersion1(), "a final model out of turn");
@@ -120,7 +123,7 @@ final class Requests implements DialledCall.Handler {
     Optional<Evaluation> scores =
         task.offer().isPrivate() ? Optional.empty() : task.score("step " + model.step(), model);
     if (scores.isPresent()) {
-      answer.setLoss(scores.get().loss());
+      answer.setLoss(scores.get().loss()).putAllMetrics(task.metrics(model));
       scores.get().accuracy().ifPresent(answer::setAccuracy);
     } else {
       answer.setProblem(Departure.UNDISCLOSED);
@@ -130,6 +133,14 @@ final class Requests implements DialledCall.Handler {
     }
     evaluating.set(false);
     call.send(ToServer.newBuilder().setEvaluated(answer));
+  }
+
+  private void validate(ModelValues model) {
+    Evaluated.Builder answer = Evaluated.newBuilder().setStep(model.step());
+    task.validationLoss(model)
+        .ifPresentOrElse(answer::setLoss, () -> answer.setProblem(Departure.UNDISCLOSED));
+    evaluating.set(false);
+    call.sendValidation(ToServer.newBuilder().setEvaluated(answer));
   }
 
   private void keep(ModelValues model) {

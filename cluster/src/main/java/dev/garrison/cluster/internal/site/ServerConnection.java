@@ -15,6 +15,8 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -36,7 +38,9 @@ final class ServerConnection implements AutoCloseable {
             .addProtocols(SiteFeatures.PROTOCOL)
             .addAllStages(UpdateSpec.known())
             .addFeatures(SiteFeatures.EVALUATE_ONLY)
+            .addFeatures(SiteFeatures.VALIDATION)
             .addFeatures(SiteFeatures.AWAIT_RESULT);
+    member.metrics().ifPresent(scorer -> hello.addFeatures(SiteFeatures.METRICS));
     member.policy().registry().list(Codec.KIND).forEach(codec -> hello.addCodecs(codec.name()));
     if (member.consent().onlyEvaluates()) {
       hello.addRequiredFeatures(SiteFeatures.EVALUATE_ONLY);
@@ -85,7 +89,12 @@ final class ServerConnection implements AutoCloseable {
                 "the site's privacy budget is spent for this run; it stays for the final model")
             : member.consent().shortfall(offer);
     shortfall.ifPresent(LOG::warn);
-    shortfall.or(task::remark).filter(line -> !offer.isOfVersion1()).ifPresent(joined::setRemark);
+    if (!offer.isOfVersion1()) {
+      joined.setRemark(
+          Stream.of(shortfall.or(task::remark), task.abstention())
+              .flatMap(Optional::stream)
+              .collect(Collectors.joining("; ")));
+    }
     if (!offer.onlyEvaluates() && !joined.getSpent()) {
       joined.setExamples(task.experiment().train().size());
       try {

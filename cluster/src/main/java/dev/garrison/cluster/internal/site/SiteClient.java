@@ -72,6 +72,7 @@ public final class SiteClient {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile Optional<ManagedChannel> current = Optional.empty();
   private Optional<Runnable> personalizing = Optional.empty();
+  private Optional<SiteMetrics> metrics = Optional.empty();
   private boolean everServed;
   private boolean served;
   private boolean hasResult;
@@ -113,6 +114,12 @@ public final class SiteClient {
     personalizing = Optional.of(work);
   }
 
+  /** Lets the site report further scores if a task asks for them. Call it before a run. */
+  @Internal
+  public void measureBy(SiteMetrics scorer) {
+    metrics = Optional.of(scorer);
+  }
+
   /**
    * Takes part in a run.
    *
@@ -142,7 +149,7 @@ public final class SiteClient {
       try {
         boolean complete =
             redial(
-                new Membership(home, policy, consent, log, notices),
+                new Membership(home, policy, consent, log, notices, metrics),
                 new Waiting(longestWait),
                 options.stays());
         if (!complete) {

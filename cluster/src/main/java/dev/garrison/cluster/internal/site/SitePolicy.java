@@ -84,6 +84,15 @@ public record SitePolicy(
         task.getModel().isEmpty() == (task.getGraphLength() > 0),
         "expected either a model or a graph");
     UpdateSpec update = StageMessages.read(task);
+    if (task.getFeaturesList().contains(SiteFeatures.VALIDATION)) {
+      require(
+          update.privacy().isEmpty()
+              && !task.getFeaturesList().contains(SiteFeatures.EVALUATE_ONLY),
+          "a site validates only if it trains, and never in a private task");
+      require(
+          task.getValidationShare() > 0 && task.getValidationShare() < 1,
+          "its validation share is not between 0 and 1");
+    }
     if (!task.getFeaturesList().contains(SiteFeatures.EVALUATE_ONLY)) {
       SiteMethods.checked(registry, Codec.KIND, update.codec());
     }
@@ -95,7 +104,10 @@ public record SitePolicy(
     require(unknown.isEmpty(), "it has the unknown fields " + unknown + "; upgrade the site");
     for (String feature : task.getFeaturesList()) {
       require(
-          feature.equals(SiteFeatures.EVALUATE_ONLY) || feature.equals(SiteFeatures.AWAIT_RESULT),
+          feature.equals(SiteFeatures.EVALUATE_ONLY)
+              || feature.equals(SiteFeatures.AWAIT_RESULT)
+              || feature.equals(SiteFeatures.VALIDATION)
+              || feature.equals(SiteFeatures.METRICS),
           "the site lacks the feature \"" + feature + "\"; upgrade it");
     }
     require(

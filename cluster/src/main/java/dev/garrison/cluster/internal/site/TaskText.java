@@ -4,6 +4,8 @@ import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -13,7 +15,8 @@ final class TaskText {
 
   /** One line for the log. */
   static String brief(OfferedTask offer, Optional<String> unit) {
-    return "%s: %s; %s; %s".formatted(offer.id(), model(offer, unit), length(offer), stages(offer));
+    return "%s: %s; %s; %s".formatted(offer.id(), model(offer, unit), length(offer), stages(offer))
+        + furtherScores(offer, "; ");
   }
 
   /**
@@ -37,7 +40,7 @@ final class TaskText {
             model(offer, unit),
             data,
             columns(offer.recipe().schema()),
-            sent(offer));
+            sent(offer) + furtherScores(offer, "\n"));
   }
 
   private static String model(OfferedTask offer, Optional<String> unit) {
@@ -89,6 +92,23 @@ final class TaskText {
                     "the columns ",
                     ", and the label " + PeerText.clean(schema.label().name())))
         : "inputs of shape " + schema.shape().input() + ", and their labels";
+  }
+
+  private static String furtherScores(OfferedTask offer, String separator) {
+    List<String> scores = new ArrayList<>();
+    if (offer.validates()) {
+      scores.add(
+          "the validation loss on a share of %s of the training examples, which it holds out"
+              .formatted(offer.task().getValidationShare()));
+    }
+    if (offer.asksForMetrics() && !offer.isPrivate()) {
+      scores.add("the AUC and balanced accuracy on the test examples");
+    }
+    return scores.isEmpty()
+        ? ""
+        : separator
+            + "will also send, for any parameters that the server chooses: "
+            + String.join("; ", scores);
   }
 
   private static String sent(OfferedTask offer) {

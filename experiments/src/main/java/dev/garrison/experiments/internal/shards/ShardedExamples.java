@@ -48,6 +48,15 @@ public final class ShardedExamples implements ShardedDataset {
 
   /** Reads test examples by the same schema, and refuses those that are a shard. */
   public Dataset test(Path path) {
+    return outsideShards("test", path);
+  }
+
+  /** The same for validation examples. */
+  public Dataset validation(Path path) {
+    return outsideShards("validation", path);
+  }
+
+  private Dataset outsideShards(String role, Path path) {
     ShardFormat format = manifest.format();
     Dataset test = format.test(path);
     Set<String> shards = manifest.shards().stream().map(Shard::sha256).collect(Collectors.toSet());
@@ -55,8 +64,8 @@ public final class ShardedExamples implements ShardedDataset {
       for (Path file : format.testFiles(path)) {
         if (Files.isRegularFile(file) && shards.contains(LocalShard.sha256(file))) {
           throw new UserException(
-              "shards: the test file %s is also a shard; move it out of their folder, and write the manifest again"
-                  .formatted(file));
+              "shards: the %s file %s is also a shard; move it out of their folder, and write the manifest again"
+                  .formatted(role, file));
         }
       }
     } catch (IOException e) {

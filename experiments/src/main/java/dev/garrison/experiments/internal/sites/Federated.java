@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.sites;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.Split;
@@ -31,5 +32,11 @@ public interface Federated extends Experiment {
   /** Each site's examples, if this process rehearses the federation. */
   default ImmutableList<Split> rehearsed() {
     return ImmutableList.of();
+  }
+
+  /** The share of its training examples that each site holds out for validation. */
+  @Internal
+  default double validationShare() {
+    return 0;
   }
 }

@@ -11,6 +11,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
@@ -19,12 +20,15 @@ import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.imported.ImportedModel;
+import dev.garrison.experiments.internal.validation.ServerValidation;
+import dev.garrison.experiments.internal.validation.TestOverlap;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The server's experiment in a federation: a schema and a model. Immutable, any thread. */
 @Plugin(
@@ -32,13 +36,15 @@ import java.util.Set;
     summary =
         "the examples of sites, known by their schema; --schema selects it; default model logistic, for values linregnet")
 @YieldsName
-public final class Sites implements Federated {
+public final class Sites implements Federated, ServerValidation {
   private final SiteRecipe recipe;
   private final Model model;
   private final SchemaAnnotations annotations;
   private final Optional<Split> serverData;
   private final ImmutableList<Split> rehearsed;
   private final Dataset train;
+  private final double validationShare;
+  private final Optional<Dataset> serverValidation;
   private final ImmutableList<Dataset> heldOut;
 
   /**
@@ -70,7 +76,44 @@ public final class Sites implements Federated {
         testData,
         siteData,
         OptionalDouble.empty(),
+        Optional.empty(),
         new Seed(0),
+        registry);
+  }
+
+  /**
+   * Has no validation examples at the server.
+   *
+   * @deprecated create the experiment from its arguments, with {@code Experiment.create}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Sites(
+      Path schema,
+      Optional<PluginSpec> model,
+      Optional<PluginSpec> objective,
+      Optional<Path> savedModel,
+      boolean trusted,
+      int batchSize,
+      int evalBatchSize,
+      Optional<PluginSpec> testData,
+      Optional<String> siteData,
+      OptionalDouble validation,
+      Seed seed,
+      PluginRegistry registry) {
+    this(
+        schema,
+        model,
+        objective,
+        savedModel,
+        trusted,
+        batchSize,
+        evalBatchSize,
+        testData,
+        siteData,
+        validation,
+        Optional.empty(),
+        seed,
         registry);
   }
 
@@ -110,14 +153,16 @@ public final class Sites implements Federated {
               name = "validation",
               min = 0,
               max = 1,
-              help =
-                  "share of each rehearsed site's training examples that is held out; unset: none")
+              help = "share of each site's training examples that is held out; unset: none")
           OptionalDouble validation,
+      @Arg(name = "validation-data", help = "the server's own validation examples; unset: none")
+          Optional<PluginSpec> validationData,
       Seed seed,
       PluginRegistry registry) {
-    if (validation.isPresent() && siteData.isEmpty()) {
+    validationShare = validation.orElse(0);
+    if (validationShare > 0 && validationData.isPresent()) {
       throw new UserException(
-          "sites: only a rehearsal can hold examples out; give --site-data, or leave validation out");
+          "sites: either the server or the sites validate; leave out --validation-data or the validation share");
     }
     Schema read = Schema.read(schema);
     // A word that is constant at one site may differ at another
@@ -155,7 +200,15 @@ public final class Sites implements Federated {
             .flatMap(list -> PluginSpec.parse("site-data," + list).args().values().stream())
             .map(spec -> new SiteData(registry, PluginSpec.parse(spec)).read(schema))
             .collect(toImmutableList());
-    SiteHoldout divided = SiteHoldout.of(whole, validation.orElse(0), seed);
+    serverValidation =
+        validationData.map(spec -> new SiteData(registry, spec).forTests().read(schema).test());
+    serverValidation.ifPresent(
+        examples ->
+            Stream.concat(serverData.stream(), whole.stream())
+                .forEach(
+                    other ->
+                        TestOverlap.refuse("--validation-data", read, examples, other.test())));
+    SiteHoldout divided = SiteHoldout.of(whole, validationShare, seed);
     rehearsed = divided.kept();
     heldOut = divided.heldOut();
     train =
@@ -182,6 +235,18 @@ public final class Sites implements Federated {
   @Override
   public ImmutableList<Dataset> heldOut() {
     return heldOut;
+  }
+
+  @Internal
+  @Override
+  public double validationShare() {
+    return validationShare;
+  }
+
+  @Internal
+  @Override
+  public Optional<Dataset> serverValidation() {
+    return serverValidation;
   }
 
   @Override

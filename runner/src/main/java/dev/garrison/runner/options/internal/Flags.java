@@ -274,6 +274,17 @@ public final class Flags {
               "share of the training examples that is held out for validation")
           .orElse(0)
           .in(Scope.RESOLVED);
+
+  @Internal
+  public static final RunOption<String> VALIDATION_DATA =
+      COURSE
+          .text(
+              "validation-data",
+              "SPEC",
+              "with --schema: the server's own validation examples, like csv,file:validation.csv")
+          .in(Scope.RESOLVED)
+          .goesWith(SCHEMA);
+
   public static final RunOption<Integer> EARLY_STOPPING =
       COURSE
           .integer(

@@ -189,6 +189,18 @@ public final class HostFlags {
               Circumstance.SCHEMA,
               "only the Python sites of --experiment tensors read them; leave it out");
 
+  @Internal
+  public static final RunOption<Boolean> SITE_METRICS =
+      CLUSTER
+          .flag(
+              "site-metrics",
+              "with --sites: Java sites also report their AUC and balanced accuracy")
+          .goesWith(SITES)
+          .refusedWith(Circumstance.PRIVACY, "scores have no noise")
+          .refusedWith(
+              Circumstance.TENSORS,
+              "Python sites report what their evaluate returns; leave it out");
+
   public static final RunOption<String> CLIENT =
       CLUSTER
           .text("client", "HOST:PORT", "submit the run to a deployed cluster's parameter server")

@@ -1,9 +1,11 @@
 package dev.garrison.runner.state.internal;
 
 import com.google.common.collect.Maps;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.internal.StoredCounts;
 import dev.garrison.runner.state.Checkpoint;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +18,7 @@ public final class BestModel {
   private static final String AVERAGES = PREFIX + "/averages";
   private static final String STEP = PREFIX + "/step";
   private static final String KEPT = PREFIX + "/kept";
+  private static final String UNDECIDED = PREFIX + "/undecided";
 
   private final Map<String, float[]> arrays;
 
@@ -45,7 +48,8 @@ public final class BestModel {
     return state.keySet().containsAll(Set.of(PARAMETERS, STEP, KEPT))
         ? Optional.of(
             new BestModel(
-                Maps.filterKeys(state, Set.of(PARAMETERS, AVERAGES, STEP, KEPT)::contains)))
+                Maps.filterKeys(
+                    state, Set.of(PARAMETERS, AVERAGES, STEP, KEPT, UNDECIDED)::contains)))
         : Optional.empty();
   }
 
@@ -77,6 +81,27 @@ public final class BestModel {
     Map<String, float[]> changed = new HashMap<>(arrays);
     changed.put(KEPT, new float[] {kept ? 1 : 0});
     return new BestModel(changed);
+  }
+
+  /** The same model, of which the sites could not say whether that of a later step is better. */
+  @Internal
+  public BestModel undecidedAt(long later) {
+    Map<String, float[]> changed = new HashMap<>(arrays);
+    changed.put(UNDECIDED, StoredCounts.of(new long[] {later}));
+    return new BestModel(changed);
+  }
+
+  /** Whether this is the latest step of {@link #undecidedAt}. */
+  @Internal
+  public boolean isUndecidedAt(long later) {
+    return Arrays.equals(arrays.get(UNDECIDED), StoredCounts.of(new long[] {later}));
+  }
+
+  /** Whether a later model has as many running averages. Unfrozen tensors add to them. */
+  @Internal
+  public boolean fits(Parameters later) {
+    return arrays.getOrDefault(AVERAGES, new float[0]).length
+        == later.state().map(Parameters::dimension).orElse(0);
   }
 
   /** The model for evaluations; closed by the caller. */

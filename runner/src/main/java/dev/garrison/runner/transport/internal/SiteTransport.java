@@ -34,6 +34,7 @@ import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.internal.ValidationOptions;
 import dev.garrison.runner.records.internal.RunStatus;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
@@ -147,6 +148,17 @@ public final class SiteTransport implements Transport {
             "counts epochs, and the server does not know the sites' sizes; take a schedule in steps");
       }
     }
+    boolean sitesValidate = ValidationOptions.sitesValidate(config.options(), experiment);
+    boolean metrics = HostFlags.SITE_METRICS.isGiven(config.options());
+    if (experiment.validationShare() > 0 && !sitesValidate) {
+      throw Flags.VALIDATION_SHARE.refusal(
+          Flags.PRIVACY.isGiven(config.options())
+              ? "the sites of a private run send no scores; give the server --validation-data instead"
+              : "real sites validate only for --keep-best or --early-stopping; add one of these");
+    } else if (metrics && !experiment.schema().shape().isClassification()) {
+      throw HostFlags.SITE_METRICS.refusal(
+          "a regression has no AUC or balanced accuracy; leave it out");
+    }
     if (!config.population().trusted().isEmpty()) {
       LOG.warn("--trusted-workers names seats: whoever takes one of them is trusted");
     }
@@ -172,6 +184,12 @@ public final class SiteTransport implements Transport {
                                   some.buffer(), some.beforeTheRule(config)::weight))));
       pool.remarksTo(this::noteRemark);
       pool.offerSettings(settings);
+      if (sitesValidate) {
+        pool.offerValidation(experiment.validationShare());
+      }
+      if (metrics) {
+        pool.offerMetrics();
+      }
       if (!HostFlags.MIN_SITES.isGiven(config.options())) {
         pool.skipDeclinedSteps();
       }
@@ -207,6 +225,12 @@ public final class SiteTransport implements Transport {
   @Override
   public Map<String, Double> reportedScores(long step) {
     return reported.getOrDefault(step, Map.of());
+  }
+
+  /** See {@link SitePool#validationLosses}. */
+  @Internal
+  public Map<Object, Double> validationLosses(long step, Parameters model) {
+    return pool.validationLosses(step, model);
   }
 
   @Override

@@ -163,7 +163,7 @@ record AdviceOptions(
             "advise has f workers run its own attacks; leave it out, or use garrison redteam");
       } else if (name.equals(Flags.SCHEMA.name()) && !Flags.SITE_DATA.isGiven(training)) {
         throw UserException.option(name, "advise needs the sites' examples; give --site-data");
-      } else if (name.equals(Flags.VALIDATION_SHARE.name())) {
+      } else if (Flags.names(Flags.VALIDATION_SHARE, Flags.VALIDATION_DATA).contains(name)) {
         throw UserException.option(name, "advise holds examples out itself; give --validation");
       } else if (name.equals(Flags.UNTIL_STEP.name())) {
         throw UserException.option(name, "advise starts each run at step 0; give --max-step");

@@ -21,16 +21,25 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.internal.HttpProxy;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.scores.Metric;
+import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import org.apache.logging.log4j.LogManager;
 
@@ -83,6 +92,7 @@ final class JoinAction {
       if (given.has("personal")) {
         client.personalizeBy(() -> personalize(home, registry, stop));
       }
+      client.measureBy(JoinAction::metrics);
       stop.whenAsked(client::stop);
       System.out.printf(
           "site %s, server %s%nfingerprint: %s%n",
@@ -194,5 +204,15 @@ final class JoinAction {
       registry.create(Attack.KIND, spec, Bindings.none().with(Seed.class, new Seed(0)));
     }
     return spec;
+  }
+
+  private static Map<String, Double> metrics(
+      Experiment experiment, Replica replica, Parameters model) {
+    Scores scores = new Scoring(experiment, replica).of(model, experiment.test());
+    Map<String, Double> named = new TreeMap<>();
+    for (Metric metric : List.of(Metric.AUC, Metric.BALANCED_ACCURACY)) {
+      scores.value(metric).ifPresent(value -> named.put(metric.key(), value));
+    }
+    return named;
   }
 }

@@ -7,6 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.runner.Main;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.Release;
 import dev.garrison.testing.RunningProgram;
@@ -71,6 +72,26 @@ class ReleasedSiteTest extends SiteCommands {
     assertEquals(5, PrivacyLedger.read(dir.resolve("a-home")).gradients());
     assertTrue(printed.out().contains("--max-steps 50"), printed::out);
     assertTrue(Files.readString(dir.resolve("a-home/log.jsonl")).startsWith(log));
+  }
+
+  @Test
+  @Timeout(600)
+  void aReleasedSiteTrainsAndGetsTheModelThatTheOthersChoose() throws Exception {
+    try (RunningProgram site = releasedSite(Release.of("0.3.0"), "a", TABLE)) {
+      List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
+      train(
+          "--keep-best --validation-share 0.3 --validation-delta 2 --site-metrics "
+              + UNTIL
+              + 6
+              + served());
+      assertEquals(0, site.status(), site::text);
+      assertComplete(others);
+      RunOutcome outcome = RunOutcome.read(dir.resolve("real"));
+      assertTrue(
+          site.text().contains("saved the model of step " + outcome.keptStep().orElseThrow()),
+          site::text);
+      assertTrue(outcome.warnings().toString().contains("site a: reports no validation loss"));
+    }
   }
 
   private RunningProgram releasedSite(Release release, String name, String data) throws Exception {

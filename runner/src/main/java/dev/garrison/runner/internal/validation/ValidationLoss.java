@@ -1,21 +1,19 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.internal.validation;
 
-import com.google.common.primitives.Ints;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.validation.ServerValidation;
+import dev.garrison.experiments.internal.validation.ValidationSet;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.ClassBalance;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The loss on the held-out examples, with the classes weighted as they are in training. */
@@ -28,41 +26,28 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
   private final Replica replica;
   private final int batchSize;
 
-  /** Each counts equally: one per class, or a single one with all examples. */
-  private final List<Dataset> groups;
+  private final ValidationSet set;
 
   private ValidationLoss(TrainerParts parts, Dataset examples) {
     experiment = parts.experiment();
     this.examples = examples;
     replica = parts.replica();
     batchSize = parts.experiment().evalBatchSize();
-    groups = ClassBalance.inModel(parts) ? byClass(examples) : List.of(examples);
+    set = new ValidationSet(examples, ClassBalance.inModel(parts));
   }
 
-  /** That of a run; empty if it holds no examples out. */
+  /** That of a run; empty if this process has no validation examples. */
   static Optional<ValidationLoss> of(TrainerParts parts, Trainer trainer) {
-    return parts.experiment().partition().holdsOut()
-        ? trainer
-            .assignments()
-            .unused(parts.experiment().train())
-            .map(examples -> new ValidationLoss(parts, examples))
-        : Optional.empty();
-  }
-
-  private static List<Dataset> byClass(Dataset examples) {
-    return IntStream.range(0, examples.size())
-        .boxed()
-        .collect(Collectors.groupingBy(examples::target, TreeMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .map(members -> examples.subset(Ints.toArray(members)))
-        .toList();
+    return (parts.experiment().partition().holdsOut()
+            ? trainer.assignments().unused(parts.experiment().train())
+            : ServerValidation.of(parts.experiment()))
+        .map(examples -> new ValidationLoss(parts, examples));
   }
 
   /** What is measured, for messages. */
   String description() {
     return "the %sloss on %s validation examples"
-        .formatted(groups.size() > 1 ? "class-balanced " : "", examples.size());
+        .formatted(set.isBalanced() ? "class-balanced " : "", examples.size());
   }
 
   /** A line if there are too few examples to choose a model by. */
@@ -74,7 +59,10 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
     return lack.map(
         text ->
             text
-                + ", so the choice of the best step may be chance; raise --validation-share, or add examples");
+                + ", so the choice of the best step may be chance; "
+                + (experiment.partition().holdsOut()
+                    ? "raise --validation-share, or add examples"
+                    : "add examples"));
   }
 
   private Optional<String> scarceClass() {
@@ -83,9 +71,13 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
       return Optional.empty();
     }
     int[] held = counts(examples);
-    int[] all = counts(experiment.train());
+    // The rows of shards and sites are not here, so all of the schema's classes count
+    Optional<int[]> trained =
+        experiment.partition().holdsOut()
+            ? Optional.of(counts(experiment.train()))
+            : Optional.empty();
     return IntStream.range(0, held.length)
-        .filter(k -> all[k] > 0 && held[k] < ENOUGH)
+        .filter(k -> trained.map(all -> all[k] > 0).orElse(true) && held[k] < ENOUGH)
         .boxed()
         .min(Comparator.comparingInt(k -> held[k]))
         .map(
@@ -104,10 +96,6 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
 
   @Override
   public double applyAsDouble(Parameters model) {
-    double sum = 0;
-    for (Dataset group : groups) {
-      sum += replica.evaluate(model, group, batchSize).loss();
-    }
-    return sum / groups.size();
+    return set.loss(replica, model, batchSize);
   }
 }

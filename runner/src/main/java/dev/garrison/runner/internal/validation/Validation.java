@@ -1,0 +1,35 @@
+package dev.garrison.runner.internal.validation;
+
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.state.internal.BestModel;
+import java.util.Optional;
+
+/** Compares models with the best one so far. One thread. */
+@Internal
+public interface Validation {
+  /** How a model compares. */
+  enum Result {
+    BETTER,
+    NOT_BETTER,
+    /** Too few sites agree. The run neither keeps this model nor stops. */
+    UNDECIDED
+  }
+
+  /**
+   * Validates a model.
+   *
+   * @param best is measured again after a resume, which may have changed the validation examples
+   * @throws DivergedException if the loss is not finite
+   */
+  Result compare(long step, Parameters model, Optional<BestModel> best);
+
+  /** The model that was compared last is now the best one. */
+  void adopt();
+
+  /** What is measured, for messages. */
+  String description();
+
+  /** A line if the choice may be chance. */
+  Optional<String> warning();
+}

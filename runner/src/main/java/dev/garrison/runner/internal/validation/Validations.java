@@ -1,0 +1,69 @@
+package dev.garrison.runner.internal.validation;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.validation.ValidationSet;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.ValidationOptions;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.ClassBalance;
+import dev.garrison.runner.transport.internal.SiteTransport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds where a run validates. */
+@Internal
+public final class Validations {
+  private Validations() {}
+
+  /** Empty if the run chooses no model. Refuses the options if it has no validation examples. */
+  public static Optional<Validation> of(TrainerParts parts, Trainer trainer) {
+    OptionValues options = parts.config().options();
+    if (ValidationOptions.sitesValidate(options, parts.experiment())) {
+      return Optional.of(
+          new MedianChange(
+              parts.transport() instanceof SiteTransport real
+                  ? real::validationLosses
+                  : rehearsed(parts),
+              parts.config().population().declared(),
+              parts.notes()));
+    }
+    return ValidationOptions.choosing(options)
+        .map(
+            option ->
+                ValidationLoss.of(parts, trainer)
+                    .orElseThrow(
+                        () ->
+                            option.refusal("needs validation examples").withRemedy(remedy(parts))))
+        .map(loss -> new LowestLoss(loss, loss.description(), loss.warning()));
+  }
+
+  private static MedianChange.Losses rehearsed(TrainerParts parts) {
+    Federated sites = (Federated) parts.experiment();
+    List<ValidationSet> sets =
+        sites.heldOut().stream()
+            .map(examples -> new ValidationSet(examples, ClassBalance.inModel(parts)))
+            .toList();
+    return (step, model) ->
+        sets.stream()
+            .collect(
+                Collectors.toMap(
+                    set -> set, set -> set.loss(parts.replica(), model, sites.evalBatchSize())));
+  }
+
+  private static String remedy(TrainerParts parts) {
+    if (!(parts.experiment() instanceof Federated sites)) {
+      return parts.experiment().train() instanceof ShardedDataset
+          ? "give shards the argument validation-file:FILE"
+          : "give --validation-share 0.1";
+    } else if (Flags.PRIVACY.isGiven(parts.config().options())) {
+      return "the sites of a private run send no scores, so "
+          + (sites.recipe().isPresent() ? "give the server --validation-data" : "leave it out");
+    }
+    return "have the sites hold some out with --validation-share 0.2, or give the server --validation-data";
+  }
+}

@@ -1,0 +1,128 @@
+package dev.garrison.runner.training;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.internal.RunNotes;
+import dev.garrison.runner.internal.validation.MedianChange;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.internal.BestModel;
+import dev.garrison.runner.state.internal.StoredModel;
+import dev.garrison.runner.trainers.DivergedException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** Sites choose among models, each of which is the number of its step. */
+class SiteSelectionTest {
+  private static final double[] LIES = {
+    Double.NaN,
+    Double.NEGATIVE_INFINITY,
+    Double.POSITIVE_INFINITY,
+    -Double.MAX_VALUE,
+    Double.MAX_VALUE,
+    0,
+    1.5,
+    2.5
+  };
+
+  private final RunNotes notes = new RunNotes();
+
+  /** The kept step and the last one, of a run of up to 40 that resumes at every third. */
+  private List<Long> run(int f, LongFunction<Map<Object, Double>> losses) {
+    OptionValues options =
+        OptionValues.none()
+            .with("early-stopping", 5)
+            .with("validation-delta", 1)
+            .with("keep-best", List.of());
+    MedianChange.Losses sites = (step, model) -> losses.apply((long) StoredModel.flatten(model)[0]);
+    Supplier<ModelSelection> fresh =
+        () -> new ModelSelection(options, Optional.of(new MedianChange(sites, f, notes)));
+    ModelSelection selection = fresh.get();
+    long step = 0;
+    while (step < 40 && !selection.stopsAt(step)) {
+      step++;
+      try (Parameters model = Parameters.copyOf(new float[] {(float) step})) {
+        selection.step(step, () -> model, false);
+      }
+      if (step % 3 == 0) {
+        Checkpoint.Builder saved = Checkpoint.builder(step, "");
+        selection.addTo(Map.of()).forEach(saved::put);
+        selection = fresh.get();
+        try (Checkpoint checkpoint = saved.build()) {
+          selection.restore(checkpoint);
+        }
+      }
+    }
+    return List.of(selection.kept().map(BestModel::step).orElse(step), step);
+  }
+
+  @Test
+  void theHonestSitesBoundTheKeptStepWhateverLiarsSendOrWithhold() {
+    for (int seed = 0; seed < 300; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      int f = random.nextInt(1, 4);
+      int[] optima = random.ints(random.nextInt(f + 1, 8), 12, 13 + seed % 4).sorted().toArray();
+      List<Long> result =
+          run(
+              f,
+              step -> {
+                Map<Object, Double> losses = new HashMap<>();
+                // The sites' levels differ by far more than their steps do
+                for (int site = 0; site < optima.length; site++) {
+                  losses.put(site, site + 0.001 * Math.abs(step - optima[site]));
+                }
+                for (int liar = 0; liar < f; liar++) {
+                  if (random.nextInt(4) > 0) {
+                    losses.put(
+                        "liar " + liar + ", call " + random.nextInt(2),
+                        LIES[random.nextInt(LIES.length)]);
+                  }
+                }
+                return losses;
+              });
+
+      // A later model wins only if some honest site prefers it to the one that all once preferred
+      int latest = Math.max(optima[0], 2 * optima[optima.length - 1] - optima[0] - 1);
+      assertTrue(
+          result.get(0) >= optima[0] && result.get(0) <= latest && result.get(1) < 40,
+          "seed " + seed + ": " + result);
+    }
+  }
+
+  @Test
+  void aLiarThatAnswersAloneNeitherChoosesNorStops() {
+    assertEquals(
+        List.of(30L, 35L),
+        run(
+            1,
+            step -> {
+              double loss = (double) Math.abs(step - 30);
+              return step > 3 && step < 20
+                  ? Map.of("liar", step == 9 ? -1.0 : 99.0)
+                  : Map.of("a", loss, "b", loss, "liar", 0.0);
+            }));
+    assertTrue(
+        notes.warnings().get(0).startsWith("step 4: validation losses came from 1 of the sites"));
+  }
+
+  @Test
+  void withoutAnyLossesTheLastModelIsTheResult() {
+    assertEquals(List.of(40L, 40L), run(0, step -> Map.of()));
+  }
+
+  @Test
+  void mostSitesWithoutAFiniteLossMeanADivergence() {
+    assertThrows(
+        DivergedException.class,
+        () -> run(1, step -> Map.of("a", Double.NaN, "b", Double.NaN, "c", 1.0)));
+  }
+}
