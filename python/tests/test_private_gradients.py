@@ -9,7 +9,7 @@ from private_site import BUDGET
 from torch import nn
 from torch.utils.checkpoint import checkpoint
 
-from garrison import GarrisonError
+from garrison import GarrisonError, simulate
 from garrison._sites.privacy.torch_learner import TorchLearner
 from garrison.torch import train_privately
 
@@ -140,3 +140,11 @@ def test_weights_that_fit_only_one_row_do_not_decide_whether_the_site_joins(rais
     assert "but not at random ones" in caplog.text and model.weight == 2.0**127
     learner.load({"weight": np.ones((1, 1), "f4")})
     assert learner.clipped_sum([0], 1000) == [162]
+
+
+def test_a_simulation_also_names_weights_without_a_gradient_once(model, simulations, capfd):
+    model.spare = nn.Parameter(torch.ones(1))
+    data = torch.utils.data.TensorDataset(torch.randn(64, 2), torch.arange(64) % 2)
+    options = {"nb_workers": 1, "aggregator": "average", "max_step": 2, "checkpoint_dir": "-"}
+    simulate(model, data, nn.CrossEntropyLoss(), test=data, **options)
+    assert capfd.readouterr().err.count("no gradient to 'spare',") == 1

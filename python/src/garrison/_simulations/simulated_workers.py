@@ -2,6 +2,7 @@
 
 import copy
 import random
+import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
@@ -24,6 +25,7 @@ from garrison._simulations.examples import Examples
 from garrison._simulations.objective import Objective, forward
 from garrison._simulations.output_layer import order_of_use, output_layer
 from garrison._simulations.partitions import divide
+from garrison._sites.model.names import listed
 from garrison.torch import save
 
 _TO_COLLUDE = "An attack that forges rows has a method forge(view) instead."
@@ -63,6 +65,7 @@ class SimulatedWorkers:
         self._result: NDArray[np.float32] | None = None
         self._callbacks = Callbacks(functions, self._seeded)
         self._shards: dict[tuple[int, int], list[list[int]]] = {}
+        self._without_gradient: set[str] = set()
         self.settings: list[str] = []
         """Further hashes that tell this simulation from others."""
         self.exports = False
@@ -144,7 +147,7 @@ class SimulatedWorkers:
     def _read_layout(self, jvm: Connection) -> None:
         weights, state = ([jvm.read_text() for _ in range(jvm.read_int())] for _ in range(2))
         tensors = self._model.state_dict(keep_vars=True)
-        self._weights = [tensors[name] for name in weights]
+        self._names, self._weights = weights, [tensors[name] for name in weights]
         places = {
             id(tensor): (module, name)
             for module in self._model.modules()
@@ -189,8 +192,19 @@ class SimulatedWorkers:
         for weight in self._weights:
             weight.grad = None
         loss.backward()
+        self._warn_of_missing()
         parts = [torch.zeros_like(w) if w.grad is None else w.grad for w in self._weights]
         jvm.write(rows=map(_array, [*parts, *self._state(), loss]))
+
+    def _warn_of_missing(self) -> None:
+        named = zip(self._names, self._weights, strict=True)
+        if news := {name for name, weight in named if weight.grad is None} - self._without_gradient:
+            self._without_gradient |= news
+            print(
+                f"warn: a batch gives no gradient to {listed(sorted(news))}, and counts as zero"
+                " there; freeze weights that are unused",
+                file=sys.stderr,
+            )
 
     def _evaluate(self, jvm: Connection) -> None:
         inputs, targets = self._prepare(jvm, training=False)
