@@ -51,7 +51,7 @@ class ClassWeights:
         )
 
     def class_of(self, example: Any) -> Hashable:
-        if not isinstance(name := _single(self._class_of(example)), Real | str):
+        if not isinstance(name := _single(self._class_of(example)), int | float | str):
             raise GarrisonError(
                 "class_weights: expected one number or text as an example's class, got"
                 f" {type(name).__name__}; give class_of=, a function from an example to its class"

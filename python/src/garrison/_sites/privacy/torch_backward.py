@@ -18,7 +18,7 @@ def differentiate(loss: torch.Tensor, weights: Sequence[torch.Tensor]) -> Gradie
     """
     if any(isinstance(node, BackwardCFunction) for node in _nodes(loss)):
         return backward(loss, weights)
-    return torch.autograd.grad(loss, weights, allow_unused=True)
+    return list(torch.autograd.grad(loss, weights, allow_unused=True))
 
 
 def backward(loss: torch.Tensor, weights: Sequence[torch.Tensor]) -> Gradients:
