@@ -7,6 +7,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
@@ -91,7 +92,10 @@ public record RunConfig(
     return Abilities.ofTrainer(options).declares(Feature.SERVER_RULE);
   }
 
-  /** Starts a configuration. An aggregator and the number of workers are required. */
+  /**
+   * Starts a configuration. The number of workers is required, and an aggregator or f. With f
+   * alone, the training chooses the recommended defence.
+   */
   public static RunConfigBuilder builder() {
     return new RunConfigBuilder();
   }
@@ -128,9 +132,11 @@ public record RunConfig(
     return Flags.plugins(options);
   }
 
-  /** Refuses options without an aggregation rule, before the others are read. */
+  /** Refuses options with neither an aggregation rule nor f, before the others are read. */
   public static void requireAggregator(OptionValues options) {
-    RunConfigReader.aggregator(options, Abilities.ofTrainer(options));
+    if (!DefenceSpec.isLeftOpen(options)) {
+      RunConfigReader.aggregator(options, Abilities.ofTrainer(options));
+    }
   }
 
   /** Reads only the number of additional steps. */

@@ -7,6 +7,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.internal.ServerRate;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
@@ -33,7 +34,8 @@ final class RunConfigReader {
   /** Does not look for options without effect. */
   static RunConfig assemble(OptionValues all, Map<String, String> environment) {
     Abilities trainer = Abilities.ofTrainer(all);
-    OptionValues given = all.without(trainer.idleArguments(all));
+    OptionValues provisional = provisional(all);
+    OptionValues given = all.without(trainer.idleArguments(all)).with(provisional);
     trainer.check(given);
     long steps = maxSteps(given);
     Flags.all().forEach(option -> option.checkCompany(given));
@@ -101,10 +103,27 @@ final class RunConfigReader {
             arrivals,
             RuntimeOptions.read(options, remote),
             // With the idle arguments, so that the run can warn of them
-            all.with(options));
+            all.with(options.without(provisional.given())));
     Circumstance.checkAll(options, experiment, cluster.isPresent());
 
     return config;
+  }
+
+  /**
+   * The recommendation needs the plugins and the data, which may be on another machine. Until the
+   * training makes it, these values stand in for the required options, so that the others can be
+   * checked.
+   */
+  private static OptionValues provisional(OptionValues given) {
+    if (!DefenceSpec.isLeftOpen(given)) {
+      return OptionValues.none();
+    }
+    OptionValues values =
+        DefenceSpec.RECOMMENDED_CHAIN.options().with(Flags.LEARNING_RATE.name(), "fixed");
+    return (Flags.LOCAL_STEPS.isGiven(given)
+            ? values.with(Flags.LOCAL_LEARNING_RATE.name(), "fixed")
+            : values)
+        .without(given.given());
   }
 
   private static Placement placement(OptionValues options) {
@@ -152,7 +171,8 @@ final class RunConfigReader {
   static PluginSpec aggregator(OptionValues options, Abilities trainer) {
     return trainer.declares(Feature.SERVER_RULE)
         ? Flags.AGGREGATOR.required(
-            options, "name a rule, like --aggregator caf; see --list aggregators")
+            options,
+            "name a rule of --list aggregators, or say how many workers may lie, like --f 1, for the recommended defence")
         : Flags.AGGREGATOR.find(options).orElse(PluginSpec.of("average"));
   }
 

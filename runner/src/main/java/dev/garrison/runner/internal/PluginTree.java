@@ -40,7 +40,8 @@ public record PluginTree(PluginRegistry registry) {
             .toList();
   }
 
-  static PluginSpec spec(JsonObject plugin) {
+  /** A plugin of an identity, with all its arguments. */
+  public static PluginSpec spec(JsonObject plugin) {
     return new PluginSpec(
         plugin.get("name").getAsString(),
         ImmutableMap.copyOf(

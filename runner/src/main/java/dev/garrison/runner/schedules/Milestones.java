@@ -18,13 +18,17 @@ public final class Milestones implements LearningRate {
       @Arg(name = "decay-rate", value = "0.1", min = 0, help = "the factor") double factor,
       @Arg(name = "steps", value = "1000", help = "steps joined by hyphens: 500-1500")
           String steps) {
+    this.initial = initial;
+    this.factor = factor;
+    this.steps = steps(steps);
+  }
+
+  static List<Long> steps(String steps) {
     if (!steps.matches("\\d{1,18}(-\\d{1,18})*")) {
       throw new IllegalArgumentException(
           "steps: expected numbers joined by hyphens, got \"" + steps + "\"");
     }
-    this.initial = initial;
-    this.factor = factor;
-    this.steps = Splitter.on('-').splitToStream(steps).map(Long::valueOf).toList();
+    return Splitter.on('-').splitToStream(steps).map(Long::valueOf).toList();
   }
 
   @Override

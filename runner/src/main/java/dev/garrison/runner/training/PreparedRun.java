@@ -15,6 +15,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.provenance.Provenance;
+import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.Trainer;
@@ -109,6 +110,10 @@ final class PreparedRun implements AutoCloseable {
             Streams.concat(
                     ShardConditions.warnings(parts, trainer::assignments).stream(),
                     RareClassWarning.of(parts, trainer).stream(),
+                    FallingRate.of(identity)
+                        .filter(rate -> !isDone())
+                        .flatMap(rate -> rate.warning(lastStep()))
+                        .stream(),
                     selection.warning().stream(),
                     // Federations often have few, long steps
                     selection

@@ -7,9 +7,11 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.ResolvedArguments;
+import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.Trainer;
@@ -44,7 +46,7 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
                 new ResolvedArguments(registry),
                 "in the checkpoint of step " + checkpoint.step(),
                 "now")
-            .between(before, identity);
+            .between(extended(before, identity, checkpoint.step()), identity);
     if (!changes.isEmpty() && !config.resuming().withChanges()) {
       throw inRunDir(config, "the run there is another one:\n  " + String.join("\n  ", changes))
           .withRemedy(
@@ -62,6 +64,17 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
       LOG.warn(
           "the checkpoint does not say which data it was made with: see that they are the same");
     }
+  }
+
+  /** An extended schedule is no change, since it would have led to the same checkpoint. */
+  private static JsonObject extended(JsonObject before, JsonObject now, long step) {
+    JsonObject same = before.deepCopy();
+    if (FallingRate.of(before)
+        .flatMap(earlier -> FallingRate.of(now).filter(rate -> rate.continues(earlier, step)))
+        .isPresent()) {
+      same.add(Flags.LEARNING_RATE.key(), now.get(Flags.LEARNING_RATE.key()));
+    }
+    return same;
   }
 
   private void restore(Checkpoint checkpoint, boolean withChanges) {

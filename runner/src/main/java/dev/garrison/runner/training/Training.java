@@ -21,7 +21,6 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.internal.ExperimentObject;
-import dev.garrison.runner.transport.Transport;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,17 +89,13 @@ public final class Training implements AutoCloseable {
             PluginRegistry.load(Kinds.ALL, RunConfig.plugins(config.options()));
         Training training =
             prepare(
-                new TrainerParts(
-                    registry,
-                    named,
-                    RunPlugins.transport(registry, named),
-                    new StopSignal(),
-                    experiment),
+                new PartsFactory(registry, named, Optional.of(experiment))
+                    .parts(new StopSignal(), false),
                 0,
                 Optional.empty())) {
       training.run.trainer.warnings().forEach(LOG::warn);
       training.warnings().forEach(LOG::warn);
-      RunPlugins.noteOptions(registry, named);
+      RunPlugins.noteOptions(registry, training.run.parts.config());
       return training.fit();
     }
   }
@@ -123,18 +118,19 @@ public final class Training implements AutoCloseable {
    */
   public static Training prepare(
       PluginRegistry registry, RunConfig asked, StopSignal stop, int terminalWidth) {
-    RunConfig config = UpgradedRun.config(registry, asked);
-    Transport transport = RunPlugins.transport(registry, config);
-    if (config.behaviour().endWithInput()) {
+
+    if (asked.behaviour().endWithInput()) {
       // Nothing else reads standard input from here on, and the run may begin much later
       EndOfInput.watch(stop::ask);
     }
     Training training =
         prepare(
-            new TrainerParts(registry, config, transport, stop), terminalWidth, Optional.empty());
+            new PartsFactory(registry, asked, Optional.empty()).parts(stop, false),
+            terminalWidth,
+            Optional.empty());
     training.run.trainer.warnings().forEach(LOG::warn);
     training.warnings().forEach(LOG::warn);
-    RunPlugins.noteOptions(registry, config);
+    RunPlugins.noteOptions(registry, training.run.parts.config());
     return training;
   }
 
@@ -146,9 +142,11 @@ public final class Training implements AutoCloseable {
    */
   public static Training observed(
       PluginRegistry registry, RunConfig asked, StopSignal stop, RunObserver observer) {
-    RunConfig config = UpgradedRun.config(registry, asked);
-    Transport transport = RunPlugins.transport(registry, config);
-    return prepare(new TrainerParts(registry, config, transport, stop), 0, Optional.of(observer));
+
+    return prepare(
+        new PartsFactory(registry, asked, Optional.empty()).parts(stop, true),
+        0,
+        Optional.of(observer));
   }
 
   private static Training prepare(

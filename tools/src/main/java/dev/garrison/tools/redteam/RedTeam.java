@@ -41,7 +41,7 @@ public final class RedTeam {
           try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.get().plugins());
               RedTeamRun campaign =
                   new RedTeamRun(
-                      request.get(),
+                      request.get().withDefence(registry),
                       RedTeamOptions.engine(words),
                       RedTeamOptions.maxSuccess(words),
                       RedTeamOptions.judging(words),

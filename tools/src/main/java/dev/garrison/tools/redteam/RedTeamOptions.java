@@ -139,7 +139,7 @@ final class RedTeamOptions {
   static String help(int width) {
     return HelpText.of(
         width,
-        "garrison redteam --aggregator NAME --nb-workers N --nb-decl-byz-workers F [options]",
+        "garrison redteam --nb-workers N --f F [--aggregator NAME] [options]",
         HEADER,
         OptionSet.withHelp().options().addOptions(own()),
         FOOTER);

@@ -6,11 +6,15 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WithoutEffect;
+import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.tools.internal.FullForm;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,6 +120,35 @@ public record RedTeamRequest(
    */
   public static String help(int width) {
     return RedTeamOptions.help(width);
+  }
+
+  /** All runs, and the controls too, share one recommendation if the request names no rule. */
+  RedTeamRequest withDefence(PluginRegistry registry) {
+    if (!DefenceSpec.isLeftOpen(shared)) {
+      return this;
+    }
+    Recommendation recommended =
+        Recommendation.of(
+            registry,
+            shared
+                .with(Flags.MAX_STEP.name(), steps)
+                .with(Flags.SEED.name(), firstSeed)
+                .with(HostFlags.CHECKPOINT_DIR.name(), "-"));
+    recommended.lines().forEach(System.out::println);
+    recommended.warnings().forEach(line -> System.err.println("warn: " + line));
+    return new RedTeamRequest(
+        plugins,
+        shared.with(recommended.chosen()),
+        attacked,
+        attacks,
+        firstSeed,
+        seeds,
+        steps,
+        processes,
+        require,
+        reportDir,
+        overwrite,
+        progress);
   }
 
   private static OptionValues shared(Arguments arguments, long steps) {

@@ -11,10 +11,10 @@ import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.internal.Quietly;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.ThreadContext;
 
 /**
  * What the short form's choices depend on.
@@ -27,31 +27,23 @@ import org.apache.logging.log4j.ThreadContext;
  */
 record DataSummary(
     PluginSpec experiment, Schema schema, Dataset train, int classes, double rarestShare) {
-  /** While a thread has this key, log4j2.xml drops its messages. */
-  private static final String QUIET = "garrison.quiet";
 
   /** Logs nothing, since the run reads the data again and has the same notes. */
   static DataSummary read(PluginRegistry registry, PluginSpec spec) {
-    ThreadContext.put(QUIET, "true");
-    try {
-      Experiment read = Experiment.create(registry, spec, new Seed(0));
-      Dataset train = read.train();
+    Experiment read = Quietly.get(() -> Experiment.create(registry, spec, new Seed(0)));
+    Dataset train = read.train();
 
-      int[] sizes = new int[train.shape().classes()];
-      for (int index = 0; sizes.length > 0 && index < train.size(); index++) {
-        sizes[(int) train.target(index)]++;
-      }
-      int[] present = IntStream.of(sizes).filter(size -> size > 0).toArray();
-      return new DataSummary(
-          spec,
-          read.schema(),
-          train,
-          present.length,
-          IntStream.of(present).min().orElse(train.size()) / (double) train.size());
-
-    } finally {
-      ThreadContext.remove(QUIET);
+    int[] sizes = new int[train.shape().classes()];
+    for (int index = 0; sizes.length > 0 && index < train.size(); index++) {
+      sizes[(int) train.target(index)]++;
     }
+    int[] present = IntStream.of(sizes).filter(size -> size > 0).toArray();
+    return new DataSummary(
+        spec,
+        read.schema(),
+        train,
+        present.length,
+        IntStream.of(present).min().orElse(train.size()) / (double) train.size());
   }
 
   /**

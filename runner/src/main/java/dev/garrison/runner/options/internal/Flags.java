@@ -152,7 +152,9 @@ public final class Flags {
 
   public static final RunOption<PluginSpec> AGGREGATOR =
       METHOD
-          .plugin("aggregator", "gradient aggregation rule (GAR)")
+          .plugin(
+              "aggregator",
+              "gradient aggregation rule (GAR); default with --f: the recommended defence, with its momentum, class weights and learning rate")
           .needs(Feature.SERVER_RULE)
           .recorded(Recorded.WITH_A_SERVER);
   public static final RunOption<PluginSpec> ASSIGNMENT =
@@ -186,7 +188,7 @@ public final class Flags {
       METHOD
           .schedule(
               "learning-rate",
-              "a number, or a schedule; default 0.001, and 1 for sgd with --local-steps")
+              "a number, or a schedule; default 0.001, and 1 for sgd with --local-steps; under the recommended defence, a number is the peak of its falling schedule")
           .orElse("fixed")
           .alsoCalled("lr")
           .recorded(Recorded.ALWAYS)

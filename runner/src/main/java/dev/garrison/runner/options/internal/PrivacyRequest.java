@@ -10,6 +10,7 @@ import dev.garrison.cluster.internal.update.Privacy;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
 import java.util.HashMap;
@@ -96,6 +97,12 @@ public final class PrivacyRequest {
   /** The probability q with which each example is taken. */
   public double rate() {
     return values.get("rate");
+  }
+
+  /** The greatest norm of one example's gradient. */
+  @Internal
+  public double clip() {
+    return values.get("clip");
   }
 
   /** The δ at which ε is stated. */

@@ -30,6 +30,7 @@ import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -37,6 +38,7 @@ import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
+import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.internal.InitialWeights;
@@ -59,6 +61,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks runs and works out their manifests, without building a model. One thread. */
 public final class Manifests implements AutoCloseable {
@@ -78,6 +81,8 @@ public final class Manifests implements AutoCloseable {
   private final Set<List<?>> checked = new HashSet<>();
   private final Build build = Build.read();
   private final Map<String, String> absentData = new TreeMap<>();
+  private final Map<String, Experiment> lastRead = new HashMap<>();
+  private final Set<String> printed = new HashSet<>();
   private boolean downloads = true;
 
   /** Loads the plugins that a run names; all others must name the same. */
@@ -157,6 +162,35 @@ public final class Manifests implements AutoCloseable {
     return options.with(Flags.SEED.name(), seed);
   }
 
+  /** Spells the recommended defence out, so that the run's key and its stored options have it. */
+  OptionValues withDefence(OptionValues options, Path folder) {
+    if (!DefenceSpec.isLeftOpen(options)) {
+      return options;
+    }
+    RunConfig config = config(options, folder);
+    Supplier<Recommendation> fit =
+        () -> Recommendation.of(registry, config, () -> experiment(config));
+    Optional<Recommendation> found = downloads ? Optional.of(fit.get()) : Downloads.without(fit);
+    found.stream()
+        .flatMap(
+            one ->
+                Stream.concat(
+                    one.lines().stream(), one.warnings().stream().map(line -> "warn: " + line)))
+        .filter(printed::add)
+        .forEach(System.err::println);
+    return found.map(one -> options.with(one.chosen())).orElse(options);
+  }
+
+  /** Keeps the last data set, which neighbouring cells mostly share. */
+  private Experiment experiment(RunConfig config) {
+    String key = sourceKey(config);
+    if (!lastRead.containsKey(key)) {
+      lastRead.clear();
+      lastRead.put(key, Recommendation.readQuietly(registry, config));
+    }
+    return lastRead.get(key);
+  }
+
   /** A run's configuration. Evaluations are never put off, so that all runs have the same ones. */
   static RunConfig config(OptionValues options, Path folder) {
     OptionValues placed = options.with(HostFlags.CHECKPOINT_DIR.name(), folder);
@@ -175,7 +209,7 @@ public final class Manifests implements AutoCloseable {
    */
   Optional<String> obstacle(OptionValues options, Path folder) {
     try {
-      RunConfig config = config(options, folder);
+      RunConfig config = config(withDefence(options, folder), folder);
       if (config.hasOneServer()) {
         Defences.of(registry, config, ParameterRanges.whole()).check(registry, config);
       }
@@ -275,13 +309,18 @@ public final class Manifests implements AutoCloseable {
     }
   }
 
+  private String sourceKey(RunConfig config) {
+    PluginSpec spec = config.experiment();
+    boolean seeded =
+        registry.describe(Experiment.KIND, spec.name()).provided().contains(Seed.class);
+    return spec + " " + config.stateAggregator() + (seeded ? config.numerics().seed() : "");
+  }
+
   private Source source(RunConfig config) {
     PluginSpec spec = config.experiment();
     Seed seed = config.numerics().seed();
-    boolean seeded =
-        registry.describe(Experiment.KIND, spec.name()).provided().contains(Seed.class);
     return sources.computeIfAbsent(
-        spec + " " + config.stateAggregator() + (seeded ? seed : ""),
+        sourceKey(config),
         first -> {
           Set<Class<?>> plugins = new HashSet<>();
           Supplier<Experiment> load =

@@ -45,6 +45,7 @@ public final class Stage {
     Optional<String> obstacle = manifests.obstacle(options, store.folder());
     String key = "";
     if (obstacle.isEmpty()) {
+      options = manifests.withDefence(options, store.folder());
       RunConfig config = Manifests.config(options, store.folder());
       if (tuning && !(cell.with(tuned).isValidated() && config.evaluates())) {
         throw new UserException("\"tune\": needs evaluations and a \"validation\" above 0");

@@ -1,0 +1,65 @@
+package dev.garrison.runner.recommendation;
+
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+
+/** Chooses the pre-aggregators and the rule that suit the way in which proposals arrive. */
+final class ChainChoice {
+  private ChainChoice() {}
+
+  static void make(Choices run) {
+    if (Flags.ASSIGNMENT.unusual(run.given).isPresent()) {
+      throw Flags.ASSIGNMENT.refusal(
+          "no defence is recommended for redundant batches; name one, like --pre-aggregators vote --aggregator median");
+    }
+    checkMajority(run);
+    run.choose(chain(run));
+  }
+
+  private static void checkMajority(Choices run) {
+    int f = run.config.rounds().declared();
+    int n = run.config.rounds().participants();
+    if (n <= 2L * f) {
+      RunOption<?> size =
+          n == run.config.population().workers()
+              ? Flags.NB_WORKERS
+              : run.config.arrivals().isPresent() ? Flags.BUFFER : Flags.PARTICIPATION;
+      throw Flags.NB_DECL_BYZ_WORKERS.refusal(
+          "the recommended defence needs 2f + 1 = %d workers in a step, got %d; lower it, or raise %s"
+              .formatted(2L * f + 1, n, size));
+    } else if (f == 0) {
+      run.notes.add("with --f 0, the defence withstands no Byzantine worker");
+    }
+  }
+
+  private static DefenceSpec chain(Choices run) {
+    Codec codec = run.codec();
+    boolean mostlyZeros = codec instanceof SparseCodec sparse && !sparse.sharesMask();
+    boolean weighted = run.config.rounds().weighted();
+    if (weighted && (mostlyZeros || codec.packsSigns())) {
+      throw Flags.WEIGHTS.refusal(
+          "no defence is recommended for it under --codec %s; leave one of the two out, or name an --aggregator"
+              .formatted(run.config.codec().name()));
+    } else if (codec.packsSigns()) {
+      run.warnings.add(
+          "--codec %s: signs allow only a vote, which liars can tip wherever honest workers disagree; check it with garrison redteam, or take bfloat16"
+              .formatted(run.config.codec().name()));
+      return DefenceSpec.parse("majority-vote");
+    } else if (mostlyZeros) {
+      run.warnings.add(
+          "--codec %s: no defence is known to be safe with it, and caf without winsorize lets backdoors through; take rand-k or bfloat16"
+              .formatted(run.config.codec().name()));
+      return DefenceSpec.parse("caf");
+    } else if (weighted || HostFlags.UDP_FILL.find(run.given).filter("nan"::equals).isPresent()) {
+      run.notes.add(
+          "the rule is the trimmed mean, which "
+              + (weighted ? "takes weights" : "skips lost values"));
+      return DefenceSpec.parse("trimmed-mean");
+    }
+    return DefenceSpec.RECOMMENDED_CHAIN;
+  }
+}

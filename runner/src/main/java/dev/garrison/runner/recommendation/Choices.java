@@ -1,0 +1,133 @@
+package dev.garrison.runner.recommendation;
+
+import com.google.common.base.Suppliers;
+import com.google.common.math.LongMath;
+import com.google.common.primitives.Doubles;
+import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.runner.config.Participation;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.WorkerPlan;
+import dev.garrison.runner.transport.Transport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A run whose defence is being chosen, and the choices so far. One thread. */
+final class Choices {
+  final PluginRegistry registry;
+  final RunConfig config;
+  final OptionValues given;
+  final List<String> notes = new ArrayList<>();
+  final List<String> warnings = new ArrayList<>();
+  private final Supplier<Experiment> experiment;
+  private OptionValues chosen = OptionValues.none();
+
+  Choices(PluginRegistry registry, RunConfig config, Supplier<Experiment> experiment) {
+    this.registry = registry;
+    this.config = config;
+    this.experiment = Suppliers.memoize(experiment::get);
+    given = config.options();
+  }
+
+  Experiment experiment() {
+    return experiment.get();
+  }
+
+  Codec codec() {
+    return ChosenCodec.of(registry, config.codec()).codec();
+  }
+
+  OptionValues chosen() {
+    return chosen;
+  }
+
+  /** Whether the trainer takes an option, and the user has said nothing about it. */
+  boolean isOpen(RunOption<?> option) {
+    return option.names().stream().noneMatch(given::has)
+        && option.feature().map(Abilities.ofTrainer(given)::allows).orElse(true);
+  }
+
+  void choose(RunOption<?> option, Object value) {
+    if (isOpen(option)) {
+      chosen = chosen.with(option.name(), value);
+    }
+  }
+
+  void choose(DefenceSpec defence) {
+    for (RunOption<?> option : DefenceSpec.OPTIONS) {
+      for (String name : option.names()) {
+        if (isOpen(option) && defence.options().has(name)) {
+          chosen = chosen.with(name, defence.options().all(name));
+        }
+      }
+    }
+  }
+
+  /** Replaces a plain number too. */
+  void schedule(FallingRate rate) {
+    chosen = chosen.with(Flags.LEARNING_RATE.name(), rate.spec());
+  }
+
+  /** The learning rate, if it is given as a plain number. The schedule refuses a senseless one. */
+  Optional<Double> givenPeak() {
+    return given
+        .text(Flags.LEARNING_RATE.name())
+        .filter(text -> !given.has(Flags.LEARNING_RATE.argsName()))
+        .map(text -> Doubles.tryParse(text.strip()))
+        .filter(rate -> rate >= 0 && Double.isFinite(rate));
+  }
+
+  boolean isPrivate() {
+    return Flags.PRIVACY.isGiven(given);
+  }
+
+  /** Whether workers send differences of models, and not gradients. */
+  boolean sendsDeltas() {
+    return config.rounds().localSteps() > 0
+        || (config.experiment().name().equals(Tensors.NAME) && !isPrivate());
+  }
+
+  /** Whether the training examples are with the workers, whose claims about them must not count. */
+  boolean workersOwnData() {
+    return experiment() instanceof Federated || experiment().train() instanceof ShardedDataset;
+  }
+
+  /** Whether the data are a server's own, so that their size and labels may affect a choice. */
+  boolean mayReadData() {
+    return config.isServed() && !workersOwnData();
+  }
+
+  /** The step at which the run will end; 0 if it has no end. */
+  long lastStep(long firstStep) {
+    RunConfig counted = config.inStepsBy(this::stepsFor);
+    if (counted.resuming().untilStep() > 0) {
+      return counted.resuming().untilStep();
+    }
+    return counted.maxSteps() > 0 ? LongMath.saturatedAdd(firstStep, counted.maxSteps()) : 0;
+  }
+
+  private long stepsFor(long epochs) {
+    Transport unused =
+        run -> {
+          throw new IllegalStateException("counting an epoch needs no workers");
+        };
+    try (TrainerParts parts =
+        new TrainerParts(registry, config, unused, new StopSignal(), experiment())) {
+      return new WorkerPlan(parts, Participation.of(config)).stepsFor(epochs);
+    }
+  }
+}

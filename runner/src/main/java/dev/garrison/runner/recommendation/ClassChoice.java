@@ -1,0 +1,127 @@
+package dev.garrison.runner.recommendation;
+
+import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.experiments.partitions.Iid;
+import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.options.internal.Flags;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Evens out the workers' mixes of classes, whose differences leave an attacker room to hide. */
+final class ClassChoice {
+  /** Partitions that deal at random, or that only hold examples out of another one. */
+  private static final ImmutableSet<String> EVEN =
+      ImmutableSet.of(
+          "iid", "all-examples", "pytorch-iid", "holdout", "validation-split", "class-balanced");
+
+  private static final String WEAKER =
+      "the defence is weaker if the workers' mixes of classes differ";
+
+  private ClassChoice() {}
+
+  static void make(Choices run) {
+    Experiment experiment = run.experiment();
+    if (experiment instanceof Tensors) {
+      run.notes.add(
+          "sites draw their own batches, and "
+              + WEAKER
+              + (run.isPrivate() ? "" : "; use garrison.torch.balanced_sampler there"));
+      return;
+    }
+    Optional<PluginSpec> partition = partition(run);
+    boolean even =
+        partition.map(ClassChoice::isEven).orElseGet(() -> experiment.partition() instanceof Iid);
+    if ((even && !run.workersOwnData())
+        || Flags.CLASS_WEIGHTS.find(run.given).filter("none"::equals).isPresent()) {
+      return;
+    }
+    DataShape shape = experiment.train().shape();
+    BatchOrder order = experiment.partition().order();
+    if (!shape.isClassification() || shape.targets() != 1) {
+      run.notes.add(
+          "there are no classes to balance, so the defence is weaker if the workers' data differ");
+    } else if (run.isPrivate()) {
+      run.notes.add("--privacy rules out class weights, so " + WEAKER);
+    } else if (experiment instanceof Federated
+        || (partition.isPresent()
+            && (order == BatchOrder.SHUFFLED || order == BatchOrder.BALANCED))) {
+      run.choose(Flags.CLASS_WEIGHTS, "balanced");
+      allowForMissingClasses(run);
+      run.notes.add(
+          "the workers' data may differ, so their classes are balanced: predicted probabilities are those of equally common classes; --class-weights none turns that off");
+    } else if (order != BatchOrder.BALANCED) {
+      run.warnings.add(
+          "this experiment draws its own batches, so "
+              + WEAKER
+              + "; balance them in its partition");
+    }
+  }
+
+  /** Empty if the experiment has no such argument, which class weights would need. */
+  private static Optional<PluginSpec> partition(Choices run) {
+    PluginSpec spec = run.config.experiment();
+    PluginDescription plugin = run.registry.describe(Experiment.KIND, spec.name());
+    return plugin.arguments().stream()
+        .filter(
+            argument ->
+                argument.name().equals(Flags.PARTITION.name()) && argument.type().equals("plugin"))
+        .findAny()
+        .map(
+            argument ->
+                PluginSpec.parse(
+                    spec.args().getOrDefault(argument.name(), argument.defaultValue())));
+  }
+
+  private static boolean isEven(PluginSpec partition) {
+    String inner = partition.args().get("of");
+    return EVEN.contains(partition.name()) && (inner == null || isEven(PluginSpec.parse(inner)));
+  }
+
+  /** The offset makes a worker tell only its own classes apart, which harms if it has very few. */
+  private static void allowForMissingClasses(Choices run) {
+    if (!run.mayReadData()) {
+      return;
+    }
+    Dataset data = run.experiment().train();
+    WorkerRoles roles = run.config.population();
+    int[][] shards;
+    try {
+      // A fixed seed, so that runs which differ in their seeds or attackers have the same defence
+      shards = run.experiment().partition().assign(data, roles.workers(), new Seed(0));
+    } catch (IllegalArgumentException | UserException e) {
+      // The partition may suit only the workers that compute; if it suits none, the run reports
+      // that
+      return;
+    }
+    List<Long> classes =
+        Stream.of(shards)
+            .map(shard -> IntStream.of(shard).mapToDouble(data::target).distinct().count())
+            .toList();
+    long lacking = classes.stream().filter(count -> count < data.shape().classes()).count();
+    if (lacking <= roles.declared()) {
+      return;
+    }
+    if (classes.stream().filter(count -> count < 3).count() > roles.workers() / 2) {
+      run.warnings.add(
+          "%d of the %d workers lack a class, and most have only one or two, so no defence is known to be both safe and accurate; mix their data, or compare defences with garrison advise"
+              .formatted(lacking, roles.workers()));
+    } else if (!(run.experiment().model() instanceof ModelWithGradient)) {
+      run.choose(new DefenceSpec(OptionValues.none().with(Flags.LOGIT_OFFSET.name(), List.of())));
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.garrison.runner.recommendation;
+
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.Doubles;
+import com.google.gson.JsonObject;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.internal.PluginTree;
+import dev.garrison.runner.options.internal.Flags;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A schedule that falls to zero at the end of a run, and again at the end of each extension.
+ * Momentum delays the updates, so at a constant rate an attacker can make training oscillate as it
+ * ends.
+ *
+ * @param ends the rising steps at which it reaches zero
+ */
+@Internal
+public record FallingRate(double peak, double power, List<Long> ends) {
+  private static final String ONCE = "polynomial";
+  private static final String EXTENDED = "warm-restarts";
+  private static final String PEAK = "initial-rate";
+
+  /** Empty for any other schedule. */
+  public static Optional<FallingRate> of(PluginSpec schedule) {
+    Map<String, String> args = schedule.args();
+    boolean once = schedule.name().equals(ONCE) && "0".equals(args.get("end-rate"));
+    String ends = args.getOrDefault(once ? "decay-step" : "steps", "");
+    Double peak = Doubles.tryParse(args.getOrDefault(PEAK, ""));
+    Double power = Doubles.tryParse(args.getOrDefault("power", "1"));
+    return (once || schedule.name().equals(EXTENDED))
+            && peak != null
+            && power != null
+            && ends.matches("\\d{1,18}(-\\d{1,18})*")
+        ? Optional.of(
+            new FallingRate(
+                peak, power, Splitter.on('-').splitToStream(ends).map(Long::valueOf).toList()))
+        : Optional.empty();
+  }
+
+  /** That of a run's identity. */
+  public static Optional<FallingRate> of(JsonObject identity) {
+    return identity.get(Flags.LEARNING_RATE.key()) instanceof JsonObject schedule
+        ? of(PluginTree.spec(schedule))
+        : Optional.empty();
+  }
+
+  /** The step from which the rate stays zero. */
+  public long end() {
+    return Iterables.getLast(ends);
+  }
+
+  /** Whether this is an extension of a schedule, with the same rates in the steps made so far. */
+  public boolean continues(FallingRate earlier, long steps) {
+    return steps <= earlier.end()
+        && ends.size() > earlier.ends.size()
+        && earlier.equals(new FallingRate(peak, power, ends.subList(0, earlier.ends.size())));
+  }
+
+  /** A warning if a run goes on after the rate has reached zero; a last step of 0 means no end. */
+  public Optional<String> warning(long lastStep) {
+    return lastStep > 0 && lastStep <= end()
+        ? Optional.empty()
+        : Optional.of(
+            "--learning-rate: it is 0 from step %d on, so later steps learn nothing; give %s"
+                .formatted(
+                    end(),
+                    lastStep > 0
+                        ? "--lr " + extendedTo(lastStep).spec()
+                        : "a positive --max-step"));
+  }
+
+  FallingRate extendedTo(long step) {
+    return step <= end()
+        ? this
+        : new FallingRate(
+            peak, power, ImmutableList.<Long>builder().addAll(ends).add(step).build());
+  }
+
+  PluginSpec spec() {
+    PluginSpec spec =
+        ends.size() == 1
+            ? PluginSpec.of(ONCE)
+                .set(PEAK, text(peak))
+                .set("end-rate", "0")
+                .set("decay-step", Long.toString(end()))
+            : PluginSpec.of(EXTENDED).set(PEAK, text(peak)).set("steps", Joiner.on('-').join(ends));
+    return power == 1 ? spec : spec.set("power", text(power));
+  }
+
+  static String text(double value) {
+    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+  }
+}

@@ -1,0 +1,220 @@
+package dev.garrison.runner.recommendation;
+
+import com.google.common.math.Quantiles;
+import com.google.common.primitives.Doubles;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.DataShape;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.internal.PluginTree;
+import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.PrivacyRequest;
+import dev.garrison.runner.trainers.internal.RunRules;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Chooses the momentum and the learning rate, without a trial and without reading a training
+ * example, so that no worker can steer them.
+ *
+ * <p>Workers clip their gradients to norm 1, and the rate starts at 1. A flat loss then gets that
+ * high rate, and a steep one gets steps of a bounded length, whatever the scale of its gradients.
+ * After a change here, run examples/recommendation/default.json.
+ */
+final class RateChoice {
+  private static final double MOMENTUM = 0.9;
+
+  /** The rate where nothing bounds the gradients, or where trained weights are to be kept. */
+  private static final double CAUTIOUS = 0.1;
+
+  /** The rate where each step moves every weight by about the rate. */
+  private static final double PER_WEIGHT = 0.005;
+
+  /** The deviation that the noise of a private run may add to a weight, over all steps. */
+  private static final double MOST_NOISE = 0.2;
+
+  private final Choices run;
+  private final Optimizer optimizer;
+
+  RateChoice(Choices run) {
+    this.run = run;
+    optimizer =
+        RunRules.inOption(
+            Flags.OPTIMIZER.name(),
+            () -> run.registry.create(Optimizer.KIND, run.config.optimizer(), Bindings.none()));
+  }
+
+  void make() {
+    chooseMomentum();
+    if (run.config.rounds().localSteps() > 0 && run.isOpen(Flags.LOCAL_LEARNING_RATE)) {
+      run.choose(
+          Flags.LOCAL_LEARNING_RATE,
+          run.experiment().train().shape().isClassification() ? CAUTIOUS : 0.02);
+      run.notes.add(
+          "local steps are not clipped, so their rate suits only scaled data; give a lower --local-learning-rate if the loss rises");
+    }
+    if (!run.isOpen(Flags.LEARNING_RATE) && run.givenPeak().isEmpty()) {
+      return;
+    }
+    long steps = run.lastStep(0);
+    double peak = run.givenPeak().orElseGet(() -> rounded(peak(steps)));
+    if (steps > 0) {
+      // A delta's rate cannot start above 1, so it stays high for longer. So does a user's
+      // rate, which is usually one that works as a constant.
+      run.schedule(
+          new FallingRate(
+              peak, run.sendsDeltas() || run.givenPeak().isPresent() ? 0.5 : 1, List.of(steps)));
+    } else {
+      run.choose(
+          Flags.LEARNING_RATE,
+          FallingRate.text(rounded(run.sendsDeltas() ? peak : CAUTIOUS * peak)));
+      run.warnings.add(
+          "the run has no end, so its learning rate cannot fall, and an attacker can make the model oscillate; give a positive --max-step");
+    }
+  }
+
+  private void chooseMomentum() {
+    if (!run.isOpen(Flags.WORKER_MOMENTUM) || run.sendsDeltas() || optimizer.workerMomentum() > 0) {
+      return;
+    }
+    String weaker = "workers keep no momentum, which leaves attackers more noise to hide in; ";
+    if (Flags.AUDIT.get(run.given) > 0) {
+      run.warnings.add("--audit: " + weaker + "leave it out if workers may collude");
+    } else if (argument("momentum") > 0 || argument("adam-beta1") > 0) {
+      // Two momenta in a row delay the updates so much that training oscillates
+      run.warnings.add(
+          "--optimizer %s has a momentum of its own, so %sset its %s to 0"
+              .formatted(
+                  run.config.optimizer().name(),
+                  weaker,
+                  argument("momentum") > 0 ? "momentum" : "adam-beta1"));
+    } else {
+      // A worker that is seldom sampled must forget as much per step of the server
+      double interval =
+          run.config.arrivals().isPresent()
+              ? 1
+              : (double) run.config.population().workers() / run.config.rounds().participants();
+      run.choose(
+          Flags.WORKER_MOMENTUM, Math.round(100 * StrictMath.pow(MOMENTUM, interval)) / 100.0);
+    }
+  }
+
+  private double peak(long steps) {
+    double peak = optimizerRate();
+    Codec codec = run.codec();
+    if (HostFlags.INIT_FROM.isGiven(run.given) && !run.sendsDeltas()) {
+      peak *= CAUTIOUS;
+    }
+    if (codec.packsSigns()) {
+      return Math.min(peak, PER_WEIGHT);
+    } else if (codec instanceof SparseCodec sparse) {
+      // Scaling a few coordinates up lengthens the step by the root of that factor
+      peak *= Math.min(1, 3 / Math.sqrt(sparse.scale(1 << 20)));
+    }
+    if (run.sendsDeltas()) {
+      return peak;
+    } else if (run.isPrivate()) {
+      return peak < 1 ? Math.min(peak, privateRate(steps)) : privateRate(steps);
+    }
+    peak *= againstOverfitting(steps);
+    if (run.isOpen(Flags.WORKER_CLIP)) {
+      run.choose(Flags.WORKER_CLIP, FallingRate.text(clip()));
+      return peak;
+    }
+    double own = run.config.numerics().workerClip();
+    return peak * (own > 0 ? Doubles.constrainToRange(clip() / own, CAUTIOUS, 1) : CAUTIOUS);
+  }
+
+  /**
+   * A run of over 300 steps and 100 passes gets no farther than that, or a net would memorize its
+   * rows.
+   */
+  private double againstOverfitting(long steps) {
+    if (steps <= 0 || !run.mayReadData()) {
+      return 1;
+    }
+    double stepsPerPass =
+        (double) run.experiment().train().size()
+            / run.experiment().batchSize()
+            / run.config.rounds().participants();
+    return Doubles.constrainToRange(Math.max(300, 100 * stepsPerPass) / steps, CAUTIOUS, 1);
+  }
+
+  /** The rate at which the optimizer's steps are about as long as plain SGD's at rate 1. */
+  private double optimizerRate() {
+    String name = run.registry.describe(Optimizer.KIND, run.config.optimizer().name()).name();
+    double rate =
+        switch (name) {
+          case "sgd", "sgdw", "distsgd", "adadelta" -> 1;
+          case "momentum" -> 1 - argument("momentum");
+          case "adagrad" -> 0.3;
+          case "adam" -> Math.min(1, PER_WEIGHT + argument("opt-epsilon"));
+          case "rmsprop" ->
+              Math.min(1, PER_WEIGHT + Math.sqrt(argument("opt-epsilon")))
+                  * (1 - argument("momentum"));
+          case "signsgd", "signum" -> PER_WEIGHT;
+          default -> 0;
+        };
+    if (rate <= 0) {
+      throw Flags.LEARNING_RATE.refusal(
+          "missing; no rate is known for --optimizer %s, so give its peak, like --lr 0.01"
+              .formatted(run.config.optimizer()));
+    }
+    return rate / optimizer.rateFactor(run.config.rounds().participants());
+  }
+
+  /** A numeric argument of the optimizer; 0 if it has none of that name. */
+  private double argument(String name) {
+    PluginSpec complete =
+        PluginTree.spec(
+            new PluginTree(run.registry)
+                .toJson(Flags.OPTIMIZER.name(), run.config.optimizer())
+                .getAsJsonObject());
+    return Optional.ofNullable(complete.args().get(name)).map(Doubles::tryParse).orElse(0.0);
+  }
+
+  /** Each example's gradient is clipped already. The squares of a falling rate sum to steps / 3. */
+  private double privateRate(long steps) {
+    PrivacyRequest privacy = Flags.PRIVACY.get(run.given);
+    int divisor = run.given.integer(Flags.BATCH_SIZE.name(), run.experiment().batchSize(), 1);
+    double noise =
+        privacy.noise()
+            / divisor
+            * Math.sqrt(Math.max(1, steps) / 3.0 / run.config.rounds().participants());
+    return Math.min(1, MOST_NOISE / noise) / privacy.clip();
+  }
+
+  /**
+   * Steps of length 1 would not reach the large weights that an unscaled regression needs. A net
+   * shares that growth among its layers. The scale comes from the server's own test examples.
+   */
+  private double clip() {
+    Experiment experiment = run.experiment();
+    DataShape shape = experiment.train().shape();
+    if (shape.isClassification() || !run.mayReadData() || experiment.test().size() == 0) {
+      return 1;
+    }
+    Dataset test = experiment.test();
+    double scale =
+        Quantiles.quartiles()
+            .index(3)
+            .computeInPlace(
+                IntStream.range(0, test.size())
+                    .mapToDouble(row -> Math.abs(test.target(row)))
+                    .toArray());
+    boolean linear = experiment.model().weights(shape).size() <= 2;
+    return Double.isFinite(scale) && scale > 2 ? rounded(linear ? scale : Math.sqrt(scale)) : 1;
+  }
+
+  private static double rounded(double value) {
+    return new BigDecimal(value, new MathContext(2)).doubleValue();
+  }
+}

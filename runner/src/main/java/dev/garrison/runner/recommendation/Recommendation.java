@@ -1,0 +1,136 @@
+package dev.garrison.runner.recommendation;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.Reason;
+import dev.garrison.core.ShellWords;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.trainers.internal.RunRules;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The recommended defence for one run, as ordinary options. The run stores those, so a later
+ * recommendation never changes it. Immutable.
+ *
+ * @param chosen the options to add; only a plain learning rate replaces a given one
+ * @param notes what the choices imply, a line each
+ * @param warnings where the run is not known to be safe, each with its remedy
+ */
+@Internal
+public record Recommendation(OptionValues chosen, List<String> notes, List<String> warnings) {
+  /** Fits the recommendation to a new run. Reads its data. */
+  public static Recommendation of(PluginRegistry registry, OptionValues options) {
+    RunConfig config = RunConfig.of(RunOptions.anew(options));
+    return of(registry, config, () -> readQuietly(registry, config));
+  }
+
+  /**
+   * Fits it to a run. One that resumes keeps its stored defence.
+   *
+   * @param experiment the run's, asked for at most once
+   * @throws UserException if nothing can be recommended, with the remedy
+   */
+  public static Recommendation of(
+      PluginRegistry registry, RunConfig config, Supplier<Experiment> experiment) {
+    Choices run = new Choices(registry, config, experiment);
+    if (!resume(run)) {
+      if (config.isServed()) {
+        ChainChoice.make(run);
+      }
+      ClassChoice.make(run);
+      new RateChoice(run).make();
+    }
+    // One NaN would cost a whole proposal, whereas a lost sign abstains
+    if (HostFlags.UDP.isGiven(run.given) && !run.codec().packsSigns()) {
+      run.choose(HostFlags.UDP_FILL, "zero");
+    }
+    return new Recommendation(run.chosen(), List.copyOf(run.notes), List.copyOf(run.warnings));
+  }
+
+  /** Reads a run's data. */
+  public static Experiment read(PluginRegistry registry, RunConfig config) {
+    return RunRules.inOption(
+        Flags.EXPERIMENT.name(),
+        () -> Experiment.create(registry, config.experiment(), config.numerics().seed()));
+  }
+
+  /** The same without the reader's remarks, for data that are read twice. */
+  public static Experiment readQuietly(PluginRegistry registry, RunConfig config) {
+    return Quietly.get(() -> read(registry, config));
+  }
+
+  /** Takes the defence of the run in the folder; false if there is none to resume. */
+  private static boolean resume(Choices run) {
+    Optional<Path> folder =
+        run.config
+            .outputs()
+            .runDir()
+            .filter(dir -> !run.config.outputs().isNew() && !run.config.resuming().overwrite());
+    Optional<SavedRun> saved =
+        folder
+            .flatMap(SavedRun::findIntact)
+            .filter(stored -> Flags.AGGREGATOR.isGiven(stored.options()) == run.config.isServed());
+    Optional<Long> step = saved.flatMap(stored -> latestStep(run, folder.orElseThrow()));
+    if (step.isEmpty()) {
+      return false;
+    }
+    run.choose(new DefenceSpec(saved.orElseThrow().options()));
+    run.notes.add("these options are those of the stored run");
+    if (run.isOpen(Flags.LEARNING_RATE) || run.givenPeak().isPresent()) {
+      Flags.LEARNING_RATE
+          .find(saved.orElseThrow().options())
+          .flatMap(FallingRate::of)
+          .map(
+              rate ->
+                  new FallingRate(run.givenPeak().orElse(rate.peak()), rate.power(), rate.ends()))
+          .ifPresent(
+              rate ->
+                  run.schedule(
+                      HostFlags.DELIVER_TO.isGiven(run.given)
+                          ? rate
+                          : rate.extendedTo(run.lastStep(step.get()))));
+    }
+    return true;
+  }
+
+  private static Optional<Long> latestStep(Choices run, Path folder) {
+    try {
+      return new CheckpointStore(folder, 1, run.config.numerics().workerThreads())
+          .steps().stream().max(Long::compare);
+    } catch (IOException e) {
+      throw UserException.option(
+              HostFlags.CHECKPOINT_DIR.name(), folder, "cannot be read: " + Reason.of(e))
+          .because(e);
+    }
+  }
+
+  /** The run with the chosen options. */
+  public RunConfig applyTo(RunConfig config) {
+    RunConfig complete = RunConfig.of(config.options().with(chosen));
+    complete = config.outputs().isNew() ? complete : complete.writing(config.outputs());
+    return config.epochs().total() ? complete.withEpochsInAll() : complete;
+  }
+
+  /** What a program prints: the options, ready to paste, and then the notes. */
+  public List<String> lines() {
+    return Stream.concat(
+            Stream.of("chosen: " + ShellWords.join(chosen.words())),
+            notes.stream().map(line -> "note: " + line))
+        .toList();
+  }
+}

@@ -1,0 +1,64 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.transport.Transport;
+import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Turns the configuration that was asked for into the parts of a run. Used once. */
+final class PartsFactory {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private final PluginRegistry registry;
+  private final RunConfig asked;
+  private Optional<Experiment> experiment;
+
+  /** Takes a Java program's own experiment, if there is one. */
+  PartsFactory(PluginRegistry registry, RunConfig asked, Optional<Experiment> own) {
+    this.registry = registry;
+    this.asked = asked;
+    experiment = own;
+  }
+
+  TrainerParts parts(StopSignal stop, boolean quietly) {
+    boolean own = experiment.isPresent();
+    Optional<Recommendation> recommended =
+        DefenceSpec.isLeftOpen(asked.options())
+            ? Optional.of(Recommendation.of(registry, asked, this::read))
+            : Optional.empty();
+    RunConfig complete = recommended.map(one -> one.applyTo(asked)).orElse(asked);
+    RunConfig config = own ? complete : UpgradedRun.config(registry, complete);
+    Transport transport = RunPlugins.transport(registry, config);
+    // Class weights change the experiment's partition, and then the data are read again
+    TrainerParts parts =
+        experiment
+            .map(
+                data ->
+                    own || config.experiment().equals(asked.experiment())
+                        ? data
+                        : Recommendation.readQuietly(registry, config))
+            .map(data -> new TrainerParts(registry, config, transport, stop, data))
+            .orElseGet(() -> new TrainerParts(registry, config, transport, stop));
+    recommended.ifPresent(
+        one -> {
+          one.warnings().forEach(parts.notes()::warn);
+          if (!quietly) {
+            one.lines().forEach(System.out::println);
+            one.warnings().forEach(LOG::warn);
+          }
+        });
+    return parts;
+  }
+
+  private Experiment read() {
+    experiment = experiment.or(() -> Optional.of(Recommendation.read(registry, asked)));
+    return experiment.orElseThrow();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.garrison.runner;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecommendedRunsTest {
+  private static final String BLOBS =
+      "--dataset blobs --model jvm-logistic --nb-workers 5 --f 1 --evaluation-delta -1 ";
+  private static final String DIGITS =
+      "--dataset digits --model jvm-logistic --nb-workers 7 --f 1 --evaluation-delta -1 ";
+
+  @TempDir private Path folder;
+
+  private Outcome attempt(String options, String dir) {
+    List<String> words = new ArrayList<>(Splitter.on(' ').omitEmptyStrings().splitToList(options));
+    words.addAll(
+        List.of(
+            "--no-progress",
+            "--checkpoint-dir",
+            dir.equals("-") ? dir : folder.resolve(dir).toString()));
+    return Runs.run(words);
+  }
+
+  private Outcome train(String options, String dir) {
+    Outcome outcome = attempt(options, dir);
+    assertEquals(0, outcome.status(), outcome.err());
+    return outcome;
+  }
+
+  private static String chosen(Outcome outcome) {
+    return outcome.out().lines().findFirst().orElseThrow().substring("chosen:".length());
+  }
+
+  private String checksum(String options, String dir) throws IOException {
+    train(options, dir);
+    return checksum(dir);
+  }
+
+  private String checksum(String dir) throws IOException {
+    List<String> all = new ArrayList<>();
+    MetricsFile.read(
+        folder.resolve(dir).resolve("metrics.csv"), row -> all.add(String.valueOf(row.checksum())));
+    return Iterables.getLast(all);
+  }
+
+  @ParameterizedTest
+  @QuickCases({1, 2, 11})
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --seed 1 | --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --worker-clip 1 --learning-rate polynomial,initial-rate:1,end-rate:0,decay-step:60 | class-weights
+      --partition dirichlet,alpha:5 | --class-weights balanced | offset
+      --partition dirichlet,alpha:0.2 | --logit-offset | warn
+      --partition dirichlet,alpha:5 --class-weights none | caf | balanced
+      --validation-share 0.1 | caf | balanced
+      --pre-aggregators nnm --worker-momentum 0.5 | --aggregator caf --worker-clip | winsorize
+      --lr fixed,initial-rate:0.3 | --worker-momentum 0.9 | polynomial
+      --local-steps 3 | --local-learning-rate 0.1 | momentum
+      --participation 4 | --worker-momentum 0.83 | warn
+      --weights examples | trimmed-mean | winsorize
+      --codec top-k,ratio:0.1 | no defence is known to be safe | pre-aggregators
+      --codec rand-k,ratio:0.04 | initial-rate:0.6, | warn
+      --codec sign | majority-vote | winsorize
+      --optimizer adam,opt-epsilon:1e-8 | has a momentum of its own | worker-momentum
+      --optimizer momentum | initial-rate:0.1, | worker-momentum
+      --audit 0.1 | workers keep no momentum | worker-momentum
+      --trainer asynchronous,fair:true | winsorize | warn
+      --trainer replicated-servers | winsorize | warn
+      --privacy rate:0.05,epsilon:8 --batch-size 64 --partition dirichlet,alpha:5 | rules out class weights | worker-clip
+      """)
+  void theRecipeFitsTheRunAndItsPrintedOptionsRepeatIt(String options, String said, String absent) {
+    String command = DIGITS + options + " --max-step 60";
+    Outcome outcome = train(command, "-");
+    assertTrue((outcome.out() + outcome.err()).contains(said), outcome.out() + outcome.err());
+    assertFalse((chosen(outcome) + outcome.err()).contains(absent), outcome.out() + outcome.err());
+    // A constant answer scores 0.1
+    assertTrue(outcome.result("top1-X-acc") > 0.5, outcome.out());
+    assertEquals(outcome.result("loss"), train(command + chosen(outcome), "-").result("loss"));
+  }
+
+  @Test
+  void aPlainRateIsThePeakAndTheScheduleEndsWithTheLastEpoch() {
+    Outcome outcome = train(BLOBS + "--lr 0.05 --epochs 2", "-");
+    assertTrue(
+        chosen(outcome)
+            .endsWith(
+                "0.9 --learning-rate polynomial,initial-rate:0.05,end-rate:0,decay-step:%d,power:0.5"
+                    .formatted((int) outcome.result("step"))),
+        outcome.out());
+  }
+
+  @Test
+  void anExtendedRunStillLearnsAndCanBeRepeatedInOnePiece() throws IOException {
+    Outcome first = train(DIGITS + "--max-step 10", "run");
+    Outcome second = train(DIGITS + "--max-step 30", "run");
+    assertTrue(chosen(second).endsWith("warm-restarts,initial-rate:1,steps:10-40"), second.out());
+    assertTrue(second.result("loss") < 0.8 * first.result("loss"), second.out());
+    String inOnePiece = checksum(DIGITS + "--max-step 40" + chosen(second), "whole");
+    assertEquals(inOnePiece, checksum("run"));
+    assertEquals(inOnePiece, checksum(DIGITS + "--until-step 40", "run"));
+    Outcome changed = attempt(DIGITS + "--max-step 5 --lr 0.2", "run");
+    assertEquals(2, changed.status());
+    assertTrue(changed.err().contains("--resume-with-changes"), changed.err());
+  }
+
+  @Test
+  @Tag("gate")
+  void anInterruptedRunKeepsTheDefenceThatItStored() throws IOException {
+    String earlier =
+        "--aggregator median --lr polynomial,initial-rate:0.2,end-rate:0,decay-step:9 ";
+    train(BLOBS + earlier + "--max-step 4", "run");
+    assertEquals(
+        checksum(BLOBS + earlier + "--max-step 9", "whole"),
+        checksum(BLOBS + "--until-step 9", "run"));
+  }
+
+  @Test
+  void stepsBeyondAPastedScheduleGetAWarning() {
+    String err =
+        train(BLOBS + "--max-step 6" + chosen(train(BLOBS + "--max-step 3", "-")), "-").err();
+    assertTrue(
+        err.contains("learn nothing; give --lr warm-restarts,initial-rate:1,steps:3-6"), err);
+  }
+
+  @Test
+  void anUnscaledRegressionIsLearnt() {
+    Outcome outcome = train("--dataset linreg --nb-workers 5 --f 1 --max-step 100", "-");
+    assertTrue(outcome.result("r2") > 0.95, outcome.out());
+  }
+
+  @Test
+  @Tag("gate")
+  void theWholeRecipeWithstandsALateAttackOnSkewedData() {
+    String command = DIGITS + "--partition dirichlet,alpha:0.5 --max-step 150";
+    double clean = train(command, "-").result("top1-X-acc");
+    Outcome attacked =
+        train(command + " --nb-real-byz-workers 1 --attack late-resonance,period:150", "-");
+    // The attacker also changes who has which examples
+    assertEquals(clean, attacked.result("top1-X-acc"), 0.03);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --participation 2 | needs 2f + 1 = 3 workers in a step, got 2; lower it, or raise --participation
+      --assignment groups,size:5 | --pre-aggregators vote
+      --weights examples --codec top-k | leave one of the two out
+      --aggregator-args m:3 | goes with --aggregator NAME
+      --optimizer momentum,momentum:1 | give its peak
+      --lr -1 | initial-rate
+      """)
+  void whatHasNoRecommendationIsRefusedWithTheRemedy(String options, String remedy) {
+    Outcome outcome = attempt(BLOBS + options, "-");
+    assertEquals(2, outcome.status(), outcome.err());
+    assertTrue(outcome.err().contains(remedy), outcome.err());
+  }
+}
