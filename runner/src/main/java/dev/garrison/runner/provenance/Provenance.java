@@ -9,6 +9,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataFingerprint;
+import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.ConfigFile;
@@ -18,12 +19,14 @@ import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.Processor;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.ValidationOptions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -97,6 +100,11 @@ public final class Provenance {
     run.addProperty("garrison", build.version());
     run.addProperty("git-revision", build.revision());
     run.addProperty("started", now());
+    if (Set.of("sites", Tensors.NAME).contains(config.experiment().name())
+        && ValidationOptions.choosing(config.options()).isPresent()) {
+      // Its checkpoints may hold the sites' validation losses
+      run.addProperty(StoredFormat.KEY, StoredFormat.RUN.current());
+    }
     run.addProperty("first-step", firstStep);
     run.addProperty("dimension", dimension);
     run.addProperty("command", RunOptions.command(config.options()));

@@ -51,6 +51,7 @@ final class ModelSelection {
 
   void restore(Checkpoint checkpoint) {
     if (validation.isPresent()) {
+      validation.get().restore(checkpoint);
       best = BestModel.in(checkpoint).map(model -> model.withKept(keepsBest && model.isKept()));
     }
   }
@@ -76,9 +77,12 @@ final class ModelSelection {
       }
       Validation.Result result = validation.get().compare(step, model, best);
       better = result == Validation.Result.BETTER;
+      if (due) {
+        validation.get().remember(better);
+      }
       if (better && due) {
         best = Optional.of(BestModel.copyOf(step, model));
-        validation.get().adopt();
+
       } else if (result == Validation.Result.UNDECIDED && due) {
         best = best.map(earlier -> earlier.undecidedAt(step));
       }
@@ -114,6 +118,7 @@ final class ModelSelection {
     }
     Map<String, float[]> all = new HashMap<>(state);
     all.putAll(best.get().arrays());
+    all.putAll(validation.orElseThrow().state());
     return all;
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.internal.RunNotes;
@@ -34,16 +35,31 @@ class SiteSelectionTest {
     2.5
   };
 
+  /** Sites from this number on reconnect at every other request. */
+  private static final int LIAR = 100;
+
+  private int requests;
   private final RunNotes notes = new RunNotes();
 
   /** The kept step and the last one, of a run of up to 40 that resumes at every third. */
-  private List<Long> run(int f, LongFunction<Map<Object, Double>> losses) {
+  private List<Long> run(int f, LongFunction<Map<Integer, Double>> losses) {
     OptionValues options =
         OptionValues.none()
             .with("early-stopping", 5)
             .with("validation-delta", 1)
             .with("keep-best", List.of());
-    MedianChange.Losses sites = (step, model) -> losses.apply((long) StoredModel.flatten(model)[0]);
+    MedianChange.Losses sites =
+        (step, model) -> {
+          int call = requests++ / 2;
+          return losses.apply((long) StoredModel.flatten(model)[0]).entrySet().stream()
+              .map(
+                  one ->
+                      new SiteLoss(
+                          one.getKey(),
+                          List.of(one.getKey(), one.getKey() < LIAR ? 0 : call),
+                          one.getValue()))
+              .toList();
+        };
     Supplier<ModelSelection> fresh =
         () -> new ModelSelection(options, Optional.of(new MedianChange(sites, f, notes)));
     ModelSelection selection = fresh.get();
@@ -75,23 +91,20 @@ class SiteSelectionTest {
           run(
               f,
               step -> {
-                Map<Object, Double> losses = new HashMap<>();
+                Map<Integer, Double> losses = new HashMap<>();
                 // The sites' levels differ by far more than their steps do
                 for (int site = 0; site < optima.length; site++) {
                   losses.put(site, site + 0.001 * Math.abs(step - optima[site]));
                 }
                 for (int liar = 0; liar < f; liar++) {
                   if (random.nextInt(4) > 0) {
-                    losses.put(
-                        "liar " + liar + ", call " + random.nextInt(2),
-                        LIES[random.nextInt(LIES.length)]);
+                    losses.put(LIAR + liar, LIES[random.nextInt(LIES.length)]);
                   }
                 }
                 return losses;
               });
 
-      // A later model wins only if some honest site prefers it to the one that all once preferred
-      int latest = Math.max(optima[0], 2 * optima[optima.length - 1] - optima[0] - 1);
+      int latest = optima[optima.length - 1];
       assertTrue(
           result.get(0) >= optima[0] && result.get(0) <= latest && result.get(1) < 40,
           "seed " + seed + ": " + result);
@@ -107,11 +120,30 @@ class SiteSelectionTest {
             step -> {
               double loss = (double) Math.abs(step - 30);
               return step > 3 && step < 20
-                  ? Map.of("liar", step == 9 ? -1.0 : 99.0)
-                  : Map.of("a", loss, "b", loss, "liar", 0.0);
+                  ? Map.of(LIAR, step == 9 ? -1.0 : 99.0)
+                  : Map.of(0, loss, 1, loss, LIAR, 0.0);
             }));
     assertTrue(
         notes.warnings().get(0).startsWith("step 4: validation losses came from 1 of the sites"));
+  }
+
+  @Test
+  void aLiarCannotLeadTheRunUphillBySidingWithEachHonestSiteInTurn() {
+    // Each step is better than the one before for one honest site, but step 3 is worse than 1 for
+    // both
+    assertEquals(
+        List.of(2L, 7L),
+        run(
+            1,
+            step ->
+                Map.of(0, step + 2.0 * (step % 2), 1, step - 2.0 * (step % 2), 2, -1.0 * step)));
+  }
+
+  @Test
+  void lossesOnExamplesThatChangedDuringAResumeDoNotCount() {
+    assertEquals(
+        List.of(9L, 14L),
+        run(0, step -> Map.of(0, Math.abs(step - 9) + (requests > 3 ? 50.0 : 0))));
   }
 
   @Test
@@ -123,6 +155,6 @@ class SiteSelectionTest {
   void mostSitesWithoutAFiniteLossMeanADivergence() {
     assertThrows(
         DivergedException.class,
-        () -> run(1, step -> Map.of("a", Double.NaN, "b", Double.NaN, "c", 1.0)));
+        () -> run(1, step -> Map.of(0, Double.NaN, 1, Double.NaN, 2, 1.0)));
   }
 }

@@ -1,9 +1,10 @@
 package dev.garrison.cluster.internal.hub;
 
 import dev.garrison.cluster.internal.WithheldLoss;
+import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.cluster.internal.federation.SiteScores;
 import dev.garrison.experiments.Parameters;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,15 +40,17 @@ final class SiteEvaluations {
   }
 
   /** Asks for validation losses and waits for them, beside any evaluation that is awaited. */
-  Map<Object, Double> validate(long step, Parameters model, long modelBytes) {
+  List<SiteLoss> validate(long step, Parameters model, long modelBytes) {
     try (ScoreCollector collector = new ScoreCollector(step, model, true)) {
       collector.ask(
           registry.joined().stream().filter(site -> site.negotiation.validates()).toList());
-      Map<Object, Double> losses = new HashMap<>();
+      List<SiteLoss> losses = new ArrayList<>();
       collector
           .await(new AnswerLimit(patience), modelBytes, log)
-          .forEach((site, scores) -> losses.put(site, scores.evaluation().loss()));
-      losses.values().removeIf(loss -> WithheldLoss.is(loss));
+          .forEach(
+              (site, scores) ->
+                  losses.add(new SiteLoss(site.member.number(), site, scores.evaluation().loss())));
+      losses.removeIf(claim -> WithheldLoss.is(claim.loss()));
       return losses;
     }
   }

@@ -18,6 +18,7 @@ import dev.garrison.cluster.internal.TensorSites;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.Member;
 import dev.garrison.cluster.internal.federation.SiteFeatures;
+import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.federation.SiteScores;
 import dev.garrison.cluster.internal.update.UpdateSpec;
@@ -163,12 +164,9 @@ public final class SitePool implements SeatedPool, TensorSites {
     handshake.extend(task -> task.addFeatures(SiteFeatures.METRICS));
   }
 
-  /**
-   * The validation losses that the sites claim, within the time limits of {@link #namedScores}. A
-   * site has a new key after each reconnection, when it reads its data anew.
-   */
+  /** The validation losses that sites claim, within the time limits of {@link #namedScores}. */
   @Internal
-  public Map<Object, Double> validationLosses(long step, Parameters model) {
+  public List<SiteLoss> validationLosses(long step, Parameters model) {
     return evaluations.validate(step, model, modelBytes);
   }
 

@@ -43,8 +43,10 @@ public final class LowestLoss implements Validation {
   }
 
   @Override
-  public void adopt() {
-    lowest = OptionalDouble.of(latest);
+  public void remember(boolean isBest) {
+    if (isBest) {
+      lowest = OptionalDouble.of(latest);
+    }
   }
 
   @Override

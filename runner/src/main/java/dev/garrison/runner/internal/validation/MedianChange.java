@@ -1,16 +1,20 @@
 package dev.garrison.runner.internal.validation;
 
+import com.google.common.collect.Lists;
 import com.google.common.math.Quantiles;
-import com.google.common.primitives.Doubles;
+import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.internal.RunNotes;
+import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.BestModel;
 import dev.garrison.runner.trainers.DivergedException;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.logging.log4j.LogManager;
 import org.tensorflow.Result;
 
@@ -23,24 +27,30 @@ import org.tensorflow.Result;
  * <p>A decision also needs more than f sites on its side, so an honest site backs it however many
  * are silent. And more than f honest sites that all agree always prevail. A loss that is not finite
  * counts as the worst.
+ *
+ * <p>A new best model is compared with all earlier ones, since such comparisons are not transitive:
+ * by siding with other honest sites each time, a liar could lead the run to a model that all of
+ * them find worse.
  */
 @Internal
 public final class MedianChange implements Validation {
-  /** Bounds the losses, so that their differences and the means of those stay finite. */
-  private static final double WORST = Float.MAX_VALUE;
 
   /** Asks the sites. */
   @FunctionalInterface
   public interface Losses {
-    /** The losses that arrive. A site keeps its key for as long as its examples stay the same. */
-    Map<Object, Double> of(long step, Parameters model);
+    /** The losses that arrive, at most one from each site. */
+    List<SiteLoss> of(long step, Parameters model);
   }
 
   private final Losses sites;
   private final int f;
   private final RunNotes notes;
-  private Map<Object, Double> ofBest = new HashMap<>();
-  private Map<Object, Double> latest = Map.of();
+  private final LossHistory history = new LossHistory();
+
+  /** The connections on which the best model was scored. */
+  private final Set<Object> measured = new HashSet<>();
+
+  private List<SiteLoss> latest = List.of();
   private boolean warned;
 
   /** Withstands f sites, and adds its warnings to the notes. */
@@ -53,39 +63,53 @@ public final class MedianChange implements Validation {
   @Override
   public Result compare(long step, Parameters model, Optional<BestModel> best) {
     latest = sites.of(step, model);
-    long broken = latest.values().stream().filter(loss -> !Double.isFinite(loss)).count();
+    long broken = latest.stream().filter(claim -> !Double.isFinite(claim.loss())).count();
     if (broken > Math.max(f, latest.size() / 2)) {
       throw new DivergedException(
           "step %d: the validation loss is not finite at %d of %d sites: the model diverged"
               .formatted(step, broken, latest.size()));
     }
     if (best.isEmpty()) {
+      history.clear();
       return latest.size() - broken > f ? Result.BETTER : undecided(step, latest.size());
     }
-    double[] changes = changesSince(best.get());
+    remeasureIfNeeded(best.get());
+    List<SiteLoss> comparable =
+        latest.stream().filter(claim -> measured.contains(claim.connection())).toList();
+    for (int earlier = 0, models = history.size(); earlier < models; earlier++) {
+      if (judge(history.changesSince(earlier, comparable)) == Result.NOT_BETTER) {
+        return Result.NOT_BETTER;
+      }
+    }
+    return judge(history.changesSince(LossHistory.BEST, comparable)) == Result.BETTER
+        ? Result.BETTER
+        : undecided(step, comparable.size());
+  }
+
+  private Result judge(double[] changes) {
     long improved = Arrays.stream(changes).filter(change -> change < 0).count();
     if (improved > f && Quantiles.median().compute(changes) < 0) {
       return Result.BETTER;
     }
-    return changes.length - improved > f ? Result.NOT_BETTER : undecided(step, changes.length);
+    return changes.length - improved > f ? Result.NOT_BETTER : Result.UNDECIDED;
   }
 
-  private double[] changesSince(BestModel best) {
-    if (!ofBest.keySet().containsAll(latest.keySet())) {
+  private void remeasureIfNeeded(BestModel best) {
+    if (!measured.containsAll(connections())) {
+      measured.retainAll(connections());
       // All sites are asked again, since the faster half sets the time limit for the others
       try (Parameters earlier = best.model()) {
-        ofBest.putAll(sites.of(best.step(), earlier));
+        for (SiteLoss claim : sites.of(best.step(), earlier)) {
+          if (measured.add(claim.connection())) {
+            history.remeasured(claim);
+          }
+        }
       }
-      ofBest.keySet().retainAll(latest.keySet());
     }
-    return latest.keySet().stream()
-        .filter(ofBest::containsKey)
-        .mapToDouble(site -> bounded(latest.get(site)) - bounded(ofBest.get(site)))
-        .toArray();
   }
 
-  private static double bounded(double loss) {
-    return Double.isFinite(loss) ? Doubles.constrainToRange(loss, -WORST, WORST) : WORST;
+  private List<Object> connections() {
+    return Lists.transform(latest, SiteLoss::connection);
   }
 
   private Result undecided(long step, int answers) {
@@ -101,8 +125,22 @@ public final class MedianChange implements Validation {
   }
 
   @Override
-  public void adopt() {
-    ofBest = new HashMap<>(latest);
+  public void remember(boolean isBest) {
+    history.add(latest, isBest);
+    if (isBest) {
+      measured.clear();
+      measured.addAll(connections());
+    }
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return history.state();
+  }
+
+  @Override
+  public void restore(Checkpoint checkpoint) {
+    history.restore(checkpoint);
   }
 
   @Override

@@ -2,7 +2,9 @@ package dev.garrison.runner.internal.validation;
 
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.BestModel;
+import java.util.Map;
 import java.util.Optional;
 
 /** Compares models with the best one so far. One thread. */
@@ -24,8 +26,16 @@ public interface Validation {
    */
   Result compare(long step, Parameters model, Optional<BestModel> best);
 
-  /** The model that was compared last is now the best one. */
-  void adopt();
+  /** Remembers the model that was compared last, which may be the best one from now on. */
+  void remember(boolean isBest);
+
+  /** What a checkpoint stores; the arrays never change. */
+  default Map<String, float[]> state() {
+    return Map.of();
+  }
+
+  /** Takes up the {@link #state} in a checkpoint. */
+  default void restore(Checkpoint checkpoint) {}
 
   /** What is measured, for messages. */
   String description();

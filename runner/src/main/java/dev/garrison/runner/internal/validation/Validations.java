@@ -1,5 +1,7 @@
 package dev.garrison.runner.internal.validation;
 
+import com.google.common.collect.Streams;
+import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ShardedDataset;
@@ -13,7 +15,6 @@ import dev.garrison.runner.trainers.internal.ClassBalance;
 import dev.garrison.runner.transport.internal.SiteTransport;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Finds where a run validates. */
 @Internal
@@ -49,10 +50,12 @@ public final class Validations {
             .map(examples -> new ValidationSet(examples, ClassBalance.inModel(parts)))
             .toList();
     return (step, model) ->
-        sets.stream()
-            .collect(
-                Collectors.toMap(
-                    set -> set, set -> set.loss(parts.replica(), model, sites.evalBatchSize())));
+        Streams.mapWithIndex(
+                sets.stream(),
+                (set, seat) ->
+                    new SiteLoss(
+                        (int) seat, set, set.loss(parts.replica(), model, sites.evalBatchSize())))
+            .toList();
   }
 
   private static String remedy(TrainerParts parts) {

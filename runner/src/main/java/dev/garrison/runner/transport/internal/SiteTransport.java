@@ -8,6 +8,7 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.internal.RunUpdates;
 import dev.garrison.cluster.internal.federation.Federation;
+import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.federation.SiteScores;
 import dev.garrison.cluster.internal.federation.Tenure;
@@ -229,7 +230,7 @@ public final class SiteTransport implements Transport {
 
   /** See {@link SitePool#validationLosses}. */
   @Internal
-  public Map<Object, Double> validationLosses(long step, Parameters model) {
+  public List<SiteLoss> validationLosses(long step, Parameters model) {
     return pool.validationLosses(step, model);
   }
 
