@@ -172,3 +172,15 @@ def test_damage_lifts_no_limit_of_a_sealed_home(names, server):
         (server.home / name).write_text("{}")
     with pytest.raises(GarrisonError, match="damaged"):
         server.site()
+
+
+def test_a_home_with_a_model_of_its_own_keeps_its_format_when_it_is_sealed(server):
+    server.home.mkdir(0o700)
+    marks, file = {"format": 3, "private-key": "a Java site's"}, server.home / "site.json"
+    file.write_text(json.dumps(marks | {"sealed": False}))
+    (server.home / "limits.json").write_text("notes")
+    server.calls = [[{}, 1, "final"]]
+    assert train(server.site()).tensors == {"w": 9}
+    (server.home / "limits.json").unlink()
+    server.site(max_steps=5)
+    assert json.loads(file.read_text()) == marks

@@ -23,7 +23,7 @@ from garrison._sites.storage.lock import locked
 from garrison._sites.storage.log import Log
 
 LOG = logging.getLogger("garrison")
-_SEALED = 2
+_SEALED, _FORMAT = 2, 3
 _OWN_FILE = re.compile(
     r"v[12]-[0-9a-f]{16}|(site|limits)\.json|log\.jsonl|tasks|running|\w+-progress\.pt"
 )
@@ -118,14 +118,16 @@ class Home:
         return self.has_budget() or bool(self.limits.in_force())
 
     def _marks(self) -> dict[str, Any]:
-        return read_json(self.path / "site.json", _SEALED) if self._has_own("site.json") else {}
+        return read_json(self.path / "site.json", _FORMAT) if self._has_own("site.json") else {}
 
     def _has_own(self, name: str) -> bool:
         return os.path.lexists(self.path / name) and name not in foreign_files(self.path)
 
     def _mark(self, more: dict[str, Any]) -> None:
         before = self._marks()
-        if (after := before | {"format": _SEALED} | more) != before:
+        after = before | {"format": max(_SEALED, before.get("format", 1))} | more
+        after.pop("sealed", None)
+        if after != before:
             write_json(self.path / "site.json", after)
 
     def _is_open(self) -> bool:
