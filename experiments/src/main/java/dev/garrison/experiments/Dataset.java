@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
@@ -54,6 +55,15 @@ public interface Dataset {
 
   /** Where an example comes from, if that is known: a table's line, an array's row, or a file. */
   default Optional<String> source(int index) {
+    return Optional.empty();
+  }
+
+  /**
+   * A table's row before scaling: a value per input column, NaN where missing, then the label.
+   * Empty for other data; not to be modified.
+   */
+  @Internal
+  default Optional<double[]> cells(int index) {
     return Optional.empty();
   }
 

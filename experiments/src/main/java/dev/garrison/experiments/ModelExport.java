@@ -7,6 +7,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -110,6 +111,20 @@ public final class ModelExport {
     float[] values = new float[Math.addExact(dimension, averages.length)];
     parameters.read(0, values, dimension);
     System.arraycopy(averages, 0, values, dimension, averages.length);
+    publish(dir, draft -> write(draft, model, data, experiment, values));
+  }
+
+  /** Fills an export's folder. */
+  @Internal
+  @FunctionalInterface
+  public interface Contents {
+    /** Writes into an empty folder. */
+    void writeTo(Path draft) throws IOException;
+  }
+
+  /** Makes a new folder, which appears complete or not at all. */
+  @Internal
+  public static void publish(Path dir, Contents contents) {
     check(dir);
     Path target = dir.toAbsolutePath().normalize();
     try {
@@ -119,7 +134,7 @@ public final class ModelExport {
       try {
         // A temporary folder is its owner's alone; the one that stays has the usual permissions.
         Path written = temporary.resolve("model");
-        write(Files.createDirectory(written), model, data, experiment, values);
+        contents.writeTo(Files.createDirectory(written));
         Durable.publish(written, target);
       } finally {
         MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);

@@ -57,6 +57,11 @@ record Subset(Dataset all, int[] indices) implements Dataset {
   }
 
   @Override
+  public Optional<double[]> cells(int index) {
+    return all.cells(indices[index]);
+  }
+
+  @Override
   public OptionalLong splitKey(int index) {
     return all.splitKey(indices[index]);
   }

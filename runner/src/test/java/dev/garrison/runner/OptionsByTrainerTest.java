@@ -14,6 +14,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Circumstance;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -155,7 +156,16 @@ class OptionsByTrainerTest {
                 option ->
                     Set.of(Scope.RESULT, Scope.RESOLVED, Scope.LENGTH).contains(option.scope()))
             .filter(option -> !UNSEEN.contains(option) && isAllowed(option, least))
+            .filter(option -> !RunConfig.isEnsemble(least) || changesAnEnsemble(option))
             .map(option -> () -> assertActs(option, least)));
+  }
+
+  /** Its f changes only the certificates. */
+  private static boolean changesAnEnsemble(RunOption<?> option) {
+    return Stream.concat(
+            Circumstance.ENSEMBLE.refused(),
+            Stream.of(Flags.NB_DECL_BYZ_WORKERS, Flags.VALIDATION_DELTA))
+        .noneMatch(option::equals);
   }
 
   private void assertActs(RunOption<?> option, OptionValues least) {
@@ -179,6 +189,9 @@ class OptionsByTrainerTest {
 
   private OptionValues least(String trainer) {
     OptionValues run = with(OptionValues.none(), LEAST + " --trainer " + trainer);
+    if (RunConfig.isEnsemble(run)) {
+      return with(run, "--lr fixed,initial-rate:0.2 --worker-clip 0");
+    }
     return with(
         run,
         isAllowed(Flags.AGGREGATOR, run)

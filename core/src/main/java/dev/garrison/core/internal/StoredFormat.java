@@ -46,7 +46,10 @@ public enum StoredFormat {
   OUTCOME(1),
   /** A manifest of shards. One without newer contents is written as version 1. */
   @Internal
-  MANIFEST(2);
+  MANIFEST(2),
+  /** The list of models in the run or the export of an ensemble. */
+  @Internal
+  ENSEMBLE(1);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

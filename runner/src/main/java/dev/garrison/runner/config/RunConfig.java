@@ -8,6 +8,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
@@ -289,6 +290,18 @@ public record RunConfig(
         arrivals,
         behaviour,
         options);
+  }
+
+  /** Whether each worker trains a model alone, and the models vote. */
+  @Internal
+  public boolean isEnsemble() {
+    return isEnsemble(options);
+  }
+
+  /** Reads only that. */
+  @Internal
+  public static boolean isEnsemble(OptionValues options) {
+    return Abilities.ofTrainer(options).declares(Feature.ENSEMBLE);
   }
 
   /** Whether a single parameter server gets all proposals. */

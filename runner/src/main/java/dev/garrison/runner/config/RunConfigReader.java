@@ -83,7 +83,11 @@ final class RunConfigReader {
             numerics,
             steps,
             EpochOptions.read(options),
-            cadence(options, Flags.EVALUATION_DELTA, Flags.EVALUATION_PERIOD, EVALUATIONS),
+            cadence(
+                options,
+                Flags.EVALUATION_DELTA,
+                Flags.EVALUATION_PERIOD,
+                evaluations(trainer, population)),
             new Cadence(checkpointDelta(options), Flags.CHECKPOINT_PERIOD.get(options)),
             cadence(options, Flags.SUMMARY_DELTA, Flags.SUMMARY_PERIOD, SUMMARIES),
             Resuming.read(options),
@@ -124,6 +128,13 @@ final class RunConfigReader {
             ? values.with(Flags.LOCAL_LEARNING_RATE.name(), "fixed")
             : values)
         .without(given.given());
+  }
+
+  /** Evaluating an ensemble takes a pass for each of its models. */
+  private static int evaluations(Abilities trainer, WorkerRoles population) {
+    return trainer.declares(Feature.ENSEMBLE)
+        ? Math.max(1, EVALUATIONS / population.workers())
+        : EVALUATIONS;
   }
 
   private static Placement placement(OptionValues options) {

@@ -5,6 +5,7 @@ import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationLine;
 import java.util.ArrayList;
@@ -58,6 +59,13 @@ final class VerdictSection {
       plain("Test loss %.4g.", Metric.LOSS.key()).ifPresent(parts::add);
     }
     plain("Attack success %.4f.", EvaluationLine.ATTACK_SUCCESS).ifPresent(parts::add);
+    plain("Certified accuracy %.4f: no f models can push the vote below it.", VoteScores.ACCURACY)
+        .ifPresent(parts::add);
+    plain("For the worst class, it is %.4f.", VoteScores.WORST_RECALL).ifPresent(parts::add);
+    plain("Certified RMSE %.6g: no f models can push the vote above it.", VoteScores.RMSE)
+        .ifPresent(parts::add);
+    plain("No f models can raise the attack's success above %.4f.", VoteScores.CEILING)
+        .ifPresent(parts::add);
     long step = outcome.scoredStep().orElse(outcome.step());
     return parts.isEmpty()
         ? Optional.empty()

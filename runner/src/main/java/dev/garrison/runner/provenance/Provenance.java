@@ -95,7 +95,8 @@ public final class Provenance {
         .map(new AddedArguments(registry)::inheritedBy)
         .ifPresent(all -> all.forEach(inherited::add));
     JsonObject run = new JsonObject();
-    run.addProperty(StoredFormat.KEY, SavedRun.USUAL_FORMAT);
+    run.addProperty(
+        StoredFormat.KEY, config.isEnsemble() ? StoredFormat.RUN.current() : SavedRun.USUAL_FORMAT);
     Build build = Build.read();
     run.addProperty("garrison", build.version());
     run.addProperty("git-revision", build.revision());

@@ -33,6 +33,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.RunNotes;
+import dev.garrison.runner.internal.vote.Ensemble;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
@@ -61,6 +62,7 @@ public final class TrainerParts implements AutoCloseable {
   private Experiment experiment;
   private Replica replica;
   private ColludersModel colludersModel;
+  private Optional<Ensemble> ensemble = Optional.empty();
 
   /**
    * @param registry closed by the caller, after this
@@ -170,6 +172,7 @@ public final class TrainerParts implements AutoCloseable {
       Attack attack = registry.create(Attack.KIND, spec, bindings);
       if (LocalAttacks.needsOneServer(registry.describe(Attack.KIND, spec.name()))
           && !config.hasOneServer()
+          && !config.isEnsemble()
           && !option.equals(Flags.MEASURE_ATTACK.name())) {
         throw new UserException(
             "%s follows the updates of one server; leave --trainer out, or take another attack"
@@ -253,7 +256,21 @@ public final class TrainerParts implements AutoCloseable {
    * @param dir does not exist yet
    */
   public void export(Path dir, Parameters parameters) {
-    ModelExport.savedModel(dir, experiment(), parameters);
+    ensemble.ifPresentOrElse(
+        models -> models.export(dir, parameters),
+        () -> ModelExport.savedModel(dir, experiment(), parameters));
+  }
+
+  /** Says that the trainer's parameters are several models, which vote. */
+  @Internal
+  public void vote(Ensemble models) {
+    ensemble = Optional.of(models);
+  }
+
+  /** Empty if the trainer's parameters are one model. */
+  @Internal
+  public Optional<Ensemble> ensemble() {
+    return ensemble;
   }
 
   @Override

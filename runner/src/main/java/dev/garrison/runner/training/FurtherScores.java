@@ -15,6 +15,8 @@ import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.vote.Ballots;
+import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -105,10 +107,7 @@ final class FurtherScores {
                 .withValidation(heldOut.get().evaluation())
                 .metrics());
       }
-      triggered.forEach(
-          (name, data) ->
-              scores.put(
-                  name, replica.evaluate(parameters, data, batchSize).accuracy().orElseThrow()));
+      triggered.forEach((name, data) -> scores.putAll(success(name, parameters, data)));
       Scorecard own = Scorecard.of(step, test, heldOut);
       card =
           sites.isEmpty()
@@ -134,6 +133,19 @@ final class FurtherScores {
             .putAll(transport.reportedScores(step))
             .buildKeepingLast();
     return latest;
+  }
+
+  /** An attack's success, and for an ensemble also its ceiling. */
+  private Map<String, Double> success(String name, Parameters parameters, Dataset data) {
+    if (parts.ensemble().isEmpty()) {
+      return Map.of(name, replica.evaluate(parameters, data, batchSize).accuracy().orElseThrow());
+    }
+    Ballots ballots = parts.ensemble().get().ballots(parameters, data);
+    return ImmutableMap.of(
+        name,
+        ballots.won(),
+        name.replace(EvaluationLine.ATTACK_SUCCESS, VoteScores.CEILING),
+        ballots.ceiling());
   }
 
   /** All scores of the run's final model, even if another node evaluated it. */

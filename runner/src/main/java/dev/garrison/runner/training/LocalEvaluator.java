@@ -9,6 +9,7 @@ import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.internal.scores.Scoring;
+import dev.garrison.runner.internal.vote.Ensemble;
 import dev.garrison.runner.transport.Evaluator;
 import java.util.Optional;
 
@@ -19,9 +20,9 @@ final class LocalEvaluator implements Evaluator {
   private volatile Scorecard latest = Scorecard.empty(-1);
 
   /** The replica is closed by its creator. */
-  LocalEvaluator(Experiment experiment, Replica replica) {
+  LocalEvaluator(Experiment experiment, Replica replica, Optional<Ensemble> ensemble) {
     this.test = experiment.test();
-    this.scoring = new Scoring(experiment, replica);
+    this.scoring = new Scoring(experiment, replica, experiment.evalBatchSize(), ensemble);
   }
 
   @Override

@@ -63,7 +63,7 @@ final class PreparedRun implements AutoCloseable {
 
     this.attack = new AttackTracker(parts);
     this.selection = new ModelSelection(config.options(), Validations.of(parts, trainer));
-    this.here = new LocalEvaluator(parts.experiment(), parts.replica());
+    this.here = new LocalEvaluator(parts.experiment(), parts.replica(), parts.ensemble());
     this.further = new FurtherScores(parts, trainer, attack.measured(), here);
     this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
     folder.claim();
@@ -202,6 +202,7 @@ final class PreparedRun implements AutoCloseable {
             parts.replica().kernelFallbacks(),
             trainer.kernelFallbacks()));
     ModelFiles.write(dir, parts.experiment());
+    parts.ensemble().ifPresent(models -> models.file().write(dir));
     verdict.write(dir);
   }
 

@@ -97,7 +97,7 @@ final class RunVerdict {
 
   /** Measures which columns of a table matter to the final model. */
   void rankColumns(TrainerParts parts, Parameters model) {
-    if (findings.isPresent()) {
+    if (findings.isPresent() && parts.ensemble().isEmpty()) {
       importance = ColumnImportance.of(parts.experiment(), parts.replica(), model);
     }
   }

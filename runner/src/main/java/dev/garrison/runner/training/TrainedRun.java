@@ -5,6 +5,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.state.internal.StoredModel;
+import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Optional;
 
 /** A finished run with its model, see {@link Training#fit}. Any thread. */
@@ -14,10 +15,15 @@ public final class TrainedRun implements AutoCloseable {
   private final Optional<String> obstacle;
   private final Optional<TrainedModel> model;
 
-  TrainedRun(RunResult result, RunOutcome outcome, Experiment experiment, Parameters parameters) {
+  TrainedRun(RunResult result, RunOutcome outcome, TrainerParts parts, Parameters parameters) {
+    Experiment experiment = parts.experiment();
     this.result = result;
     this.outcome = outcome;
-    this.obstacle = ModelFiles.obstacle(experiment);
+    this.obstacle =
+        parts
+            .ensemble()
+            .map(models -> "the run " + StoredModel.SEVERAL)
+            .or(() -> ModelFiles.obstacle(experiment));
     this.model =
         obstacle.isPresent()
             ? Optional.empty()

@@ -103,7 +103,7 @@ public final class Training implements AutoCloseable {
   private TrainedRun fit() {
     RunResult result = run();
     try (ResultModel chosen = run.resultModel()) {
-      return new TrainedRun(result, outcome(), run.parts.experiment(), chosen.model());
+      return new TrainedRun(result, outcome(), run.parts, chosen.model());
     }
   }
 

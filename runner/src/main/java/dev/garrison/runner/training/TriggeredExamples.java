@@ -41,6 +41,11 @@ record TriggeredExamples(Dataset aimedAt, AttackTarget attack) implements Datase
   }
 
   @Override
+  public Optional<double[]> cells(int index) {
+    return aimedAt.cells(index);
+  }
+
+  @Override
   public float target(int index) {
     return attack.target();
   }

@@ -39,6 +39,10 @@ final class Scorer implements AutoCloseable {
     this.registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(run.saved().options()));
     try {
       OptionValues options = run.saved().options(registry);
+      if (RunConfig.isEnsemble(options)) {
+        throw UserException.option(
+            "model-dir", "holds an ensemble; score it with garrison predict on labelled examples");
+      }
       Expectations.check(request, run, registry);
       this.experiment =
           Experiment.create(registry, RunConfig.experiment(options), RunConfig.seed(options));

@@ -1,5 +1,6 @@
 package dev.garrison.tools.internal;
 
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
@@ -7,6 +8,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.vote.VoteScores;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The score that {@code --metric} names: a {@link Metric}, its value at the worst site, the pooled
- * accuracy of all sites, or one class's recall or precision.
+ * accuracy of all sites, an ensemble's certified score, or one class's recall or precision.
  *
  * @param label as users type it
  */
@@ -25,13 +27,24 @@ public record Criterion(String label) {
   /** The possible values, for help and messages. */
   public static final String NAMES =
       String.join(", ", Metric.labels())
-          + ", recall-CLASS, precision-CLASS, pooled-accuracy or worst-site-SCORE";
+          + ", recall-CLASS, precision-CLASS, certified-accuracy, certified-worst-recall, certified-rmse, pooled-accuracy or worst-site-SCORE";
 
   /** The usual score of a classification. */
   public static final Criterion ACCURACY = of(Metric.ACCURACY);
 
   /** The score that every model has. */
   public static final Criterion LOSS = of(Metric.LOSS);
+
+  private static final ImmutableMap<String, Metric> VARIANTS =
+      ImmutableMap.of(
+          Scorecard.POOLED_ACCURACY,
+          Metric.ACCURACY,
+          VoteScores.ACCURACY,
+          Metric.ACCURACY,
+          VoteScores.WORST_RECALL,
+          Metric.WORST_RECALL,
+          VoteScores.RMSE,
+          Metric.RMSE);
 
   /** The criterion of a metric on all examples. */
   public static Criterion of(Metric metric) {
@@ -64,8 +77,8 @@ public record Criterion(String label) {
   }
 
   private Optional<Metric> metric() {
-    return label.equals(Scorecard.POOLED_ACCURACY)
-        ? Optional.of(Metric.ACCURACY)
+    return VARIANTS.containsKey(label)
+        ? Optional.of(VARIANTS.get(label))
         : Stream.of(Metric.values())
             .filter(one -> label.equals(one.label()) || label.equals(one.worstSiteKey()))
             .findFirst();

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The examples of several sites, one site after the other. Immutable. */
 final class JoinedExamples implements Dataset {
@@ -51,6 +52,12 @@ final class JoinedExamples implements Dataset {
   public float target(int index) {
     int site = siteOf(index);
     return sites.get(site).target(index - starts[site]);
+  }
+
+  @Override
+  public Optional<double[]> cells(int index) {
+    int site = siteOf(index);
+    return sites.get(site).cells(index - starts[site]);
   }
 
   private int siteOf(int index) {

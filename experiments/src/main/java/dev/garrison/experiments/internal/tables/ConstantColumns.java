@@ -31,7 +31,8 @@ public final class ConstantColumns {
     return new Scaling(value, DEVIATION);
   }
 
-  static boolean areEqual(double... values) {
+  /** Whether values differ by no more than rounding. */
+  public static boolean areEqual(double... values) {
     return DoubleStream.of(values)
         .allMatch(
             value -> Math.abs(value - values[0]) <= Math.min(0.5, ROUNDING * Math.abs(value)));

@@ -98,6 +98,11 @@ final class EncodedRows implements Dataset {
   }
 
   @Override
+  public Optional<double[]> cells(int index) {
+    return Optional.of(rows.get(index));
+  }
+
+  @Override
   public OptionalLong splitKey(int index) {
     return examples.keys().isEmpty()
         ? OptionalLong.empty()

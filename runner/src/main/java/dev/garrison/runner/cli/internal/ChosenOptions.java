@@ -67,7 +67,7 @@ final class ChosenOptions {
     String model = arguments.getOrDefault(Flags.MODEL.name(), model());
     choose(Flags.MODEL, model);
     choose(Flags.BATCH_SIZE, batchSize());
-    choose(Flags.PARTITION, "all-examples");
+    choose(Flags.PARTITION, trainer.declares(Feature.ENSEMBLE) ? "iid" : "all-examples");
     chooseDefence();
     // With local steps the server applies model deltas, which its defaults suit
     if (!Flags.LOCAL_STEPS.isGiven(given)) {
@@ -155,7 +155,7 @@ final class ChosenOptions {
     if (!HostFlags.PEERS.isGiven(given)) {
       choose(Flags.NB_WORKERS, workers);
     }
-    if (trainer.allows(Feature.SERVER_RULE)) {
+    if (trainer.allows(Feature.SERVER_RULE) || trainer.declares(Feature.ENSEMBLE)) {
       choose(
           Flags.NB_DECL_BYZ_WORKERS,
           Math.min((workers - 1) / 2, Math.max(tolerated, (workers - 3) / 4)));
@@ -215,6 +215,10 @@ final class ChosenOptions {
    * Empty if its course may differ from the trials', so that it has to stop by validation.
    */
   private Optional<Long> fixedLength() {
+    if (trainer.declares(Feature.ENSEMBLE)) {
+      // Stopping by the vote's validation loss would void the certificate
+      return Optional.of(1000L);
+    }
     if (Stream.<RunOption<?>>of(
             Flags.VALIDATION_SHARE, Flags.VALIDATION_DELTA, Flags.EARLY_STOPPING, Flags.KEEP_BEST)
         .anyMatch(option -> option.isGiven(given))) {

@@ -3,6 +3,7 @@ package dev.garrison.runner.internal.scores;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +64,12 @@ public enum Metric {
     return find(bare)
         .map(Metric::higherIsBetter)
         .orElse(
-            !Set.of(EvaluationLine.ATTACK_SUCCESS, Scores.USELESS, PrivacyClaim.KEY)
+            !Set.of(
+                    EvaluationLine.ATTACK_SUCCESS,
+                    Scores.USELESS,
+                    PrivacyClaim.KEY,
+                    VoteScores.CEILING,
+                    VoteScores.RMSE)
                 .contains(bare));
   }
 

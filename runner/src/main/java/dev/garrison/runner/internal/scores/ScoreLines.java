@@ -1,5 +1,6 @@
 package dev.garrison.runner.internal.scores;
 
+import dev.garrison.runner.internal.vote.VoteScores;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -25,6 +26,10 @@ public final class ScoreLines {
   /** The result line's pairs beyond accuracy and loss, with a space before each. */
   public static String pairs(Map<String, Double> scores) {
     Map<String, Metric> keys = new LinkedHashMap<>();
+    for (String key : List.of(VoteScores.ACCURACY, VoteScores.WORST_RECALL, VoteScores.CEILING)) {
+      keys.put(key, Metric.ACCURACY);
+    }
+    keys.put(VoteScores.RMSE, Metric.RMSE);
     keys.put(Scorecard.POOLED_ACCURACY, Metric.ACCURACY);
     keys.put(Metric.ACCURACY.baselineKey(), Metric.ACCURACY);
     for (Metric metric :

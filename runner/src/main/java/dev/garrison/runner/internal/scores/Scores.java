@@ -160,17 +160,16 @@ public record Scores(
   }
 
   Scores inGroups(long groups) {
-    return groups >= examples
-        ? this
-        : new Scores(
-            examples,
-            constant,
-            ImmutableMap.<String, Double>builder()
-                .putAll(values)
-                .put(GROUPS, (double) groups)
-                .buildKeepingLast(),
-            classes,
-            diagnostics);
+    return groups >= examples ? this : with(Map.of(GROUPS, (double) groups));
+  }
+
+  Scores with(Map<String, Double> more) {
+    return new Scores(
+        examples,
+        constant,
+        ImmutableMap.<String, Double>builder().putAll(values).putAll(more).buildKeepingLast(),
+        classes,
+        diagnostics);
   }
 
   Scores withoutDiagnostics() {

@@ -11,9 +11,11 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.runner.internal.vote.Ensemble;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -23,6 +25,7 @@ public final class Scoring {
   private final Experiment experiment;
   private final Replica replica;
   private final int batchSize;
+  private final Optional<Ensemble> ensemble;
   private final Supplier<List<String>> names;
   private final Supplier<ClassShares> shares;
 
@@ -41,6 +44,16 @@ public final class Scoring {
 
   /** Uses another batch size. */
   public Scoring(Experiment experiment, Replica replica, int batchSize) {
+    this(experiment, replica, batchSize, Optional.empty());
+  }
+
+  /**
+   * Scores the vote if there is an ensemble, whose packed models then take the place of a model.
+   */
+  @Internal
+  public Scoring(
+      Experiment experiment, Replica replica, int batchSize, Optional<Ensemble> ensemble) {
+    this.ensemble = ensemble;
     this.experiment = experiment;
     this.replica = replica;
     this.batchSize = batchSize;
@@ -81,16 +94,15 @@ public final class Scoring {
               : replica.evaluate(model, examples, batchSize));
     }
     Tally tally = tally(examples.size());
-    return tally
-        .scores(
-            replica.evaluate(
-                model,
-                examples,
-                batchSize,
-                (batch, outputs) -> {
-                  listener.accept(batch, outputs);
-                  tally.add(batch.targets(), outputs);
-                }))
+    Replica.OutputListener both =
+        (batch, outputs) -> {
+          listener.accept(batch, outputs);
+          tally.add(batch.targets(), outputs);
+        };
+    return ensemble
+        .map(models -> models.ballots(model, examples).score(both))
+        .map(vote -> tally.scores(vote.evaluation()).with(vote.certified()))
+        .orElseGet(() -> tally.scores(replica.evaluate(model, examples, batchSize, both)))
         .inGroups(groups(examples));
   }
 

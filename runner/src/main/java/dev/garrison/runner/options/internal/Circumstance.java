@@ -26,7 +26,8 @@ public enum Circumstance {
   PEERS("`--peers`"),
   DATAGRAMS("`--udp`"),
   ASSIGNMENT("`--assignment`"),
-  BYZANTINE_IDS("`--byzantine-ids`");
+  BYZANTINE_IDS("`--byzantine-ids`"),
+  ENSEMBLE("`--trainer ensemble`");
 
   private final String description;
 
@@ -73,6 +74,7 @@ public enum Circumstance {
       // A plugin may have this name too, so ShardConditions asks the experiment itself
       case SHARDS -> false;
       case PEERS -> HostFlags.PEERS.isGiven(options);
+      case ENSEMBLE -> Abilities.ofTrainer(options).declares(Feature.ENSEMBLE);
       case DATAGRAMS -> HostFlags.UDP.isGiven(options);
       case ASSIGNMENT -> Flags.ASSIGNMENT.isGiven(options);
       case BYZANTINE_IDS -> Flags.BYZANTINE_IDS.isGiven(options);

@@ -37,6 +37,8 @@ public final class Flags {
       "a server cannot make sites attack; rehearse with --site-data, or give a site --local-attack";
   private static final String NO_EPOCHS =
       "the server does not know the sites' sizes; count in steps";
+  private static final String JOINT_CHOICE =
+      "lets all models decide when each one stops, which voids an ensemble's certificate; leave it out";
   private static final String EACH_ALONE = "each of the --peers would decide alone; leave it out";
 
   public static final RunOption<PluginSpec> EXPERIMENT =
@@ -134,7 +136,10 @@ public final class Flags {
               "personal",
               "with --site-data: at the end, score each site with the model that garrison site join --personal would keep")
           .refusedWith(
-              Circumstance.REAL_SITES, "each member decides that; give it to garrison site join");
+              Circumstance.REAL_SITES, "each member decides that; give it to garrison site join")
+          .refusedWith(
+              Circumstance.ENSEMBLE,
+              "starts from a joint model, and an ensemble has none; leave it out");
 
   @Internal
   public static final RunOption<List<String>> SITE_TRAINING =
@@ -295,13 +300,15 @@ public final class Flags {
               0,
               "stop once the validation loss has not fallen for so many steps, 0 for never")
           .orElse(0)
-          .refusedWith(Circumstance.PEERS, EACH_ALONE);
+          .refusedWith(Circumstance.PEERS, EACH_ALONE)
+          .refusedWith(Circumstance.ENSEMBLE, JOINT_CHOICE);
   public static final RunOption<Boolean> KEEP_BEST =
       COURSE
           .flag(
               "keep-best",
               "the result is the model with the lowest validation loss, not the last one")
-          .refusedWith(Circumstance.PEERS, EACH_ALONE);
+          .refusedWith(Circumstance.PEERS, EACH_ALONE)
+          .refusedWith(Circumstance.ENSEMBLE, JOINT_CHOICE);
   public static final RunOption<Integer> VALIDATION_DELTA =
       COURSE
           .integer(

@@ -51,10 +51,16 @@ public final class HostFlags {
           .flag(
               "resume-with-changes",
               "resume in --checkpoint-dir even if arguments or data have changed")
-          .insteadOf(OVERWRITE);
+          .insteadOf(OVERWRITE)
+          .refusedWith(
+              Circumstance.ENSEMBLE,
+              "could give a model another worker's examples, which voids an ensemble's certificate; start a new run");
   public static final RunOption<Optional<Path>> INIT_FROM =
       FILES
           .path("init-from", "DIR", "start a new run from the weights of this run or export")
+          .refusedWith(
+              Circumstance.ENSEMBLE,
+              "a backdoor in these weights would reach every model, which voids an ensemble's certificate; leave it out")
           .in(Scope.RESOLVED)
           .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> CHECKPOINT_KEEP =
@@ -82,7 +88,9 @@ public final class HostFlags {
               "write the trained model's prediction for each test example, as CSV")
           .refusedWith(
               Circumstance.SITES_WITHOUT_TEST_DATA,
-              "needs examples at the server; give --test-data");
+              "needs examples at the server; give --test-data")
+          .refusedWith(
+              Circumstance.ENSEMBLE, "has no certificates; use garrison predict on the ensemble");
   public static final RunOption<Integer> RECORD_PROPOSALS =
       FILES
           .integer(

@@ -5,24 +5,34 @@ import com.google.common.hash.Hashing;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.vote.EnsembleFile;
+import dev.garrison.runner.internal.vote.PackedModels;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** The weights of an export, or of a run's latest checkpoint, with their graph. Immutable. */
 public final class StoredModel {
   /** The file of a run's folder with the model's graph. */
   public static final String GRAPH = "model.pb";
+
+  /** Why an ensemble is refused in the place of a model. */
+  @Internal
+  public static final String SEVERAL =
+      "holds an ensemble, not one model; give it alone to garrison predict, or name one worker's folder in its export";
 
   private static final String EXPORTED_GRAPH = "saved_model.pb";
 
@@ -51,6 +61,9 @@ public final class StoredModel {
    * @throws UserException if it is neither, or has no weights
    */
   public static StoredModel read(Path dir, int threads) {
+    if (EnsembleFile.isIn(dir)) {
+      throw new UserException(dir + ": " + SEVERAL);
+    }
     try {
       if (Files.isRegularFile(dir.resolve(EXPORTED_GRAPH))) {
         InferenceGraph graph = graph(dir.resolve(EXPORTED_GRAPH));
@@ -76,13 +89,7 @@ public final class StoredModel {
           .withRemedy("name a folder that has run.json or " + EXPORTED_GRAPH);
     }
     Path graph = dir.resolve(GRAPH);
-    try (Checkpoint checkpoint =
-        new CheckpointStore(dir, 1, threads)
-            .latest()
-            .orElseThrow(
-                () ->
-                    new UserException(
-                        "the run has no checkpoint; name its export, or train with checkpoints on"))) {
+    try (Checkpoint checkpoint = latest(dir, threads)) {
       Optional<BestModel> kept = BestModel.in(checkpoint).filter(BestModel::isKept);
       try (Parameters model = kept.map(BestModel::model).orElseGet(checkpoint::model)) {
         return new StoredModel(
@@ -91,6 +98,39 @@ public final class StoredModel {
             OptionalLong.of(kept.map(BestModel::step).orElse(checkpoint.step())),
             kept.isPresent());
       }
+    }
+  }
+
+  private static Checkpoint latest(Path dir, int threads) throws IOException {
+    return new CheckpointStore(dir, 1, threads)
+        .latest()
+        .orElseThrow(
+            () ->
+                new UserException(
+                    "the run has no checkpoint; name its export, or train with checkpoints on"));
+  }
+
+  /** Reads each worker's model from the run of an ensemble; empty for one that has failed. */
+  @Internal
+  public static List<Optional<StoredModel>> readEnsemble(Path dir, int workers) throws IOException {
+    // Refuses a later format
+    SavedRun.read(dir);
+    Optional<InferenceGraph> graph = Optional.of(graph(dir.resolve(GRAPH)));
+    try (Checkpoint checkpoint = latest(dir, 1)) {
+      if (checkpoint.parameters().dimension() != workers * (graph.get().size() + 1)) {
+        throw new UserException(
+            "%s: its checkpoint does not hold %d such models; copy the whole folder again"
+                .formatted(dir, workers));
+      }
+      return IntStream.range(0, workers)
+          .mapToObj(
+              id ->
+                  PackedModels.read(checkpoint.parameters(), id, workers)
+                      .map(
+                          values ->
+                              new StoredModel(
+                                  graph, values, OptionalLong.of(checkpoint.step()), false)))
+          .toList();
     }
   }
 

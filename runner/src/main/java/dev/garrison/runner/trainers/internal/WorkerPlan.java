@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.internal;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
@@ -15,6 +16,7 @@ import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.TargetedAttack;
 import dev.garrison.cluster.Assignments;
+import dev.garrison.cluster.LogicalWorker;
 import dev.garrison.cluster.LogicalWorkers;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
@@ -24,8 +26,8 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.Participation;
@@ -114,7 +116,8 @@ public final class WorkerPlan implements StepsPerEpoch {
     settings =
         new WorkerSettings(
             roles.workers(),
-            forging.isPresent() && config.placement() != Placement.ANEW
+            // In an ensemble, colluders keep their examples, or the others' shares would change
+            forging.isPresent() && config.placement() != Placement.ANEW && !config.isEnsemble()
                 ? roles.byzantine()
                 : ImmutableSet.of(),
             attackIsLocal ? roles.byzantine() : roles.local(),
@@ -350,16 +353,40 @@ public final class WorkerPlan implements StepsPerEpoch {
    */
   @SuppressWarnings("ReferenceEquality") // A variation may happen to equal the settings
   public LocalTraining training(WorkerSettings how, IntPredicate here, OptionalInt replay) {
-    Replica replica = parts.replica();
-    return new LocalTraining(
+    return training(
         LogicalWorkers.build(
             how == settings ? update.providedBy(parts.registry()) : parts.registry(),
             parts.experiment(),
             how,
-            replica.dimension(),
+            parts.replica().dimension(),
             here),
+        replay);
+  }
+
+  /** The same for workers that each have their own view of the experiment, by id. */
+  @Internal
+  public LocalTraining training(List<? extends Experiment> views) {
+    return training(
+        views.stream()
+            .distinct()
+            .flatMap(
+                view ->
+                    LogicalWorkers.build(
+                        update.providedBy(parts.registry()),
+                        view,
+                        settings,
+                        parts.replica().dimension(),
+                        id -> views.get(id).equals(view))
+                        .stream())
+            .collect(ImmutableList.toImmutableList()),
+        OptionalInt.empty());
+  }
+
+  private LocalTraining training(ImmutableList<LogicalWorker> workers, OptionalInt replay) {
+    return new LocalTraining(
+        workers,
         parts.experiment(),
-        replica,
+        parts.replica(),
         Math.max(1, Runtime.getRuntime().availableProcessors() / config.numerics().workerThreads()),
         replay);
   }

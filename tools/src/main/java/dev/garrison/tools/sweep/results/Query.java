@@ -7,6 +7,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
@@ -165,6 +166,14 @@ public final class Query {
             .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
       throw UserException.option(
           "metric", name, "no run has it; add a targeted attack or \"measure-attack\" to the grid");
+    }
+    if (name.equals(VoteScores.CEILING)
+        && cells.stream()
+            .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
+      throw UserException.option(
+          "metric",
+          name,
+          "no run has it; add \"trainer\": \"ensemble\" and \"measure-attack\" to the grid");
     }
     chooser(options)
         .ifPresent(

@@ -3,6 +3,7 @@ package dev.garrison.tools.sweep.results;
 import com.google.common.collect.Maps;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.tools.internal.Criterion;
@@ -31,7 +32,7 @@ record Score(
     Optional<Criterion> metric,
     boolean validation) {
   static final String NAMES =
-      "last, best, validated, validation, nodes, attack-success, epsilon, train-loss, taken, step-ms, rule-ms, steps-to:0.9, mb-to:0.9; or a score, alone or after best:, validated: or validation:, namely "
+      "last, best, validated, validation, nodes, attack-success, attack-ceiling, epsilon, train-loss, taken, step-ms, rule-ms, steps-to:0.9, mb-to:0.9; or a score, alone or after best:, validated: or validation:, namely "
           + Criterion.NAMES;
   private static final Pattern AT_STEP =
       Pattern.compile("(last|best|validated|validation)(?::(.+))?");
@@ -68,9 +69,9 @@ record Score(
               true,
               1,
               cell -> FinishedRun::nodes);
-      case EvaluationLine.ATTACK_SUCCESS ->
+      case EvaluationLine.ATTACK_SUCCESS, VoteScores.CEILING ->
           new Score(
-              "Final attack success",
+              "Final " + name.replace('-', ' '),
               true,
               -1,
               cell -> run -> run.result().scores().getOrDefault(name, Double.NaN));

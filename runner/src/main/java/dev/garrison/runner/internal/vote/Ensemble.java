@@ -1,0 +1,84 @@
+package dev.garrison.runner.internal.vote;
+
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ModelExport;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.Replica;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ObjIntConsumer;
+
+/**
+ * Evaluates and exports the {@link PackedModels} of a run. Any thread.
+ *
+ * @param workers by id
+ * @param replica closed by its creator
+ */
+@Internal
+public record Ensemble(List<WorkerExperiment> workers, Replica replica, int f) {
+  /** Lets every model answer some examples of the run's experiment. */
+  public Ballots ballots(Parameters packed, Dataset examples) {
+    double[][] votes = new double[examples.size()][workers.size()];
+    Arrays.stream(votes).forEach(row -> Arrays.fill(row, Double.NaN));
+    int width = Math.max(1, examples.shape().classes());
+    eachModel(
+        packed,
+        (model, id) -> {
+          WorkerExperiment own = workers.get(id);
+          Iterator<double[]> rows = Arrays.asList(votes).iterator();
+          replica.evaluate(
+              model,
+              own.scaled(examples),
+              own.evalBatchSize(),
+              (batch, outputs) -> {
+                for (int from = 0; from < outputs.length; from += width) {
+                  rows.next()[id] = Ballots.vote(own.schema().label(), outputs, from);
+                }
+              });
+        });
+    return new Ballots(votes, examples, workers.get(0).shared().schema().label(), f);
+  }
+
+  /** Visits the models that have not failed, with their workers' ids. */
+  public void eachModel(Parameters packed, ObjIntConsumer<Parameters> action) {
+    for (int id = 0; id < workers.size(); id++) {
+      Optional<float[]> values = PackedModels.read(packed, id, workers.size());
+      if (values.isPresent()) {
+        try (Parameters model = model(values.get())) {
+          action.accept(model, id);
+        }
+      }
+    }
+  }
+
+  private Parameters model(float[] values) {
+    int dimension = replica.dimension();
+    Parameters parameters = Parameters.copyOf(Arrays.copyOf(values, dimension));
+    return values.length == dimension
+        ? parameters
+        : parameters.withState(
+            Parameters.copyOf(Arrays.copyOfRange(values, dimension, values.length)));
+  }
+
+  /** What a folder needs beside the models. */
+  public EnsembleFile file() {
+    return new EnsembleFile(f, workers.stream().map(WorkerExperiment::schema).toList());
+  }
+
+  /** Writes a new folder with an export for each model that has not failed. */
+  public void export(Path dir, Parameters packed) {
+    ModelExport.publish(
+        dir,
+        draft -> {
+          eachModel(
+              packed,
+              (model, id) ->
+                  ModelExport.savedModel(EnsembleFile.exportOf(draft, id), workers.get(id), model));
+          file().write(draft);
+        });
+  }
+}

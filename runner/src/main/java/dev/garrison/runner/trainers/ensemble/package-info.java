@@ -1,0 +1,2 @@
+/** The trainer whose workers each train a model alone. */
+package dev.garrison.runner.trainers.ensemble;
