@@ -12,6 +12,7 @@ import dev.garrison.tools.evaluate.Evaluate;
 import dev.garrison.tools.peer.Peer;
 import dev.garrison.tools.plot.Plot;
 import dev.garrison.tools.predict.internal.Predict;
+import dev.garrison.tools.predict.internal.Voter;
 import dev.garrison.tools.privacy.internal.PrivacyCommand;
 import dev.garrison.tools.redteam.CompareDefences;
 import dev.garrison.tools.redteam.RedTeam;
@@ -59,6 +60,7 @@ class ArchitectureTest {
         Peer.class,
         Evaluate.class,
         Predict.class,
+        Voter.class,
         PrivacyCommand.class,
         Sweep.class,
         Replay.class,

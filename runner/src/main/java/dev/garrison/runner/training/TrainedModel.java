@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
 import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
@@ -9,6 +10,7 @@ import dev.garrison.experiments.inference.internal.InferenceSession;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.runner.internal.vote.Ballots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * A trained model that predicts from raw examples. It needs neither the training data nor the
@@ -75,7 +79,7 @@ public final class TrainedModel implements AutoCloseable {
    * table of numbers.
    */
   public Prediction predict(float... example) {
-    return prediction(session.run(encoder.encode(example, List.of(example.length)), 1), 0, 1);
+    return prediction(session.run(encoder.encode(example, List.of(example.length)), 1), 1);
   }
 
   /**
@@ -85,7 +89,7 @@ public final class TrainedModel implements AutoCloseable {
    *     for a missing cell; other columns are ignored
    */
   public Prediction predict(Map<String, ?> row) {
-    return prediction(session.run(encoder.encode(row), 1), 0, 1);
+    return prediction(session.run(encoder.encode(row), 1), 1);
   }
 
   /**
@@ -119,7 +123,30 @@ public final class TrainedModel implements AutoCloseable {
     }
   }
 
+  /** One worker's model in an ensemble. */
+  @Internal
+  public static TrainedModel of(
+      Schema schema, SchemaAnnotations annotations, InferenceGraph graph, float[] values) {
+    return new TrainedModel(schema, annotations, graph, values);
+  }
+
+  /**
+   * Streams each example's {@link Ballots#vote}. A site's own mapping is not used, since all models
+   * read the same input.
+   */
+  @Internal
+  public void votes(Path input, String tableFormat, DoubleConsumer each) {
+    try (Examples examples = encoder.open(input, tableFormat)) {
+      outputs(examples, (outputs, number) -> each.accept(Ballots.vote(schema.label(), outputs, 0)));
+    }
+  }
+
   private long stream(Examples examples, Consumer<Prediction> each) {
+    return outputs(examples, (outputs, number) -> each.accept(prediction(outputs, number)));
+  }
+
+  /** Streams each example's outputs with its number, from 1 on. */
+  private long outputs(Examples examples, ObjLongConsumer<float[]> each) {
     int features = schema.shape().features();
     int batch = Ints.constrainToRange(BATCH_VALUES / Math.max(features, width), 1, BATCH_ROWS);
     float[] inputs = new float[batch * features];
@@ -136,14 +163,14 @@ public final class TrainedModel implements AutoCloseable {
             "the model's outputs are not those of schema.json; restore that file");
       }
       for (int row = 0; row < rows; row++) {
-        each.accept(prediction(outputs, row, ++count));
+        each.accept(Arrays.copyOfRange(outputs, row * width, (row + 1) * width), ++count);
       }
     }
     return count;
   }
 
-  private Prediction prediction(float[] outputs, int row, long number) {
-    float[] own = Arrays.copyOfRange(outputs, row * width, (row + 1) * width);
+  private Prediction prediction(float[] outputs, long number) {
+    float[] own = Arrays.copyOf(outputs, width);
     for (float output : own) {
       if (!Float.isFinite(output)) {
         throw new UserException(

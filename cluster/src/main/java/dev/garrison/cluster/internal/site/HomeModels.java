@@ -80,6 +80,15 @@ public final class HomeModels {
     };
   }
 
+  /** Whether a folder is a home's joint model, or was fine-tuned from it, in any of its runs. */
+  @Internal
+  public static boolean isJoint(Path export) {
+    return (export.endsWith(JOINT) || export.endsWith(FINE_TUNED))
+        && (HomeFiles.isHome(export.resolve(".."))
+            || (export.toAbsolutePath().getParent().resolveSibling("").endsWith("earlier")
+                && HomeFiles.isHome(export.resolve("../../.."))));
+  }
+
   /** Whether a folder has the name of a model of a home's latest result. */
   static boolean isCurrent(Path export) {
     return export.endsWith(JOINT) || export.endsWith(FINE_TUNED) || export.endsWith(ALONE);

@@ -31,7 +31,12 @@ final class ImageExamples implements Examples {
     this.encoder = encoder;
     boolean folder = Files.isDirectory(input);
     root = folder ? input : input.resolveSibling("");
-    files = folder ? list(input) : List.of(input.getFileName());
+    files = filesIn(input);
+  }
+
+  /** The images' paths within the folder, or the one image's name. */
+  static List<Path> filesIn(Path input) {
+    return Files.isDirectory(input) ? list(input) : List.of(input.getFileName());
   }
 
   static boolean isImage(Path file) {

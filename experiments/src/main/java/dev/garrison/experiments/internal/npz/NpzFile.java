@@ -7,6 +7,7 @@ import com.google.common.io.Closer;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -71,6 +73,18 @@ public final class NpzFile implements AutoCloseable {
     return names().size() == 1
         ? array(names().get(0))
         : find("x").or(() -> find("x_test")).orElseThrow(() -> missing("x"));
+  }
+
+  /**
+   * The labels of the {@link #inputs} as text, one at each call; empty unless there is one per
+   * example.
+   */
+  @Internal
+  public Optional<Supplier<String>> labels() {
+    return find(find("x").isPresent() ? "y" : "y_test")
+        .filter(
+            array -> names().size() > 1 && array.rowSize() == 1 && array.rows() == inputs().rows())
+        .map(array -> () -> array.type().isText() ? array.readText() : NpzLabels.readNumber(array));
   }
 
   @Override

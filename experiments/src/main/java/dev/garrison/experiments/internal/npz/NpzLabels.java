@@ -108,7 +108,7 @@ record NpzLabels(float[] values, int perExample, ImmutableList<String> classes) 
     return classes.stream().skip(seen.nextClearBit(0)).findFirst();
   }
 
-  private static String readNumber(NpyArray array) {
+  static String readNumber(NpyArray array) {
     float[] value = new float[1];
     array.read(value, 0);
     return value[0] == Math.rint(value[0])

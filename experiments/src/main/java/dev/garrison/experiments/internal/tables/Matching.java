@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -122,10 +123,7 @@ final class Matching {
               : values(column.name(), ((Column.Numeric) column).date()));
     }
     if (labelled) {
-      all.add(
-          label instanceof Label.Classes classes
-              ? words(label.name(), classes.names(), MissingValues::amongNumbers)
-              : values(label.name(), false));
+      all.add(labelField());
     }
     List<String> constants =
         table.columns().stream().filter(ConstantColumns::includes).map(Column::name).toList();
@@ -137,6 +135,22 @@ final class Matching {
     Fields fields = new Fields(all, table.ignored());
     ValueParser.confer(fields.parsers(), table.notation());
     return fields;
+  }
+
+  private Field labelField() {
+    return label instanceof Label.Classes classes
+        ? words(label.name(), classes.names(), MissingValues::amongNumbers)
+        : values(label.name(), false);
+  }
+
+  /** The label's column alone, if the file has it. */
+  Optional<Field> label() {
+    if (!positions.containsKey(label.name())) {
+      return Optional.empty();
+    }
+    Field field = labelField();
+    ValueParser.confer(field.parser().stream().toList(), table.notation());
+    return Optional.of(field);
   }
 
   private void checkOthers(Set<Integer> needed) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * Encodes a table under a schema, in one pass and constant memory. It needs no labels, and gives an
@@ -61,7 +62,8 @@ public final class TableReader implements AutoCloseable {
   /** Opens a file, or a pipe, whose units are compared with those of training. */
   public static TableReader open(
       Path path, Schema schema, SchemaAnnotations annotations, TableFormat format) {
-    return open(path, schema, annotations, format, Mapping.NONE);
+    return reading(
+        Matching.open(path, format, schema, Mapping.NONE, new Notes(path)), schema, annotations);
   }
 
   /**
@@ -74,6 +76,10 @@ public final class TableReader implements AutoCloseable {
       SchemaAnnotations annotations,
       String arguments,
       Optional<Path> saved) {
+    return reading(file(path, schema, arguments, saved), schema, annotations);
+  }
+
+  private static TableFile file(Path path, Schema schema, String arguments, Optional<Path> saved) {
     Map<String, String> given = TableFormat.arguments(arguments);
     Optional<String> named = Optional.ofNullable(given.remove("mapping"));
     if (named.isEmpty() && saved.isPresent()) {
@@ -85,17 +91,46 @@ public final class TableReader implements AutoCloseable {
             named.isEmpty()
                 ? saved
                 : named.filter(file -> !file.equals("none")).map(UserPath::parse));
-    return open(path, schema, annotations, TableFormat.of(given), mapping);
+    return Matching.open(
+        path, TableFormat.of(given), schema, mapping.forInputsOf(schema), new Notes(path));
   }
 
-  private static TableReader open(
+  /**
+   * Visits the rows that a reader would encode, and parses only their labels.
+   *
+   * @param each gets a row's kept cells, and its class's number or its value; NaN if it has no
+   *     valid label
+   * @return the names of the kept columns
+   */
+  @Internal
+  public static List<String> labels(
       Path path,
       Schema schema,
-      SchemaAnnotations annotations,
-      TableFormat format,
-      Mapping mapping) {
-    TableFile file =
-        Matching.open(path, format, schema, mapping.forInputsOf(schema), new Notes(path));
+      String arguments,
+      List<String> keep,
+      ObjDoubleConsumer<List<String>> each) {
+    try (TableFile file = file(path, schema, arguments, Optional.empty())) {
+      List<Integer> kept = positions(file, keep);
+      Optional<Field> label = new Matching(file, schema, SchemaAnnotations.NONE).label();
+      for (Row row = file.next(); row != null; row = file.next()) {
+        each.accept(
+            kept.stream().map(row::cell).toList(),
+            label.isPresent() ? label(label.get(), row) : Double.NaN);
+      }
+      return kept.stream().map(file.names()::get).toList();
+    }
+  }
+
+  private static double label(Field field, Row row) {
+    try {
+      return field.lacks(row) ? Double.NaN : field.read(row);
+    } catch (Mistake notANumber) {
+      // A prediction needs no label, and the caller counts the rows without one
+      return Double.NaN;
+    }
+  }
+
+  private static TableReader reading(TableFile file, Schema schema, SchemaAnnotations annotations) {
     try {
       return new TableReader(file, schema, annotations);
     } catch (RuntimeException e) {
@@ -139,15 +174,20 @@ public final class TableReader implements AutoCloseable {
    * @return their names
    */
   public List<String> keep(List<String> columns) {
+    kept = positions(file, columns);
+    return kept.stream().map(file.names()::get).toList();
+  }
+
+  private static List<Integer> positions(TableFile file, List<String> columns) {
     ColumnNames names = file.names();
-    kept =
+    List<Integer> kept =
         columns.stream()
             .flatMap(list -> names.split(list).stream())
             .map(name -> names.resolve("--keep", name, names.size() - 1))
             .distinct()
             .toList();
     kept.forEach(file::checkFlat);
-    return kept.stream().map(names::get).toList();
+    return kept;
   }
 
   /** The kept cells of the next row among those that have been read. */

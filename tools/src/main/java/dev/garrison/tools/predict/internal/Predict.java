@@ -17,6 +17,7 @@ import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.training.TrainedModel;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,9 +38,9 @@ public final class Predict {
   private static final String MODEL = "RUN_OR_EXPORT";
   private static final String OUTPUT = "output";
   private static final String HEADER =
-      "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data.\n\nOptions:";
+      "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data. Several models, or those of an ensemble, vote.\n\nOptions:";
   private static final String FOOTER =
-      "\nThe CSV has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/running.md.";
+      "\nThe CSV has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/running.md. A vote has lead and certified in place of the probabilities, or low and high for a regression. See docs/certified.md.";
 
   private Predict() {}
 
@@ -52,12 +54,13 @@ public final class Predict {
   static int run(String... words) {
     return Program.<RuntimeException>run(
         () -> {
-          Arguments arguments = Arguments.parse(options(), List.of(MODEL), words);
+          Arguments arguments =
+              Arguments.parse(options(), Collections.nCopies(words.length, MODEL), words);
           if (arguments.has("help")) {
             System.out.print(
                 HelpText.of(
                     Terminal.pageWidth(),
-                    "garrison predict RUN_OR_EXPORT --input PATH [--output FILE] [options]",
+                    "garrison predict RUN_OR_EXPORT... --input PATH [--output FILE] [options]",
                     HEADER,
                     options(),
                     FOOTER));
@@ -79,40 +82,76 @@ public final class Predict {
     all.many(
         "keep", "COLUMN", "copy columns of a table, such as an ID, in front of each prediction");
     all.flag("trusted", "allow a model that may do more than compute, such as use files");
+    VoteRequest.declare(all);
     return all.options();
   }
 
   private static void predict(Arguments arguments) throws IOException {
     Path named = Path.of(arguments.operand(0, MODEL, "name a run's folder or an export"));
+    Optional<VoteRequest> vote = VoteRequest.of(arguments);
+    if (vote.isPresent()) {
+      vote(arguments, vote.get());
+      return;
+    }
     Optional<Path> inHome = HomeModels.current(named);
     inHome.ifPresent(
         export ->
             LogManager.getLogger().info("using {} ({})", export, HomeModels.describe(export)));
     Path dir = inHome.orElse(named);
     ModelOrigin.tellIfInHome(dir);
+    Path input = input(arguments, List.of(dir));
+    try (TrainedModel model = load(dir, arguments.has("trusted"))) {
+      write(
+          arguments,
+          out ->
+              model.writeCsv(
+                  input, arguments.text("table").orElse(""), arguments.all("keep"), out));
+    }
+  }
+
+  private static void vote(Arguments arguments, VoteRequest request) throws IOException {
+    Path input = input(arguments, request.folders());
+    try (VotedPrediction vote = new VotedPrediction(request)) {
+      write(arguments, out -> vote.write(input, out));
+      vote.summary()
+          .forEach((arguments.path(OUTPUT).isPresent() ? System.out : System.err)::println);
+    }
+  }
+
+  static TrainedModel load(Path dir, boolean trusted) {
+    return Libraries.tensorFlowDuring(
+        () -> trusted ? TrainedModel.loadTrusted(dir) : TrainedModel.load(dir));
+  }
+
+  /** The input, once it is sure that the output replaces neither it nor a model. */
+  private static Path input(Arguments arguments, List<Path> models) throws IOException {
     arguments.required("input", "name a table, an .npz file or a folder of images");
     Path input = arguments.path("input").orElse(Path.of("/dev/stdin"));
     Optional<Path> output = arguments.path(OUTPUT);
-    String format = arguments.text("table").orElse("");
-    List<String> keep = arguments.all("keep");
     if (output.isPresent()) {
-      check(output.get(), input, dir);
-    }
-    try (TrainedModel model =
-        Libraries.tensorFlowDuring(
-            () ->
-                arguments.has("trusted")
-                    ? TrainedModel.loadTrusted(dir)
-                    : TrainedModel.load(dir))) {
-      if (output.isPresent()) {
-        long rows = replace(output.get(), model, input, format, keep);
-        System.out.println(
-            "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
-      } else {
-        Writer out = new BufferedWriter(new OutputStreamWriter(new StandardOutput(), UTF_8));
-        model.writeCsv(input, format, keep, out);
-        out.flush();
+      for (Path dir : models) {
+        check(output.get(), input, dir);
       }
+    }
+    return input;
+  }
+
+  @FunctionalInterface
+  private interface Csv {
+    /** Returns the number of examples. */
+    long writeTo(Writer out) throws IOException;
+  }
+
+  private static void write(Arguments arguments, Csv csv) throws IOException {
+    Optional<Path> output = arguments.path(OUTPUT);
+    if (output.isPresent()) {
+      long rows = replace(output.get(), csv);
+      System.out.println(
+          "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
+    } else {
+      Writer out = new BufferedWriter(new OutputStreamWriter(new StandardOutput(), UTF_8));
+      csv.writeTo(out);
+      out.flush();
     }
   }
 
@@ -120,7 +159,11 @@ public final class Predict {
     OutputPlace.checkFile(OUTPUT, output);
     RunFileNames.refuse(OUTPUT, output);
     for (Path needed :
-        List.of(input, dir.resolve(Schema.FILE_NAME), dir.resolve("saved_model.pb"))) {
+        List.of(
+            input,
+            dir.resolve(Schema.FILE_NAME),
+            dir.resolve("saved_model.pb"),
+            dir.resolve(EnsembleFile.NAME))) {
       if (Files.exists(output) && Files.exists(needed) && Files.isSameFile(output, needed)) {
         throw UserException.option(
             OUTPUT, output, "this command reads that file; name another one");
@@ -129,9 +172,7 @@ public final class Predict {
   }
 
   /** Replaces a file once all rows are written. */
-  private static long replace(
-      Path output, TrainedModel model, Path input, String format, List<String> keep)
-      throws IOException {
+  private static long replace(Path output, Csv csv) throws IOException {
     Path temporary =
         DurableFiles.temporary(
             output.resolveSibling("predict-" + UUID.randomUUID()).toAbsolutePath());
@@ -143,7 +184,7 @@ public final class Predict {
       }
       long rows;
       try (Writer out = Files.newBufferedWriter(temporary)) {
-        rows = model.writeCsv(input, format, keep, out);
+        rows = csv.writeTo(out);
       }
       DurableFiles.publish(temporary, output);
       return rows;

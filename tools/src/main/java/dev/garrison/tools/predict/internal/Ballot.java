@@ -1,0 +1,92 @@
+package dev.garrison.tools.predict.internal;
+
+import com.google.common.math.StatsAccumulator;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.training.TrainedModel;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * One model's votes on all examples.
+ *
+ * @param model its name in messages
+ * @param file a double per example: a position among the model's own classes, a value, or NaN
+ */
+record Ballot(String model, ModelClaims claims, Path file) {
+  /** Writes a model's votes, and refuses a model that has none. */
+  static void write(TrainedModel model, Path input, String tableFormat, Path file)
+      throws IOException {
+    StatsAccumulator cast = new StatsAccumulator();
+    try (DataOutputStream out =
+        new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+      model.votes(
+          input,
+          tableFormat,
+          vote -> {
+            cast.add(Double.isFinite(vote) ? 1 : 0);
+            try {
+              out.writeDouble(vote);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    }
+    if (cast.count() > 0 && cast.max() == 0) {
+      throw new UserException("all its answers are NaN or infinite");
+    }
+  }
+
+  /** Reads votes in the terms of the whole vote's label. One thread. */
+  static final class Reader implements Closeable {
+    private final String model;
+    private final DataInputStream in;
+
+    /** For each of the model's classes, its position among the vote's. */
+    private final int[] positions;
+
+    private long missing;
+
+    Reader(Ballot ballot, List<String> classes) throws IOException {
+      model = ballot.model;
+      Map<String, Integer> byName = new HashMap<>();
+      IntStream.range(0, classes.size()).forEach(k -> byName.putIfAbsent(classes.get(k), k));
+      positions = ballot.claims.classes().stream().mapToInt(byName::get).toArray();
+      in = new DataInputStream(new BufferedInputStream(Files.newInputStream(ballot.file)));
+    }
+
+    double next() throws IOException {
+      double vote = in.readDouble();
+      if (positions.length == 0 && Double.isFinite(vote)) {
+        return vote;
+      } else if (vote >= 0 && vote < positions.length) {
+        return positions[(int) vote];
+      }
+      missing++;
+      return Double.NaN;
+    }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
+      if (missing > 0) {
+        LogManager.getLogger()
+            .warn(
+                "{} is a missing vote on {} of the examples: its answer is NaN or infinite",
+                model,
+                missing);
+      }
+    }
+  }
+}

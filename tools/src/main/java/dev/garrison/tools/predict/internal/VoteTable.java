@@ -1,0 +1,105 @@
+package dev.garrison.tools.predict.internal;
+
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.internal.scores.Metric;
+import dev.garrison.runner.internal.scores.ScoreLines;
+import dev.garrison.runner.internal.vote.BoundedMedian;
+import dev.garrison.runner.internal.vote.Plurality;
+import dev.garrison.runner.internal.vote.VoteScores;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Turns each example's votes into cells of the output, and keeps the totals. One thread. */
+final class VoteTable {
+  private final VoteRequest request;
+  private final List<String> classes;
+  private final VoteScores scores;
+  private long rows;
+  private long certified;
+
+  VoteTable(VoteRequest request, CommonTask task) {
+    this.request = request;
+    classes = task.classes();
+    scores = new VoteScores(task.schema().label(), request.f());
+  }
+
+  List<String> header() {
+    return classes.isEmpty()
+        ? List.of("prediction", "low", "high")
+        : List.of("prediction", "lead", "certified");
+  }
+
+  /** The label is NaN for an example without one. */
+  List<String> cells(double[] votes, double label) {
+    rows++;
+    if (classes.isEmpty()) {
+      BoundedMedian vote = BoundedMedian.of(votes, request.f());
+      if (!Double.isNaN(label)) {
+        scores.add(vote, label);
+      }
+      return List.of(
+          answer(number(vote.median()), vote.isCertified()),
+          number(vote.low()),
+          number(vote.high()));
+    }
+    Plurality vote = new Plurality(votes, classes.size());
+    if (!Double.isNaN(label)) {
+      scores.add(vote, (int) label);
+    }
+    boolean isCertified = vote.isCertified(request.f());
+    return List.of(
+        answer(vote.cast() == 0 ? "" : classes.get(vote.winner()), isCertified),
+        Integer.toString(vote.lead()),
+        Boolean.toString(isCertified));
+  }
+
+  private String answer(String text, boolean isCertified) {
+    certified += isCertified ? 1 : 0;
+    return isCertified || request.uncertified() ? text : "";
+  }
+
+  /** With all its digits, since rounding could move a bound inwards. */
+  private static String number(double value) {
+    return Double.isNaN(value) ? "" : Double.toString(value);
+  }
+
+  /** How many answers are certified, and the scores if the input has labels; a line each. */
+  List<String> summary() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%d of %d answers are certified, with %d models and f = %d%s"
+            .formatted(
+                certified,
+                rows,
+                request.models(),
+                request.f(),
+                certified == rows || request.uncertified()
+                    ? ""
+                    : "; the others are left empty, unless you give --uncertified"));
+    if (scores.examples() == 0) {
+      return lines;
+    }
+    if (scores.examples() < rows) {
+      lines.add(
+          "the scores leave out %d examples whose label is missing or unknown"
+              .formatted(rows - scores.examples()));
+    }
+    Evaluation plain = scores.evaluation();
+    if (classes.isEmpty()) {
+      lines.add(
+          "result: rmse="
+              + Metric.RMSE.format(Math.sqrt(plain.loss()))
+              + ScoreLines.pairs(scores.certified()));
+    } else {
+      lines.add(
+          "the class with the least certified accuracy is \"%s\""
+              .formatted(Escape.excerpt(classes.get(scores.worstClass()))));
+      lines.add(
+          "result: accuracy="
+              + Metric.ACCURACY.format(plain.accuracy().orElseThrow())
+              + ScoreLines.pairs(scores.certified()));
+    }
+    return lines;
+  }
+}

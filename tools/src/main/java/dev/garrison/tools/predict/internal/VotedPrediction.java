@@ -1,0 +1,161 @@
+package dev.garrison.tools.predict.internal;
+
+import com.google.common.collect.Lists;
+import com.google.common.io.Closer;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.inference.internal.InputLabels;
+import dev.garrison.runner.internal.vote.VoteSize;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * {@code garrison predict} for several models. It reads rows, kept cells and labels itself. Used
+ * once.
+ */
+final class VotedPrediction implements Closeable {
+  private final VoteRequest request;
+  private final Path scratch = Files.createTempDirectory("garrison-vote-");
+
+  /**
+   * A signal ends the process without closing this, and the folder may hold a copy of the input.
+   */
+  private final Thread cleaner = new Thread(this::deleteScratch);
+
+  private List<String> summary = List.of();
+  private long rows;
+
+  VotedPrediction(VoteRequest request) throws IOException {
+    this.request = request;
+    Runtime.getRuntime().addShutdownHook(cleaner);
+  }
+
+  /** Writes the CSV, and returns its number of examples. */
+  long write(Path given, Appendable out) throws IOException {
+    Path input = rereadable(given);
+    BallotCollector collector = new BallotCollector(request, input, scratch);
+    collector.collect();
+    CommonTask task =
+        CommonTask.of(
+            Lists.transform(collector.ballots(), Ballot::claims), request.models(), classes());
+    collector.reject(ballot -> task.misfit(ballot.claims()));
+    List<String> kept =
+        InputLabels.read(
+            input, task.schema(), request.tableFormat(), request.keep(), (cells, label) -> rows++);
+    collector.reject(
+        ballot ->
+            Optional.of(ballot.file().toFile().length() / Double.BYTES)
+                .filter(read -> read != rows)
+                .map(read -> "it read %d examples, and the input has %d".formatted(read, rows)));
+    List<Ballot> ballots = collector.ballots();
+    if (request.ensemble().isEmpty()) {
+      SharedTraining.check(ballots);
+    }
+    collector.nameMissing();
+    VoteSize.check(request.models(), request.f(), task.schema().label())
+        .ifPresent(LogManager.getLogger()::warn);
+    VoteTable table = new VoteTable(request, task);
+    for (String name : kept) {
+      if (table.header().contains(name)) {
+        throw UserException.option(
+            "keep", name, "the output has a column of that name; rename it in the input");
+      }
+    }
+    out.append(line(kept, table.header()));
+    writeRows(input, task, ballots, table, out);
+    summary = table.summary();
+    return rows;
+  }
+
+  /** An ensemble breaks ties as its run did. */
+  private List<String> classes() {
+    return request
+        .ensemble()
+        .filter(file -> request.classes().isEmpty())
+        .map(file -> new CommonTask(file.schemas().get(0)).classes())
+        .orElse(request.classes());
+  }
+
+  private void writeRows(
+      Path input, CommonTask task, List<Ballot> ballots, VoteTable table, Appendable out)
+      throws IOException {
+    double[] votes = new double[request.models()];
+    Arrays.fill(votes, Double.NaN);
+    try (Closer files = Closer.create()) {
+      List<Ballot.Reader> readers = new ArrayList<>();
+      for (Ballot ballot : ballots) {
+        readers.add(files.register(new Ballot.Reader(ballot, task.classes())));
+      }
+      InputLabels.read(
+          input,
+          task.schema(),
+          request.tableFormat(),
+          request.keep(),
+          (cells, label) -> {
+            try {
+              for (int k = 0; k < readers.size(); k++) {
+                votes[k] = readers.get(k).next();
+              }
+              out.append(line(cells, table.cells(votes, label)));
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private static String line(List<String> kept, List<String> own) {
+    return Escape.csvRow(Stream.concat(kept.stream(), own.stream()).toList()) + "\n";
+  }
+
+  /** Copies a pipe, and whatever another process would not find under the same name. */
+  private Path rereadable(Path input) throws IOException {
+    if (!Files.exists(input)) {
+      throw new UserException(
+          input + ": no such file or folder; name a table, an .npz file or a folder of images");
+    }
+    boolean descriptor =
+        Stream.of("/dev/stdin", "/dev/fd", "/proc/self").anyMatch(input::startsWith);
+    if (Files.isDirectory(input) || (Files.isRegularFile(input) && !descriptor)) {
+      return input;
+    }
+    Path copy = scratch.resolve("input");
+    try (InputStream in = Files.newInputStream(input)) {
+      Files.copy(in, copy);
+    }
+    return copy;
+  }
+
+  /** The lines for the user, once the CSV is written. */
+  List<String> summary() {
+    return summary;
+  }
+
+  private void deleteScratch() {
+    try {
+      MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    Runtime.getRuntime().removeShutdownHook(cleaner);
+    deleteScratch();
+  }
+}

@@ -1,0 +1,275 @@
+package dev.garrison.tools.predict.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import com.google.protobuf.TextFormat;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.ModelExport;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.vote.EnsembleFile;
+import dev.garrison.runner.internal.vote.VoteScores;
+import dev.garrison.runner.training.TrainedRun;
+import dev.garrison.runner.training.Training;
+import dev.garrison.testing.Outcome;
+import dev.garrison.testing.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tensorflow.proto.MetaGraphDef;
+import org.tensorflow.proto.SignatureDef;
+import org.tensorflow.proto.TensorInfo;
+
+class VotedPredictionTest {
+  @TempDir private Path folder;
+  private Path input;
+
+  private Path houses(int rows) throws IOException {
+    Random random = new Random(rows);
+    List<String> lines = new ArrayList<>(List.of("area,town,price,kind"));
+    for (int i = 0; i < rows; i++) {
+      int area = 1000 + random.nextInt(100);
+      double price = 20 * area + 300 * (i % 3) + 200 * random.nextGaussian();
+      lines.add(
+          (i % 17 == 5 ? "" : area)
+              + ",t"
+              + i % 3
+              + ","
+              + price
+              + ","
+              + (price > 21_300 ? "dear" : "cheap"));
+    }
+    return Files.write(folder.resolve(rows + ".csv"), lines);
+  }
+
+  /** Trains into the folders run and export, and returns the scores. */
+  private Map<String, Double> ensemble(String label, int workers) throws IOException {
+    input = houses(200);
+    try (TrainedRun run =
+        Training.fit(
+            RunConfig.builder()
+                .experiment(
+                    "csv,missing:mean," + label + ",file:" + houses(400) + ",test-file:" + input)
+                .workers(workers)
+                .option("trainer", "ensemble")
+                .option("nb-decl-byz-workers", "1")
+                .steps(30)
+                .learningRate("fixed,initial-rate:0.2")
+                .quiet()
+                .runDir(folder.resolve("run"))
+                .option("export-dir", folder.resolve("export").toString())
+                .build())) {
+      assertThrows(UserException.class, run::model);
+      return run.outcome().scores();
+    }
+  }
+
+  private Outcome predict(String line) {
+    try (Printed printed = new Printed()) {
+      int status =
+          Predict.run(
+              Splitter.on(' ')
+                  .splitToStream(line + " --input " + input)
+                  .map(word -> word.replace("@", folder + "/"))
+                  .toArray(String[]::new));
+      return new Outcome(status, printed.out(), printed.err());
+    }
+  }
+
+  private static double score(Outcome outcome, String key) {
+    assertEquals(0, outcome.status(), outcome.err());
+    return Double.parseDouble(outcome.err().replaceAll("(?s).* " + key + "=(\\S+).*", "$1"));
+  }
+
+  private static void assertSays(Outcome outcome, int status, String... texts) {
+    assertEquals(status, outcome.status(), outcome.err());
+    Stream.of(texts).forEach(text -> assertTrue(outcome.err().contains(text), outcome.err()));
+  }
+
+  @Test
+  void anEnsemblePredictsAsItsRunScoredAndLeavesUncertifiedAnswersEmpty() throws IOException {
+    Map<String, Double> scores = ensemble("label:kind,drop:price", 5);
+    Outcome vote = predict("@run --keep town");
+    assertEquals(scores.get("top1-X-acc"), score(vote, "accuracy"));
+    assertEquals(scores.get(VoteScores.ACCURACY), score(vote, VoteScores.ACCURACY));
+    assertTrue(
+        vote.out()
+            .matches(
+                "town,prediction,lead,certified\n(t\\d,((cheap|dear),[1-5],true|,0,false)\n){200}"),
+        vote.out());
+    assertTrue(predict("@run --f 2").out().contains("\n,"));
+    assertFalse(predict("@run --f 2 --uncertified").out().contains("\n,"));
+    Files.writeString(input, "town\nt1\n");
+    assertSays(predict("@run"), 2, "only 0 of 5 models", "lacks the column area");
+    Files.writeString(folder.resolve("run").resolve(EnsembleFile.NAME), "{\"format\": 2}");
+    assertSays(predict("@run"), 2, "upgrade Garrison");
+  }
+
+  @Test
+  void aRegressionHasBoundsInTheLabelsUnits() throws IOException {
+    Map<String, Double> scores = ensemble("label:price,drop:kind", 5);
+    Outcome vote = predict("@run");
+    assertTrue(vote.out().startsWith("prediction,low,high\n2"), vote.out());
+    for (String key : List.of("rmse", VoteScores.RMSE)) {
+      // Some hundreds, printed with six digits
+      assertEquals(scores.get(key), score(vote, key), 0.01);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a b c, --f: missing",
+    "a b --f 1, at least 3 models",
+    "a b ./a --f 1, given twice",
+    "a b c --f 1 --trusted, --trusted",
+    "a --uncertified, goes with a vote",
+    "a b c --f 1 --classes x x, each once"
+  })
+  void refusesMistakesBeforeAnyModelRuns(String line, String message) {
+    assertSays(predict(line), 2, message);
+  }
+
+  private static ModelClaims claims(ModelClaims.Origin origin, String... classes) {
+    return new ModelClaims("y", List.of(classes), true, List.of("x"), List.of("x"), origin);
+  }
+
+  @Test
+  void aLiarChangesNeitherTheClassesNorTheirOrder() {
+    ModelClaims honest = claims(ModelClaims.Origin.UNKNOWN, "a", "10", "9");
+    for (String listed : List.of("10 9 a", "9 a", "0 9 10 a")) {
+      ModelClaims liar = claims(ModelClaims.Origin.UNKNOWN, listed.split(" "));
+      CommonTask task = CommonTask.of(List.of(liar, honest, honest), 3, List.of());
+      assertEquals(List.of("9", "10", "a"), task.classes());
+      assertEquals(listed.startsWith("0"), task.misfit(liar).isPresent());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "w, '', '', false, are the same model",
+    "v, d, '', false, the same examples",
+    "v, '', s, false, from the same model",
+    "v, '', w, false, from the weights of a",
+    "v, '', '', true, trained this model together"
+  })
+  void refusesModelsThatShareTraining(
+      String weights, String data, String start, boolean joint, String message) {
+    List<Ballot> both =
+        List.of(
+            new Ballot("a", claims(new ModelClaims.Origin("w", "d", "s", "", false)), folder),
+            new Ballot(
+                "b", claims(new ModelClaims.Origin(weights, data, start, "", joint)), folder));
+    String said = assertThrows(UserException.class, () -> SharedTraining.check(both)).getMessage();
+    assertTrue(said.contains(message), said);
+  }
+
+  private Path file(int worker, String name) {
+    return EnsembleFile.exportOf(folder.resolve("export"), worker).resolve(name);
+  }
+
+  private void replaceInSchema(int worker, String old, String replacement) throws IOException {
+    Path file = file(worker, Schema.FILE_NAME);
+    Files.writeString(file, Files.readString(file).replace(old, replacement));
+  }
+
+  /**
+   * Adds to a model's output the sum of a square of equal values, multiplied by itself some times.
+   */
+  private void addSum(int worker, int side, String value, int products) throws IOException {
+    Path file = file(worker, "saved_model.pb");
+    var model = org.tensorflow.proto.SavedModel.parseFrom(Files.readAllBytes(file)).toBuilder();
+    MetaGraphDef.Builder meta = model.getMetaGraphsBuilder(0);
+    SignatureDef signature = meta.getSignatureDefOrThrow("serving_default");
+    TensorInfo output = signature.getOutputsOrThrow(ModelExport.PROBABILITIES);
+    String constant =
+        "node {name: '%s' op: 'Const' attr {key: 'dtype' value {type: %s}} attr {key: 'value' value {tensor {dtype: %<s %s}}}}";
+    String binary =
+        "node {name: '%s' op: '%s' input: ['%s', '%s'] attr {key: 'T' value {type: DT_FLOAT}}}";
+    StringBuilder nodes =
+        new StringBuilder()
+            .append(
+                constant.formatted(
+                    "sides", "DT_INT32", "tensor_shape {dim {size: 2}} int_val: " + side))
+            .append(
+                constant.formatted(
+                    "axes", "DT_INT32", "tensor_shape {dim {size: 2}} int_val: [0, 1]"))
+            .append(constant.formatted("cell", "DT_FLOAT", "float_val: " + value))
+            .append(binary.formatted("square0", "Fill", "sides", "cell"));
+    for (int k = 0; k < products; k++) {
+      nodes.append(binary.formatted("square" + (k + 1), "MatMul", "square" + k, "square" + k));
+    }
+    nodes
+        .append(binary.formatted("total", "Sum", "square" + products, "axes"))
+        .append(binary.formatted("spoilt", "AddV2", output.getName(), "total"));
+    TextFormat.merge(nodes, meta.getGraphDefBuilder());
+    meta.putSignatureDef(
+        "serving_default",
+        signature.toBuilder()
+            .putOutputs(ModelExport.PROBABILITIES, output.toBuilder().setName("spoilt:0").build())
+            .build());
+    Files.write(file, model.build().toByteArray());
+  }
+
+  /** Each of the eleven models starts a JVM, which takes over 10 s in all. */
+  @Test
+  @Tag("process")
+  @Tag("gate")
+  @EnabledOnOs(OS.LINUX)
+  void hostileModelsAreNamedMissingVotes() throws IOException {
+    ensemble("label:kind,drop:price", 11);
+    Files.writeString(file(0, "saved_model.pb"), "damaged");
+    replaceInSchema(1, "cheap", "bargain");
+    replaceInSchema(2, "area", "volume");
+    addSum(3, 1, "nan", 0);
+    addSum(4, 18_000, "0.5", 0);
+    Outcome vote =
+        predict(
+            IntStream.range(0, 11)
+                    .mapToObj(id -> "@export/worker-" + id + " ")
+                    .collect(Collectors.joining())
+                + "--f 1 --model-memory 1024");
+    assertSays(
+        vote,
+        0,
+        "worker-0 is a missing vote: the graph is damaged",
+        "worker-1 is a missing vote: it has another class",
+        "lacks the column volume",
+        "worker-3 is a missing vote: all its answers are NaN",
+        "worker-4 is a missing vote: it needs more than 1024 MB");
+    assertTrue(score(vote, "accuracy") > 0.8, vote.err());
+    // Six votes less five missing ones
+    assertTrue(vote.out().contains("cheap,1,true") && !vote.out().contains(",2,"), vote.out());
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("long")
+  void anExportVotesLikeItsRunAndAModelThatHangsIsEnded() throws IOException {
+    ensemble("label:kind,drop:price", 3);
+    assertEquals(predict("@run").out(), predict("@export").out());
+    addSum(0, 3000, "0.5", 2000);
+    assertSays(predict("@export/worker-0 --f 0 --model-timeout 5"), 2, "did not finish within 5 s");
+    assertTrue(
+        ProcessHandle.current()
+            .children()
+            .noneMatch(child -> child.info().commandLine().orElse("").contains(folder.toString())));
+  }
+}
