@@ -45,7 +45,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnsembleTrainerTest {
   private static final String USUAL =
       "--trainer ensemble --nb-workers 5 --f 1 --lr fixed,initial-rate:0.2 --no-progress --checkpoint-dir - --max-step 8 ";
-  private static final String BLOBS = "--dataset blobs,features:4,classes:3,clusters:3,spread:2 --model jvm-logistic ";
+  private static final String BLOBS =
+      "--dataset blobs,features:4,classes:3,clusters:3,spread:2 --model jvm-logistic ";
   private static final String LIAR = " --nb-real-byz-workers 1 --byzantine-ids 0 --attack ";
 
   @TempDir private Path folder;

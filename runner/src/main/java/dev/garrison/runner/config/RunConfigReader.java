@@ -119,7 +119,7 @@ final class RunConfigReader {
    * checked.
    */
   private static OptionValues provisional(OptionValues given) {
-    if (!DefenceSpec.isLeftOpen(given)) {
+    if (!DefenceSpec.isLeftOpen(given) || RunConfig.isEnsemble(given)) {
       return OptionValues.none();
     }
     OptionValues values =

@@ -15,6 +15,7 @@ import dev.garrison.runner.options.internal.RunOption;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A whole defence: its chain of pre-aggregators and a rule, the workers' momentum and clipping, the
@@ -58,7 +59,8 @@ public record DefenceSpec(OptionValues options) {
   public static boolean isLeftOpen(OptionValues run) {
     return Flags.NB_DECL_BYZ_WORKERS.isGiven(run)
         && Flags.AGGREGATOR.names().stream().noneMatch(run::has)
-        && Abilities.ofTrainer(run).declares(Feature.SERVER_RULE);
+        && Stream.of(Feature.SERVER_RULE, Feature.ENSEMBLE)
+            .anyMatch(Abilities.ofTrainer(run)::declares);
   }
 
   /** Reads a text like {@code balanced winsorize caf}. */

@@ -69,8 +69,9 @@ final class ChosenOptions {
     choose(Flags.BATCH_SIZE, batchSize());
     choose(Flags.PARTITION, trainer.declares(Feature.ENSEMBLE) ? "iid" : "all-examples");
     chooseDefence();
-    // With local steps the server applies model deltas, which its defaults suit
-    if (!Flags.LOCAL_STEPS.isGiven(given)) {
+    // With local steps the server applies model deltas, which its defaults suit. An ensemble gets
+    // the recommended rate
+    if (!Flags.LOCAL_STEPS.isGiven(given) && !trainer.declares(Feature.ENSEMBLE)) {
       chooseUpdate(LINEAR.contains(PluginSpec.parse(model).name()));
     }
     recipe.ifPresent(this::follow);

@@ -22,6 +22,7 @@ import dev.garrison.runner.internal.vote.WorkerExperiment;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PhaseTimes;
@@ -87,6 +88,9 @@ public final class EnsembleTrainer implements Trainer {
    */
   public EnsembleTrainer(TrainerParts parts) {
     this.parts = parts;
+    Flags.NB_DECL_BYZ_WORKERS.required(
+        parts.config().options(),
+        "say how many workers may be hostile, like --f 2; an ensemble's certificates depend on it");
     roles = parts.config().population();
     Experiment experiment = parts.experiment();
     VoteSize.check(roles.workers(), roles.declared(), experiment.schema().label())

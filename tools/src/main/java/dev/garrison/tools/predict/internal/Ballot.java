@@ -25,9 +25,8 @@ import org.apache.logging.log4j.LogManager;
  * @param file a double per example: a position among the model's own classes, a value, or NaN
  */
 record Ballot(String model, ModelClaims claims, Path file) {
-  /** Writes a model's votes, and refuses a model that has none. */
-  static void write(TrainedModel model, Path input, String tableFormat, Path file)
-      throws IOException {
+  /** Writes a model's votes and returns their file. Refuses a model that has none. */
+  static Path write(TrainedModel model, Path input, String tableFormat, Path file) {
     StatsAccumulator cast = new StatsAccumulator();
     try (DataOutputStream out =
         new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
@@ -42,10 +41,13 @@ record Ballot(String model, ModelClaims claims, Path file) {
               throw new UncheckedIOException(e);
             }
           });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     if (cast.count() > 0 && cast.max() == 0) {
       throw new UserException("all its answers are NaN or infinite");
     }
+    return file;
   }
 
   /** Reads votes in the terms of the whole vote's label. One thread. */

@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.training.TrainedModel;
@@ -19,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.logging.log4j.CloseableThreadContext;
 import org.apache.logging.log4j.LogManager;
 
 /** Gets a ballot from each model, and keeps the reason for each that is missing. One thread. */
@@ -69,13 +70,14 @@ final class BallotCollector {
     for (int id = 0; id < schemas.size(); id++) {
       String name = "worker " + id;
       Path file = scratch.resolve(name);
-      // The notes about the input would be the same for each model
-      try (var quiet =
-              CloseableThreadContext.put("garrison.quiet", Boolean.toString(!ballots.isEmpty()));
-          TrainedModel model = load(models.get(id), schemas.get(id), annotations)) {
-        Ballot.write(model, input, request.tableFormat(), file);
+      try (TrainedModel model = load(models.get(id), schemas.get(id), annotations)) {
+        Supplier<Path> voting = () -> Ballot.write(model, input, request.tableFormat(), file);
+        // The notes about the input would be the same for each model
         ballots.add(
-            new Ballot(name, ModelClaims.of(model.schema(), ModelClaims.Origin.UNKNOWN), file));
+            new Ballot(
+                name,
+                ModelClaims.of(model.schema(), ModelClaims.Origin.UNKNOWN),
+                ballots.isEmpty() ? voting.get() : Quietly.get(voting)));
       } catch (UserException e) {
         missing.put(name, e.getMessage());
       }
