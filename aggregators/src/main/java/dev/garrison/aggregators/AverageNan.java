@@ -28,6 +28,7 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 0, plus = 1)
 @RotationEquivariant
 @KeepsOutliers
+@SkipsNan
 public final class AverageNan implements Aggregator {
   /**
    * @param cohort any

@@ -42,6 +42,7 @@ import java.util.Arrays;
     paper = "El Mhamdi et al. 2018, The Hidden Vulnerability of Distributed Learning, ICML")
 @Requires(perF = 4, plus = 3)
 @NeedsDenseRows
+@Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
 public final class Bulyan implements Aggregator {
   /** Whose Bulyan. */
   public enum Variant {

@@ -21,6 +21,7 @@ import dev.garrison.core.Plugin;
     summary = "scales proposals whose norm is greater than a threshold down to it",
     paper = "Pascanu et al. 2013, On the Difficulty of Training Recurrent Neural Networks, ICML")
 @RotationEquivariant
+@KeepsWeights
 public final class Clipping implements PreAggregator {
   private final double threshold;
   private final ClippedRows rows = new ClippedRows();

@@ -39,6 +39,7 @@ import java.util.SplittableRandom;
     "It trusts the worker with the lowest id. If that one is Byzantine, it sets a share"
         + " 1 - p of the coordinates at will, which is enough to ruin the model.")
 @NeedsDenseRows
+@Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
 public final class Condense implements Aggregator {
   private final SortingStep step;
   private final double p;

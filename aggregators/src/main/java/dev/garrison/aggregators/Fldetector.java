@@ -46,6 +46,7 @@ import java.util.stream.IntStream;
     summary = "another rule, without the workers whose proposals are hard to predict; no guarantee",
     paper = "Zhang et al. 2022, FLDetector, KDD")
 @Requires(perF = 2, plus = 1)
+@Traits(Traits.Trait.EXPECTS_EVERY_WORKER)
 public final class Fldetector implements Aggregator, Stateful {
   private final FiniteRows rows;
   private final List<Aggregator> rules;

@@ -42,6 +42,7 @@ import java.util.Arrays;
     paper = "Bernstein et al. 2019, signSGD with Majority Vote, ICLR")
 @Requires(perF = 2, plus = 1)
 @NeedsDenseRows(unless = "tie:zero|tie:random")
+@SkipsNan
 public final class MajorityVote implements SignAggregator {
   /** What as many votes for as against give. */
   public enum Tie {

@@ -29,6 +29,8 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
 @KeepsOutliers(onlyAtZeroF = true)
+@SkipsNan
+@Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
 public final class MeanAroundMedian implements Aggregator {
   /** Mean of all values but f, those nearest the median. */
   static final ColumnSorter.Combiner NEAREST =

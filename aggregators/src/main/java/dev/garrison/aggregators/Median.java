@@ -32,6 +32,8 @@ import dev.garrison.core.Plugin;
     paper = "Yin et al. 2018, Byzantine-Robust Distributed Learning, ICML")
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
+@SkipsNan
+@Traits({Traits.Trait.BOUNDS_COORDINATES, Traits.Trait.REFUSES_SPARSE_ROWS})
 public final class Median extends SortingRule {
   /** The middle of sorted values. */
   static final ColumnSorter.Combiner MIDDLE = new Middle();

@@ -42,6 +42,8 @@ import java.util.OptionalInt;
         "With the default of 2f + 1 groups, attackers can spoil nearly half of them, and the"
             + " median becomes the most extreme honest mean. Simple attacks like reverse can then"
             + " cost much accuracy; take more buckets, or median.")
+@SkipsNan
+@Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
 public final class MedianOfMeans implements Aggregator {
   private final Requirement requirement = Requirement.of(MedianOfMeans.class);
   private final int f;

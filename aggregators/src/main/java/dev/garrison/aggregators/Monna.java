@@ -37,6 +37,7 @@ import java.util.OptionalInt;
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning, ICML")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
+@Traits(Traits.Trait.NEEDS_TRUSTED_WORKER)
 public final class Monna implements Aggregator {
   private final FiniteRows rows;
   private final CentreDistances distances = new CentreDistances();

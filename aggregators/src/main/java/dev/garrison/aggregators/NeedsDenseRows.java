@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares that a rule goes wrong at coordinates where most rows are zero. A run refuses it with a
- * codec like {@code top-k}, unless a pre-aggregator {@link FillsRows}. {@link CoordinateWise}
- * implies this for a rule that drops a value which only one row has.
+ * Declares that a rule or pre-aggregator goes wrong at coordinates where most rows are zero. A run
+ * warns of it with a codec like {@code top-k}, unless an earlier pre-aggregator {@link FillsRows}.
+ * {@link CoordinateWise} implies this for a rule that drops a value which only one row has.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -30,6 +30,8 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
 @KeepsOutliers(onlyAtZeroF = true)
+@SkipsNan
+@Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
 public final class Phocas implements Aggregator {
   private static final ColumnSorter.Combiner NEAREST =
       (sorted, f, out, at) -> {

@@ -35,6 +35,8 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @CoordinateWise
 @KeepsOutliers(onlyAtZeroF = true)
+@SkipsNan
+@Traits({Traits.Trait.BOUNDS_COORDINATES, Traits.Trait.REFUSES_SPARSE_ROWS})
 public final class TrimmedMean extends SortingRule {
 
   /**

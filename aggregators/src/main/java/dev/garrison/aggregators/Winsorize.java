@@ -31,6 +31,8 @@ import java.util.stream.IntStream;
         "Dixon 1960, Simplified Estimation from Censored Normal Samples, Annals of Mathematical Statistics")
 @Requires(perF = 2, plus = 1)
 @KeepsOutliers(onlyAtZeroF = true)
+@NeedsDenseRows
+@Traits(Traits.Trait.BOUNDS_COORDINATES)
 public final class Winsorize implements PreAggregator, ClampingStep {
   private final Requirement requirement = Requirement.of(Winsorize.class);
   private final int declaredF;

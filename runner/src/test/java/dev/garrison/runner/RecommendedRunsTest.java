@@ -139,6 +139,23 @@ class RecommendedRunsTest {
         err.contains("learn nothing; give --lr warm-restarts,initial-rate:1,steps:3-6"), err);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "winsorize, --aggregator caf",
+    "dev.garrison.runner.OwnDenseStep, --aggregator average --weights examples"
+  })
+  void aPreAggregatorThatNeedsDenseRowsGetsAWarningUnderTopK(String stage, String rest) {
+    String err =
+        train(BLOBS + "--max-step 1 --codec top-k --pre-aggregators " + stage + " " + rest, "-")
+            .err();
+    assertTrue(
+        err.contains(
+            "--codec top-k: workers send different coordinates, so "
+                + stage
+                + " would see mostly zeros"),
+        err);
+  }
+
   @Test
   void anUnscaledRegressionIsLearnt() {
     Outcome outcome = train("--dataset linreg --nb-workers 5 --f 1 --max-step 100", "-");

@@ -8,6 +8,7 @@ import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.ServerParameters;
+import dev.garrison.aggregators.Traits;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;
@@ -49,6 +50,7 @@ import java.util.stream.IntStream;
     name = "kardam",
     summary = "drops gradients that change too fast or come too often, dampens stale ones",
     paper = "Damaskinos et al. 2018, Asynchronous Byzantine Machine Learning, ICML")
+@Traits(Traits.Trait.REJECTS_OFTEN)
 public final class Kardam implements PreAggregator, Stateful {
   private final int f;
   private final ServerParameters server;

@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal;
 
 import com.google.common.base.Ascii;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
@@ -51,38 +50,6 @@ public record Degradation(Kind kind, String why) {
                                 Ascii.toUpperCase(stored.get("kind").getAsString())
                                     .replace('-', '_')),
                             stored.get("why").getAsString())));
-  }
-
-  /** Judges a run by how many of its steps made no update. */
-  @Internal
-  public static Optional<Degradation> ofSkips(JsonObject identity, long skipped, long steps) {
-    return ofSkips(identity, skipped, steps, Optional.empty());
-  }
-
-  /** The same with the cause and its remedy, where more is known of them. */
-  @Internal
-  public static Optional<Degradation> ofSkips(
-      JsonObject identity, long skipped, long steps, Optional<String> cause) {
-    // Kardam's filter rejects many honest gradients by design, so only a stall counts there
-    boolean filters =
-        identity.get("pre-aggregators") instanceof JsonArray stages
-            && stages.asList().stream()
-                .anyMatch(
-                    stage -> stage.getAsJsonObject().get("name").getAsString().equals("kardam"));
-    if (filters ? 20 * skipped <= 19 * steps : 2 * skipped <= steps) {
-      return Optional.empty();
-    }
-    String what =
-        skipped == steps
-            ? "every step was skipped, so the model is unchanged"
-            : skipped + " of " + steps + " steps were skipped";
-    return Optional.of(
-        new Degradation(
-            Kind.SKIPPED,
-            what
-                + ": "
-                + cause.orElse(
-                    "the rule had too few usable proposals; take more workers or a smaller --f")));
   }
 
   /**

@@ -4,6 +4,7 @@ import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.defence.SkippedSteps;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.Degradation;
@@ -142,7 +143,7 @@ public final class OutcomeBuilder {
         ? Optional.of(
             new Degradation(
                 Degradation.Kind.DIVERGED, "step " + diverged.getAsLong() + ": the model diverged"))
-        : Degradation.ofSkips(identity, skipped, step);
+        : SkippedSteps.judge(identity, skipped, step);
   }
 
   /** Sets the final scores, which are otherwise the latest in the folder. */

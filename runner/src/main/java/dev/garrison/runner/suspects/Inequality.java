@@ -1,10 +1,11 @@
 package dev.garrison.runner.suspects;
 
-import com.google.common.collect.ImmutableSet;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import dev.garrison.aggregators.Traits;
+import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.RunOption;
 import java.util.stream.Stream;
@@ -19,8 +20,6 @@ import java.util.stream.Stream;
  *     length adds nothing to influence
  */
 record Inequality(boolean inSpread, boolean inLength, boolean bounded) {
-  private static final ImmutableSet<String> BOUNDING =
-      ImmutableSet.of("winsorize", "trimmed-mean", "median");
 
   static Inequality of(JsonObject identity) {
     String experiment = names(identity, Flags.EXPERIMENT).findAny().orElse("");
@@ -31,8 +30,7 @@ record Inequality(boolean inSpread, boolean inLength, boolean bounded) {
             || identity.has(Flags.PRIVACY.key())
             || identity.has(Flags.SITE_TRAINING.key());
     boolean bounded =
-        Stream.concat(names(identity, Flags.PRE_AGGREGATORS), names(identity, Flags.AGGREGATOR))
-                .anyMatch(BOUNDING::contains)
+        DefenceProperties.has(identity, Traits.Trait.BOUNDS_COORDINATES)
             && identity.get(Flags.NB_DECL_BYZ_WORKERS.key()) instanceof JsonPrimitive f
             && f.getAsInt() > 0;
     return new Inequality(sites || inLength, inLength, bounded);

@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.gson.JsonObject;
 import dev.garrison.core.Reason;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.SkippedSteps;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.Degradation.Kind;
 import dev.garrison.runner.internal.SavedRun;
@@ -44,7 +45,7 @@ final class Degradations {
     return (trainer instanceof Degradable own ? own.degradation() : Optional.<Degradation>empty())
         .or(
             () ->
-                Degradation.ofSkips(
+                SkippedSteps.judge(
                     run.identity,
                     skipped,
                     made,
@@ -89,6 +90,6 @@ final class Degradations {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return Degradation.ofSkips(identity, skips.getSum(), step);
+    return SkippedSteps.judge(identity, skips.getSum(), step);
   }
 }

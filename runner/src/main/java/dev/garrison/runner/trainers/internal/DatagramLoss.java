@@ -1,30 +1,16 @@
 package dev.garrison.runner.trainers.internal;
 
-import com.google.common.collect.ImmutableSet;
-import dev.garrison.aggregators.Aggregator;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Says what lost datagrams do to a run, before it and after it. */
 @Internal
 public final class DatagramLoss {
-  /** The bundled rules that use the rest of a proposal with a NaN. */
-  static final ImmutableSet<String> SKIP_NAN =
-      ImmutableSet.of(
-          "average-nan",
-          "majority-vote",
-          "mean-around-median",
-          "median",
-          "median-of-means",
-          "phocas",
-          "trimmed-mean");
 
   private static final String REMEDY = "give --udp-fill zero, or leave --udp out";
 
@@ -35,11 +21,8 @@ public final class DatagramLoss {
     if (!fillsWithNan(config)) {
       return Optional.empty();
     }
-    return Stream.concat(
-            Stream.of(registry.describe(Aggregator.KIND, config.aggregator().name()).name())
-                .filter(rule -> !SKIP_NAN.contains(rule)),
-            config.preAggregators().stream().map(PluginSpec::name))
-        .findFirst()
+    return RunRules.properties(registry, config)
+        .losingRowsToNan()
         .map(
             name ->
                 "--udp: a lost datagram leaves NaN in a proposal, which can make all of it useless to %s; %s"

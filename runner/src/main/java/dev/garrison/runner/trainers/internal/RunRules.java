@@ -4,14 +4,17 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.LongSearch;
 import dev.garrison.aggregators.PreAggregator;
-import dev.garrison.aggregators.Requirement;
 import dev.garrison.aggregators.RuleContext;
+import dev.garrison.aggregators.Traits;
 import dev.garrison.aggregators.TrustedWorkers;
+import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
+import dev.garrison.runner.defence.DefenceProperties;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,6 +31,13 @@ public final class RunRules {
     WorkerRoles roles = config.population();
     return RuleContext.of(registry, cohort, config.numerics().seed())
         .with(TrustedWorkers.class, new TrustedWorkers(roles.workers(), roles.trusted()));
+  }
+
+  /** The properties of a run's defence. */
+  @Internal
+  public static DefenceProperties properties(PluginRegistry registry, RunConfig config) {
+    return new DefenceProperties(
+        registry, config.preAggregators(), config.aggregator(), config.population().declared());
   }
 
   /** Whether a rule's constructor asks for a type. */
@@ -55,16 +65,17 @@ public final class RunRules {
       RunConfig config, PluginSpec spec, RuleContext context, List<PreAggregator> before) {
     Cohort step = context.cohort();
     RuleContext behind = context.behind(before);
-    // By name: a sweep repeats all its runs when a class changes that the engine refers to
-    String name = context.get(PluginRegistry.class).describe(Aggregator.KIND, spec.name()).name();
+    PluginDescription plugin =
+        context.get(PluginRegistry.class).describe(Aggregator.KIND, spec.name());
     try {
       return behind.rule(spec);
     } catch (UserException e) {
       Optional<String> fewer = whyFewer(config, step.n());
-      if (name.equals("monna") && fewer.isPresent()) {
+      if (DefenceProperties.has(plugin.type(), Traits.Trait.NEEDS_TRUSTED_WORKER)
+          && fewer.isPresent()) {
         throw new UserException(
-            "monna: needs its trusted worker at every step, but %s; take another rule"
-                .formatted(fewer.get()),
+            "%s: needs its trusted worker at every step, but %s; take another rule"
+                .formatted(plugin.name(), fewer.get()),
             e);
       }
       if (!step.equals(behind.cohort())) {
@@ -92,12 +103,12 @@ public final class RunRules {
 
   /** Warns of a server's rule that does not suit the rows of a step. */
   public static List<String> warnings(RunConfig config, Object rule, Cohort cohort) {
-    if (Requirement.of(rule.getClass()).rule().equals("fldetector")) {
+    if (DefenceProperties.has(rule.getClass(), Traits.Trait.EXPECTS_EVERY_WORKER)) {
       return whyFewer(config, cohort.n()).stream()
           .map(
               why ->
-                  "--aggregator fldetector takes a worker's last proposal for that of the previous"
-                      + " step, but %s: it may suspect those that were absent".formatted(why))
+                  "--aggregator %s takes a worker's last proposal for that of the previous step, but %s: it may suspect those that were absent"
+                      .formatted(config.aggregator().name(), why))
           .toList();
     }
     if (rule instanceof LongSearch search && search.longestSeconds() > LONG) {

@@ -1,9 +1,7 @@
 package dev.garrison.runner.trainers.internal;
 
 import com.google.common.collect.Maps;
-import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.TrustedGradient;
-import dev.garrison.aggregators.Weights;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.PluginSpec;
@@ -55,7 +53,7 @@ public final class ShardConditions {
     Map<Integer, int[]> shards =
         Maps.transformValues(assignments.get().byWorker(), Assignment::shard);
     List<String> warnings = new ArrayList<>();
-    if (!parts.config().aggregator().name().equals("average")) {
+    if (!RunRules.properties(parts.registry(), parts.config()).keepsOutliers()) {
       data.skew(shards)
           .ifPresent(
               skew ->
@@ -75,7 +73,9 @@ public final class ShardConditions {
               .formatted(
                   sizes.getMin(),
                   sizes.getMax(),
-                  takesWeights(parts) ? ", or add --weights examples" : ""));
+                  RunRules.properties(parts.registry(), parts.config()).takesWeights()
+                      ? ", or add --weights examples"
+                      : ""));
     }
     if (sizes.getSum() < data.size()) {
       warnings.add(
@@ -83,12 +83,5 @@ public final class ShardConditions {
               .formatted(data.size() - sizes.getSum(), data.size()));
     }
     return warnings;
-  }
-
-  private static boolean takesWeights(TrainerParts parts) {
-    return RunRules.asks(parts.registry(), parts.config().aggregator(), Weights.class)
-        && parts.config().preAggregators().stream()
-            .map(spec -> parts.registry().describe(PreAggregator.KIND, spec.name()).name())
-            .allMatch("clipping"::equals);
   }
 }

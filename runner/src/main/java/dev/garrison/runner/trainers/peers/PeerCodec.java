@@ -13,6 +13,7 @@ import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.defence.DenseRows;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.server.SparseRows;
@@ -56,6 +57,8 @@ final class PeerCodec {
         throw Flags.CODEC.refusal(problem);
       }
       SparseRows.warn(parts, problem);
+    } else if (codec instanceof SparseCodec some) {
+      SparseRows.warnOfZeros(some, parts);
     }
     return codec;
   }
@@ -70,7 +73,7 @@ final class PeerCodec {
   /** A user's own algorithm only gets a warning, since runs with it were stored. */
   private static boolean isRefused(PluginRegistry registry, PeerAlgorithm algorithm) {
     return algorithm instanceof Robust robust
-        ? SparseRows.isRefused(registry, robust.inner())
+        ? DenseRows.isRefused(registry, robust.inner())
         : algorithm.getClass().getPackageName().equals(Robust.class.getPackageName());
   }
 }

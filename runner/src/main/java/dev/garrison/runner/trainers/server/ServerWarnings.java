@@ -74,7 +74,7 @@ final class ServerWarnings {
               + " --pre-aggregators vote");
     }
     if (!parts.settings.code().isEmpty()
-        && !config.aggregator().name().equals("average")
+        && !RunRules.properties(registry, config).keepsOutliers()
         && parts.defence.parts().values().stream().noneMatch(Decode.class::isInstance)) {
       warnings.add(
           "--assignment %s: the workers' rows are coded, and --aggregator %s takes them for gradients;"

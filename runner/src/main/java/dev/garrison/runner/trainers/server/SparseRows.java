@@ -1,14 +1,8 @@
 package dev.garrison.runner.trainers.server;
 
-import com.google.common.base.Ascii;
-import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.CoordinateWise;
-import dev.garrison.aggregators.FillsRows;
 import dev.garrison.aggregators.Ledger;
-import dev.garrison.aggregators.NeedsDenseRows;
 import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.ServerParameters;
@@ -29,13 +23,13 @@ import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DenseRows;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -44,16 +38,6 @@ import org.apache.logging.log4j.LogManager;
  * unpacked to length d. One thread.
  */
 public final class SparseRows {
-  /** Every release has refused these. Others get a warning, since runs with them were stored. */
-  private static final ImmutableSet<String> REFUSED =
-      ImmutableSet.of(
-          "median",
-          "trimmed-mean",
-          "mean-around-median",
-          "phocas",
-          "median-of-means",
-          "bulyan",
-          "condense");
 
   private final SparseCodec codec;
   private final Seed seed;
@@ -78,82 +62,34 @@ public final class SparseRows {
           config.codec(),
           "the defence remembers coordinates that change at every step; begin --pre-aggregators with server-momentum");
     }
-    if (isRefused(registry, config.aggregator())) {
-      Optional<String> problem = mostlyZeros(codec, registry, config);
-      if (problem.isPresent()) {
-        throw UserException.option(Flags.CODEC.name(), config.codec(), problem.get());
-      }
+    if (!codec.sharesMask() && RunRules.properties(registry, config).refusesSparseRows()) {
+      throw UserException.option(
+          Flags.CODEC.name(), config.codec(), mostlyZeros(config, config.aggregator()));
     }
   }
 
-  /** The cause and the remedy, if the coordinates that workers leave out would mislead the rule. */
-  private static Optional<String> mostlyZeros(
-      SparseCodec codec, PluginRegistry registry, RunConfig config) {
-    boolean filled =
-        config.preAggregators().stream()
-            .map(spec -> registry.describe(PreAggregator.KIND, spec.name()).type())
-            .anyMatch(type -> type.isAnnotationPresent(FillsRows.class));
-    return codec.sharesMask() || filled || !isByCoordinate(registry, config.aggregator())
-        ? Optional.empty()
-        : Optional.of(
-            "workers send different coordinates, so %s would see mostly zeros; add --pre-aggregators nnm, or take rand-k"
-                .formatted(config.aggregator().name()));
+  /** Warns of the first stage that the coordinates which workers leave out would mislead. */
+  @Internal
+  public static void warnOfZeros(SparseCodec codec, TrainerParts parts) {
+    if (!codec.sharesMask()) {
+      RunRules.properties(parts.registry(), parts.config())
+          .needingDenseRows()
+          .ifPresent(stage -> warn(parts, mostlyZeros(parts.config(), stage)));
+    }
   }
 
-  /** Whether a rule that {@link #isByCoordinate} is refused, not only warned of. */
-  @Internal
-  public static boolean isRefused(PluginRegistry registry, PluginSpec spec) {
-    PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
-    return REFUSED.contains(rule.name())
-        || rule.arguments().stream()
-            .filter(inner -> inner.name().equals("rule") && inner.type().equals("plugin"))
-            .map(inner -> PluginSpec.parse(spec.args().getOrDefault("rule", inner.defaultValue())))
-            .filter(inner -> registry.knows(Aggregator.KIND, inner.name()))
-            .anyMatch(inner -> isRefused(registry, inner));
+  private static String mostlyZeros(RunConfig config, PluginSpec stage) {
+    return "workers send different coordinates, so %s would see mostly zeros; %s, or take rand-k"
+        .formatted(
+            stage.name(),
+            config.preAggregators().contains(stage)
+                ? "leave it out, put nnm before it"
+                : "add --pre-aggregators nnm");
   }
 
   /** Whether a rule, or the one inside it, judges each coordinate by itself. */
   public static boolean isByCoordinate(PluginRegistry registry, PluginSpec spec) {
-    PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
-    Map<String, String> values = new HashMap<>(registry.spelled(Aggregator.KIND, spec).args());
-    rule.arguments()
-        .forEach(argument -> values.putIfAbsent(argument.name(), argument.defaultValue()));
-    return needsDenseRows(rule.type(), values)
-        || (rule.type().isAnnotationPresent(CoordinateWise.class)
-            && !rule.type().isAnnotationPresent(NeedsDenseRows.class)
-            && !LoneValue.survives(registry, spec))
-        || rule.arguments().stream()
-            .filter(argument -> argument.type().equals("plugin"))
-            .map(argument -> PluginSpec.parse(values.get(argument.name())))
-            .anyMatch(
-                inner ->
-                    (registry.knows(Aggregator.KIND, inner.name())
-                            || isRuleClass(inner.name(), rule))
-                        && isByCoordinate(registry, inner));
-  }
-
-  private static boolean isRuleClass(String name, PluginDescription outer) {
-    try {
-      return Aggregator.class.isAssignableFrom(
-          Class.forName(name, false, outer.type().getClassLoader()));
-    } catch (ClassNotFoundException e) {
-      // The argument names a plugin of another kind, or none
-      return false;
-    }
-  }
-
-  private static boolean needsDenseRows(Class<?> type, Map<String, String> arguments) {
-    NeedsDenseRows declared = type.getAnnotation(NeedsDenseRows.class);
-    if (declared == null) {
-      return false;
-    }
-    List<String> given =
-        arguments.entrySet().stream()
-            .map(entry -> Ascii.toLowerCase(entry.getKey() + ":" + entry.getValue()))
-            .toList();
-    return declared.unless().length == 0
-        || Stream.of(declared.unless())
-            .anyMatch(any -> Splitter.on('|').splitToStream(any).noneMatch(given::contains));
+    return DenseRows.isByCoordinate(registry, spec);
   }
 
   private static boolean remembers(Defence defence) {
@@ -165,7 +101,7 @@ public final class SparseRows {
     RunConfig config = parts.config();
     PluginRegistry registry = parts.registry();
     int dimension = parts.replica().dimension();
-    mostlyZeros(codec, registry, config).ifPresent(problem -> warn(parts, problem));
+    warnOfZeros(codec, parts);
     this.codec = codec;
     this.seed = config.numerics().seed();
     this.whole = new float[dimension];

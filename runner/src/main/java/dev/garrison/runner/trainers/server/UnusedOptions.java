@@ -1,11 +1,11 @@
 package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.internal.RunRules;
@@ -34,7 +34,8 @@ final class UnusedOptions {
    * mixed from several workers have no weight of their own.
    */
   static void refuseWeights(PluginRegistry registry, RunConfig config) {
-    if (!RunRules.asks(registry, config.aggregator(), Weights.class)) {
+    DefenceProperties defence = RunRules.properties(registry, config);
+    if (!defence.ruleTakesWeights()) {
       throw Flags.WEIGHTS.refusal(
           "--aggregator %s counts all workers alike; leave it out, or take a rule of: %s"
               .formatted(
@@ -44,10 +45,8 @@ final class UnusedOptions {
                       .map(PluginDescription::name)
                       .collect(Collectors.joining(", "))));
     }
-    config.preAggregators().stream()
-        .map(spec -> registry.describe(PreAggregator.KIND, spec.name()).name())
-        .filter(name -> !name.equals("clipping"))
-        .findFirst()
+    defence
+        .losingWeights()
         .ifPresent(
             name -> {
               throw Flags.WEIGHTS.refusal(

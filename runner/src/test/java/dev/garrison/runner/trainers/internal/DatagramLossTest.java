@@ -36,7 +36,15 @@ class DatagramLossTest {
       rows[i][i] = Float.NaN;
     }
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-      for (String rule : DatagramLoss.SKIP_NAN) {
+      for (String rule :
+          List.of(
+              "average-nan",
+              "majority-vote",
+              "mean-around-median",
+              "median",
+              "median-of-means",
+              "phocas",
+              "trimmed-mean")) {
         RunConfig config = config(rule);
         Aggregator built =
             RunRules.rule(

@@ -1,4 +1,4 @@
-package dev.garrison.runner.trainers.server;
+package dev.garrison.runner.defence;
 
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;

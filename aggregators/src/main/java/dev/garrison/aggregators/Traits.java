@@ -1,0 +1,36 @@
+package dev.garrison.aggregators;
+
+import dev.garrison.core.internal.Internal;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * What a run's checks and reports need to know about a bundled stage, beside its public promises.
+ */
+@Internal
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Traits {
+  /** Those that the stage has. */
+  Trait[] value();
+
+  /** A property of a stage. */
+  @Internal
+  enum Trait {
+    /** With f hostile rows, each coordinate of its result lies between honest values. */
+    BOUNDS_COORDINATES,
+    /**
+     * Every release has refused it on mostly zero rows. Other stages get a warning, since runs with
+     * them were stored.
+     */
+    REFUSES_SPARSE_ROWS,
+    /** It rejects many honest rows by design, so skipped steps are usual. */
+    REJECTS_OFTEN,
+    /** It takes a worker's last row for that of the previous step. */
+    EXPECTS_EVERY_WORKER,
+    /** It cannot make a step without its trusted worker. */
+    NEEDS_TRUSTED_WORKER
+  }
+}

@@ -1,0 +1,103 @@
+package dev.garrison.runner.defence;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.CoordinateWise;
+import dev.garrison.aggregators.FillsRows;
+import dev.garrison.aggregators.KeepsOutliers;
+import dev.garrison.aggregators.NeedsDenseRows;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.Traits.Trait;
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.PluginKind;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Finds the stages that go wrong at coordinates where most rows are zero. */
+@Internal
+public final class DenseRows {
+  private DenseRows() {}
+
+  /** Whether a rule that {@link #isByCoordinate} is refused, not only warned of. */
+  public static boolean isRefused(PluginRegistry registry, PluginSpec spec) {
+    PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
+    return DefenceProperties.has(rule.type(), Trait.REFUSES_SPARSE_ROWS)
+        || rule.arguments().stream()
+            .filter(inner -> inner.name().equals("rule") && inner.type().equals("plugin"))
+            .map(inner -> PluginSpec.parse(spec.args().getOrDefault("rule", inner.defaultValue())))
+            .filter(inner -> registry.knows(Aggregator.KIND, inner.name()))
+            .anyMatch(inner -> isRefused(registry, inner));
+  }
+
+  /** Whether a rule, or the one inside it, judges each coordinate by itself. */
+  public static boolean isByCoordinate(PluginRegistry registry, PluginSpec spec) {
+    PluginDescription rule = registry.describe(Aggregator.KIND, spec.name());
+    Map<String, String> values = arguments(registry, Aggregator.KIND, spec);
+    return needsDenseRows(rule.type(), values)
+        || (rule.type().isAnnotationPresent(CoordinateWise.class)
+            && !rule.type().isAnnotationPresent(NeedsDenseRows.class)
+            && !LoneValue.survives(registry, spec))
+        || rule.arguments().stream()
+            .filter(argument -> argument.type().equals("plugin"))
+            .map(argument -> PluginSpec.parse(values.get(argument.name())))
+            .anyMatch(
+                inner ->
+                    (registry.knows(Aggregator.KIND, inner.name())
+                            || isRuleClass(inner.name(), rule))
+                        && isByCoordinate(registry, inner));
+  }
+
+  private static boolean isRuleClass(String name, PluginDescription outer) {
+    try {
+      return Aggregator.class.isAssignableFrom(
+          Class.forName(name, false, outer.type().getClassLoader()));
+    } catch (ClassNotFoundException e) {
+      // The argument names a plugin of another kind, or none
+      return false;
+    }
+  }
+
+  private static boolean needsDenseRows(Class<?> type, Map<String, String> arguments) {
+    NeedsDenseRows declared = type.getAnnotation(NeedsDenseRows.class);
+    if (declared == null) {
+      return false;
+    }
+    List<String> given =
+        arguments.entrySet().stream()
+            .map(entry -> Ascii.toLowerCase(entry.getKey() + ":" + entry.getValue()))
+            .toList();
+    return declared.unless().length == 0
+        || Stream.of(declared.unless())
+            .anyMatch(any -> Splitter.on('|').splitToStream(any).noneMatch(given::contains));
+  }
+
+  /** Whether a pre-aggregator does. One that keeps outliers keeps a lone value too. */
+  static boolean areNeededBy(PluginRegistry registry, PluginSpec spec, int f) {
+    Class<?> type = registry.describe(PreAggregator.KIND, spec.name()).type();
+    KeepsOutliers keeps = type.getAnnotation(KeepsOutliers.class);
+    if (keeps != null && keeps.onlyAtZeroF() && f == 0) {
+      return false;
+    }
+    return type.isAnnotationPresent(NeedsDenseRows.class)
+        ? needsDenseRows(type, arguments(registry, PreAggregator.KIND, spec))
+        : type.isAnnotationPresent(CoordinateWise.class)
+            && !type.isAnnotationPresent(FillsRows.class)
+            && (keeps == null || keeps.onlyAtZeroF());
+  }
+
+  private static Map<String, String> arguments(
+      PluginRegistry registry, PluginKind<?> kind, PluginSpec spec) {
+    Map<String, String> values = new HashMap<>(registry.spelled(kind, spec).args());
+    registry
+        .describe(kind, spec.name())
+        .arguments()
+        .forEach(argument -> values.putIfAbsent(argument.name(), argument.defaultValue()));
+    return values;
+  }
+}
