@@ -84,7 +84,13 @@ public record FallingRate(double peak, double power, List<Long> ends) {
             peak, power, ImmutableList.<Long>builder().addAll(ends).add(step).build());
   }
 
-  PluginSpec spec() {
+  /** The same shape from another peak. */
+  public FallingRate withPeak(double other) {
+    return new FallingRate(other, power, ends);
+  }
+
+  /** As {@code --learning-rate} takes it. */
+  public PluginSpec spec() {
     PluginSpec spec =
         ends.size() == 1
             ? PluginSpec.of(ONCE)

@@ -95,9 +95,7 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
       Flags.LEARNING_RATE
           .find(saved.orElseThrow().options())
           .flatMap(FallingRate::of)
-          .map(
-              rate ->
-                  new FallingRate(run.givenPeak().orElse(rate.peak()), rate.power(), rate.ends()))
+          .map(rate -> run.givenPeak().map(rate::withPeak).orElse(rate))
           .ifPresent(
               rate ->
                   run.schedule(

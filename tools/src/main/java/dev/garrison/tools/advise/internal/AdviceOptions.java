@@ -64,7 +64,7 @@ record AdviceOptions(
     own.many(
         "defences",
         "CHAIN",
-        "your own list, each as pre-aggregators and a rule, like 'nnm median' 'balanced caf' 'offset caf' 'weighted clipped-average'");
+        "your own list, each as pre-aggregators and a rule, like 'nnm median' 'balanced caf' 'offset caf' 'weighted clipped-average'; recommended is the whole recommended defence, with its own falling rate");
     own.one(
         "backdoor",
         "ARGS",

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import dev.garrison.aggregators.Aggregator;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ParameterRanges;
@@ -16,10 +17,14 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.internal.scores.ClassShares;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.recommendation.FallingRate;
+import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.training.RunObserver;
@@ -30,16 +35,20 @@ import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.HeldOut;
 import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The defences, the backdoor and the training options of a race, checked against the data. */
@@ -47,6 +56,9 @@ final class Preset {
   /** The likeliest first, in case there is no time for all. */
   private static final ImmutableList<Double> RATES =
       ImmutableList.of(0.1, 0.03, 0.3, 0.01, 0.003, 0.001);
+
+  /** Multiples of the recommended peak, likewise. */
+  private static final ImmutableList<Double> PEAKS = ImmutableList.of(1.0, 0.3, 3.0, 0.1, 0.03);
 
   /**
    * Of rates that are this close to the best, the least is taken: it gives a liar less leverage.
@@ -70,6 +82,14 @@ final class Preset {
   private Optional<PluginSpec> backdoor = Optional.empty();
   private OptionValues shared;
 
+  /**
+   * The recommended schedule, which the whole short list has, but of a user's list only
+   * "recommended".
+   */
+  private Optional<FallingRate> falling = Optional.empty();
+
+  private final Map<OptionValues, Long> lengths = new HashMap<>();
+
   /** Reads the data, and refuses what cannot run with a {@link UserException}. */
   Preset(AdviceOptions options, PluginRegistry registry, StopSignal stop) {
     this.options = options;
@@ -78,9 +98,7 @@ final class Preset {
     shared = options.training();
     f = Flags.NB_DECL_BYZ_WORKERS.get(shared);
     RunConfig plain = config(Candidate.AVERAGE);
-    if (takesMomentum(plain)) {
-      shared = shared.with(Flags.WORKER_MOMENTUM.name(), 0.9);
-    }
+
     Experiment experiment =
         RunRules.inOption(
             Flags.EXPERIMENT.name(),
@@ -102,7 +120,12 @@ final class Preset {
     if (imbalanced) {
       allowForImbalance(experiment);
     }
-    admit();
+    Supplier<Recommendation> recommendation = () -> recommend(experiment);
+    boolean whole = options.defences().isEmpty() && shareUpdateOf(recommendation);
+    if (!whole && takesMomentum(plain)) {
+      shared = shared.with(Flags.WORKER_MOMENTUM.name(), 0.9);
+    }
+    admit(recommendation);
     for (String attack : StandardAttacks.NAMES) {
       obstacle(attack).ifPresent(why -> notes.add("Left out " + why + "."));
     }
@@ -130,6 +153,60 @@ final class Preset {
     }
   }
 
+  private Recommendation recommend(Experiment experiment) {
+    Recommendation found =
+        Recommendation.of(
+            registry,
+            RunConfig.of(options.training().with(HostFlags.CHECKPOINT_DIR.name(), "-")),
+            () -> experiment);
+    falling = Flags.LEARNING_RATE.find(found.chosen()).flatMap(FallingRate::of);
+    return found;
+  }
+
+  /**
+   * Gives all defences the recommended momentum and clipping; false if the run has no
+   * recommendation.
+   */
+  private boolean shareUpdateOf(Supplier<Recommendation> recommendation) {
+    try {
+      shared =
+          shared.with(
+              recommendation
+                  .get()
+                  .chosen()
+                  .without(
+                      Flags.names(
+                          Flags.PRE_AGGREGATORS,
+                          Flags.AGGREGATOR,
+                          Flags.CLASS_WEIGHTS,
+                          Flags.LOGIT_OFFSET,
+                          Flags.LEARNING_RATE)));
+      falling.ifPresent(
+          rate -> notes.add("In all runs, the learning rate falls from its peak to zero."));
+      return true;
+    } catch (UserException e) {
+      notes.add("The runs lack the recommended schedule (%s).".formatted(e.getMessage()));
+      return false;
+    }
+  }
+
+  private Optional<FallingRate> scheduleOf(Candidate defence) {
+    return falling.filter(rate -> options.defences().isEmpty() || defence.recommended());
+  }
+
+  /**
+   * Epochs take fewer steps with examples held out, and more with attackers, who have no examples.
+   */
+  private OptionValues scheduled(Candidate defence, OptionValues run) {
+    return scheduleOf(defence)
+        .map(
+            rate ->
+                run.with(
+                    Flags.LEARNING_RATE.name(),
+                    new FallingRate(rate.peak(), rate.power(), List.of(steps(run))).spec()))
+        .orElse(run);
+  }
+
   private boolean takesMomentum(RunConfig config) {
     return Stream.of(
                 Flags.WORKER_MOMENTUM, Flags.LOCAL_STEPS, Flags.ASSIGNMENT, Flags.PARTICIPATION)
@@ -138,25 +215,24 @@ final class Preset {
   }
 
   private RunConfig config(Candidate defence) {
-    return RunConfig.of(command(defence).with(HostFlags.CHECKPOINT_DIR.name(), "-"));
+    return RunConfig.of(command(defence, 1).with(HostFlags.CHECKPOINT_DIR.name(), "-"));
   }
 
   /** A defence of the short list that cannot run is left out; one of the user's is a mistake. */
-  private void admit() {
+  private void admit(Supplier<Recommendation> recommendation) {
     boolean own = !options.defences().isEmpty();
     Map<Candidate, UserException> refused = new LinkedHashMap<>();
     for (Candidate defence :
         own
             ? options.defences().stream()
-                .map(text -> Candidate.parse(text, registry))
+                .map(
+                    text ->
+                        text.equals(Candidate.RECOMMENDED) && !registry.knows(Aggregator.KIND, text)
+                            ? new Candidate(new DefenceSpec(recommendation.get().chosen()), true)
+                            : Candidate.parse(text, registry))
                 .distinct()
                 .toList()
-            : Candidate.shortList(
-                f,
-                sizes.areUnequal()
-                    && !Flags.WEIGHTS.isGiven(shared)
-                    && !Flags.PRIVACY.isGiven(shared),
-                recipes())) {
+            : Candidate.shortList(f, prefixes())) {
       try {
         RunConfig config = config(defence);
         Defences.of(registry, config, ParameterRanges.whole()).check(registry, config);
@@ -176,20 +252,25 @@ final class Preset {
         (defence, why) -> notes.add("Left out %s (%s).".formatted(defence, why.getMessage())));
   }
 
-  /**
-   * The treatments of unequal classes that the options leave open, and the data and model allow.
-   */
-  private Set<Recipe> recipes() {
-    Set<Recipe> usable = EnumSet.noneOf(Recipe.class);
-    for (Recipe recipe : Recipe.values()) {
-      if (classes && !recipe.option.isGiven(shared)) {
+  /** The prefixes of defences that the options leave open, and the data and model allow. */
+  private Set<String> prefixes() {
+    Set<String> usable = new HashSet<>();
+    if (sizes.areUnequal() && !Flags.WEIGHTS.isGiven(shared) && !Flags.PRIVACY.isGiven(shared)) {
+      usable.add("weighted");
+    }
+    for (Map.Entry<String, RunOption<?>> prefix :
+        ImmutableMap.<String, RunOption<?>>of(
+                "balanced", Flags.CLASS_WEIGHTS, "offset", Flags.LOGIT_OFFSET)
+            .entrySet()) {
+      if (classes && !prefix.getValue().isGiven(shared)) {
         try {
-          RunConfig probe = config(Candidate.parse(recipe + " average"));
+          RunConfig probe = config(Candidate.parse(prefix.getKey() + " average"));
           // Unlike prepare, this prints no warnings, which would be about the plain average
           Training.observed(registry, probe, stop, new RunObserver() {}).close();
-          usable.add(recipe);
+          usable.add(prefix.getKey());
         } catch (UserException e) {
-          notes.add("No defence was tried with %s (%s).".formatted(recipe.option, e.getMessage()));
+          notes.add(
+              "No defence was tried with %s (%s).".formatted(prefix.getValue(), e.getMessage()));
         }
       }
     }
@@ -226,16 +307,39 @@ final class Preset {
    * budget.
    */
   void calibrate(BudgetedRuns runs) throws IOException {
-    OptionValues clean = trial(new Heat(candidates.get(0), Heat.NONE, options.firstSeed()));
+    Candidate first =
+        candidates.stream().filter(one -> !one.recommended()).findFirst().orElse(candidates.get(0));
+    OptionValues clean = trial(new Heat(first, Heat.NONE, options.firstSeed()));
     String rate = Flags.LEARNING_RATE.name();
     boolean given =
-        Flags.names(Flags.LEARNING_RATE, Flags.LOCAL_STEPS).stream().anyMatch(shared::has);
+        first.recommended()
+            || Flags.names(Flags.LEARNING_RATE, Flags.LOCAL_STEPS).stream().anyMatch(shared::has);
+    Optional<FallingRate> schedule =
+        scheduleOf(first).flatMap(any -> FallingRate.of(Flags.LEARNING_RATE.get(clean)));
+    List<Double> rates =
+        schedule
+            .map(
+                usual ->
+                    PEAKS.stream()
+                        .map(
+                            factor ->
+                                new BigDecimal(factor * usual.peak(), new MathContext(2))
+                                    .doubleValue())
+                        .toList())
+            .orElse(RATES);
     ImmutableMap<String, OptionValues> trials =
         given
             ? ImmutableMap.of("a clean run", clean)
-            : RATES.stream()
+            : rates.stream()
                 .collect(
-                    ImmutableMap.toImmutableMap(Preset::name, value -> clean.with(rate, value)));
+                    ImmutableMap.toImmutableMap(
+                        Preset::name,
+                        value ->
+                            clean.with(
+                                rate,
+                                schedule
+                                    .<Object>map(usual -> usual.withPeak(value).spec())
+                                    .orElse(value))));
     Map<String, Heat.Score> scores =
         runs.make(given ? "timing" : "choosing a learning rate", trials, CALIBRATION_SHARE);
     if (stop.isAsked()) {
@@ -250,13 +354,17 @@ final class Preset {
           Collections.max(
               values.values(), Comparator.comparingDouble(value -> metric.sign() * value));
       List<Double> tried =
-          RATES.stream().filter(value -> scores.containsKey(name(value))).sorted().toList();
+          rates.stream().filter(value -> scores.containsKey(name(value))).sorted().toList();
       double chosen =
           tried.stream()
               .filter(value -> metric.shortfall(values.get(name(value)), best) <= RATE_TOLERANCE)
               .findFirst()
               .orElseThrow();
-      shared = shared.with(rate, chosen);
+      if (schedule.isPresent()) {
+        falling = schedule.map(usual -> usual.withPeak(chosen));
+      } else {
+        shared = shared.with(rate, chosen);
+      }
       notes.add(
           "Clean runs chose the learning rate %s from %s%s."
               .formatted(
@@ -274,7 +382,7 @@ final class Preset {
 
   /** The options to train with a defence, on all training examples. */
   OptionValues command(Candidate defence) {
-    return command(defence, 1);
+    return scheduled(defence, command(defence, 1));
   }
 
   /** The cap on the weights shrinks with the share of the examples that is trained on. */
@@ -289,6 +397,10 @@ final class Preset {
 
   /** The options of a run of the race. */
   OptionValues trial(Heat heat) {
+    return scheduled(heat.defence(), unscheduled(heat));
+  }
+
+  private OptionValues unscheduled(Heat heat) {
     OptionValues run =
         heldOut(command(heat.defence(), 1 - options.validation()))
             .with(Flags.SEED.name(), heat.seed())
@@ -313,8 +425,18 @@ final class Preset {
       return RunConfig.steps(run);
     }
     OptionValues plain =
-        run.without(Flags.names(Flags.AGGREGATOR, Flags.PRE_AGGREGATORS))
-            .with(Candidate.AVERAGE.options());
+        run.without(
+                Flags.names(
+                    Flags.AGGREGATOR,
+                    Flags.PRE_AGGREGATORS,
+                    Flags.CLASS_WEIGHTS,
+                    Flags.LOGIT_OFFSET))
+            .with(Candidate.AVERAGE.options())
+            .with(HostFlags.CHECKPOINT_DIR.name(), "-");
+    return lengths.computeIfAbsent(plain, this::lastStep);
+  }
+
+  private long lastStep(OptionValues plain) {
     try (Training probe =
         Training.observed(registry, RunConfig.of(plain), stop, new RunObserver() {})) {
       return probe.lastStep();

@@ -5,10 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.cli.Arguments;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.runner.Main;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.training.RunObserver;
+import dev.garrison.runner.training.Training;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.UnevenData;
 import dev.garrison.tools.internal.Assessment;
@@ -43,6 +51,42 @@ class AdviseTest {
     assertTrue(
         command.contains("--privacy rate:0.2,noise:0.2,clip:5") && !command.contains("weights"),
         command);
+  }
+
+  @Test
+  @Tag("gate")
+  void theRecommendationRacesWithItsOwnSchedule() {
+    Outcome advice =
+        advise(
+            0,
+            DATA
+                + "--nb-workers 5 --f 1 --lr 0.5 --seeds 1 --budget 1h --defences average recommended");
+    assertTrue(advice.out().contains("\nrecommended "), advice.out());
+    assertTrue(
+        advice.lastLine().contains("polynomial,initial-rate:0.5,end-rate:0,decay-step:10"),
+        advice.out());
+  }
+
+  @Test
+  void theShortListsRatesFallToTheLastStepOfEachRun() {
+    AdviceOptions options =
+        AdviceOptions.of(
+            Arguments.parse(
+                AdviceOptions.all(),
+                "--dataset blobs --model jvm-logistic --epochs 2 --nb-workers 7 --f 1".split(" ")));
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      Preset preset = new Preset(options, registry, new StopSignal());
+      Candidate median = Candidate.parse("median");
+      for (OptionValues run :
+          List.of(preset.command(median), preset.trial(new Heat(median, "huge", 1)))) {
+        RunConfig config = RunConfig.of(run.with("checkpoint-dir", "-"));
+        try (Training training =
+            Training.observed(registry, config, new StopSignal(), new RunObserver() {})) {
+          assertEquals(
+              training.lastStep(), FallingRate.of(config.learningRate()).orElseThrow().end());
+        }
+      }
+    }
   }
 
   @Test

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import dev.garrison.aggregators.Rules;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -15,7 +15,7 @@ class CandidateTest {
   private static final int LENGTH = 20;
 
   static List<Candidate> shortList() {
-    return Candidate.shortList(1, true, EnumSet.allOf(Recipe.class));
+    return Candidate.shortList(1, Set.of("weighted", "balanced", "offset"));
   }
 
   /** A race may run out of time before the attack nan, so the list itself must withstand it. */
@@ -33,7 +33,9 @@ class CandidateTest {
       Arrays.fill(rows[0], 1e30f);
       rows[0][3] = hostile;
 
-      float[] update = Rules.of(String.join(" ", defence.chain()), WORKERS, 1).aggregate(rows);
+      float[] update =
+          Rules.of(defence.toString().replaceAll("(weighted|balanced|offset) ", ""), WORKERS, 1)
+              .aggregate(rows);
 
       // The honest values lie in [-1, 1], and so must the update
       assertArrayEquals(new float[LENGTH], update, 1);
