@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 from garrison._bridge.rows import Rows
 from garrison._bridge.served import Served
+from garrison._errors import GarrisonError
 
 
 class Rule(Served):
@@ -15,6 +16,8 @@ class Rule(Served):
 
     `spec` names it as the command line does, behind any pre-aggregators: "nnm trimmed-mean",
     "multi-krum,m:5". Each call is one step, and rules with memory keep it between calls.
+    The default is the chain of the recommended defence, whose momentum, class weights and falling
+    learning rate are up to your own training loop.
 
     `spec` may also be a function or a callable object, or a list of those and names that ends with
     the rule. A function gets the finite rows as a NumPy matrix, and returns one row, or a matrix
@@ -28,8 +31,15 @@ class Rule(Served):
     """The workers whose rows the last call left out whole."""
 
     def __init__(
-        self, spec: str | Callable[..., Any] | Sequence[Any], n: int, f: int, *, seed: int = 0
+        self,
+        spec: str | Callable[..., Any] | Sequence[Any] = "winsorize caf",
+        n: int | None = None,
+        f: int | None = None,
+        *,
+        seed: int = 0,
     ) -> None:
+        if n is None or f is None:
+            raise GarrisonError("n, f: expected both as integers, as in Rule(n=10, f=2)")
         super().__init__(spec, n, f, seed)
         self.excluded = ()
 

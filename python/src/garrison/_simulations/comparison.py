@@ -44,9 +44,9 @@ def compare(
     """Runs `redteam` on each defence, and prints the scores' intervals and paired differences.
 
     `defences` is a list of what `Rule` takes, or a dictionary of those by their names for the
-    tables. There, a defence may also be a dictionary of options, with its `aggregator`. The other
-    arguments are those of `redteam`, but by default there are three seeds, the attacks are
-    `"standard"`, and the plain average runs only if it is one of the defences.
+    tables. There, a defence may also be a dictionary of options, which without an `aggregator` is
+    the recommended defence. The other arguments are those of `redteam`, but by default there are
+    three seeds, the attacks are `"standard"`, and the plain average runs only if it is listed.
     """
     if options.get("aggregator") is not None:
         raise GarrisonError("aggregator: compare takes several; put it into defences")

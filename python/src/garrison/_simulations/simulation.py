@@ -56,6 +56,7 @@ def simulate(
         trigger: Takes a batch's inputs, and returns them with the mark of a backdoor.
         collate_fn: Joins a list of examples into a batch, as for a `DataLoader`.
         **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
+            With `f` and no `aggregator`, the run has the whole recommended defence.
             `aggregator` takes what `Rule` takes. `attack` may be a function that takes and returns
             a batch's inputs and targets, or an object whose `forge` takes an `AdversaryView`. By
             default f workers run it. `partition` may be a function that returns each worker's
