@@ -4,6 +4,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.BestModel;
+import dev.garrison.runner.trainers.DivergedException;
 import java.util.Map;
 import java.util.Optional;
 
