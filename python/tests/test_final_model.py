@@ -125,3 +125,11 @@ def test_a_site_with_a_budget_sends_no_validation_loss(server):
     budget = "epsilon:3,delta:1e-5"
     list(server.site(validate=pytest.fail, evaluate_only=True, privacy_budget=budget))
     assert [one.problem for one in server.got("evaluated")] == ["it reports no scores"]
+
+
+def test_a_site_without_scores_abstains_and_one_without_a_loss_is_told(server):
+    asked = request("evaluation_asked", 9, 9, validation=True)
+    server.calls, scores = [[{"features": ["validation"]}, asked, asked]], iter([{}, {"auc": 1}])
+    with pytest.raises(GarrisonError, match="validate: expected a loss"):
+        list(server.site(validate=lambda _: next(scores)))
+    assert [one.problem for one in server.got("evaluated")] == ["it reports no scores"]

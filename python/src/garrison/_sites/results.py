@@ -69,13 +69,14 @@ class Results:
             LOG.info("this site's scores at step %d: %s", self._step, shown)
         return self.scores
 
-    def validation_loss(self) -> float:
+    def validation_loss(self) -> float | None:
+        """None if there are no scores at all, as after a Flower client's error."""
         assert self.validate
         with self.around_evaluate():
             scores = read_scores(self.validate(self.copy()))
-        if "loss" not in scores:
+        if scores and "loss" not in scores:
             raise GarrisonError('validate: expected a loss, or scores with one named "loss"')
-        return scores["loss"]
+        return scores.get("loss")
 
     def score_unless_done(self) -> None:
         if not self._is_scored:
