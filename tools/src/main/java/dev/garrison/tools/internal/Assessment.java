@@ -111,7 +111,7 @@ public record Assessment(
   /** The constant answer's score on the same examples; NaN if it is unknown. */
   public double constant(Criterion metric) {
     Criterion plain = metric.atSite();
-    if (plain.equals(metric) || metric.label().equals(Scorecard.POOLED_ACCURACY)) {
+    if (!metric.isOfWorstSite()) {
       return constants.getOrDefault(plain.key(), Double.NaN);
     }
     return sites.values().stream()

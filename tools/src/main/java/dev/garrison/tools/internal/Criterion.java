@@ -94,6 +94,10 @@ public record Criterion(String label) {
     return metric().map(Criterion::of).orElse(this);
   }
 
+  boolean isOfWorstSite() {
+    return metric().filter(one -> label.equals(one.worstSiteKey())).isPresent();
+  }
+
   /** Returns 1 if more is better, and otherwise −1. */
   public int sign() {
     return Metric.isHigherBetter(key()) ? 1 : -1;
