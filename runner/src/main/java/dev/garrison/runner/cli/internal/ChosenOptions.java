@@ -143,6 +143,10 @@ final class ChosenOptions {
 
   /** Robust rules take a class that most batches lack for an outlier, so batches hold two of it. */
   private int batchSize() {
+    if (trainer.declares(Feature.ENSEMBLE)) {
+      // No worker's labels may affect another's batches
+      return 32;
+    }
     int least = data.isFlat() ? 128 : 16;
     int wanted = Ints.constrainToRange((int) Math.ceil(2 / data.rarestShare()), least, 4 * least);
     return Math.min(wanted, Math.max(1, data.examples() / 2));
