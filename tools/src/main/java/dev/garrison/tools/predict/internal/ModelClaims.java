@@ -16,6 +16,7 @@ import dev.garrison.runner.state.internal.InitialWeights;
 import dev.garrison.runner.state.internal.StoredModel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -42,10 +43,25 @@ record ModelClaims(
    * @param data hash of its training examples
    * @param start hash of the weights that it started from
    * @param scaling hash of a table's schema with means and deviations
-   * @param joint whether sites trained it together
+   * @param joint whether sites or peers trained it together
    */
   record Origin(String weights, String data, String start, String scaling, boolean joint) {
     static final Origin UNKNOWN = new Origin("", "", "", "", false);
+
+    Origin {
+      // A doctored run.json must fail in the model's own process
+      Objects.requireNonNull(data);
+    }
+
+    private static boolean isJoint(JsonObject identity) {
+      return names(identity, "trainer", "peer-to-peer")
+          || (names(identity, "experiment", "sites") && identity.get("nb-workers").getAsInt() > 1);
+    }
+
+    private static boolean names(JsonObject identity, String option, String name) {
+      return identity.get(option) instanceof JsonObject plugin
+          && plugin.get("name").getAsString().equals(name);
+    }
 
     static Origin of(Path dir, Schema schema) {
       JsonObject identity = SavedRun.find(dir).map(SavedRun::identity).orElseGet(JsonObject::new);
@@ -63,9 +79,7 @@ record ModelClaims(
               ? identity.get(InitialWeights.OPTION).getAsString()
               : "",
           scaled ? schema.digest() : "",
-          HomeModels.isJoint(dir)
-              || (identity.get("experiment") instanceof JsonObject experiment
-                  && experiment.get("name").getAsString().equals("sites")));
+          HomeModels.isJoint(dir) || isJoint(identity));
     }
   }
 

@@ -22,7 +22,7 @@ final class SharedTraining {
       if (origin.joint()) {
         throw new UserException(
             ballot.model()
-                + ": sites trained this model together, so a liar may have shaped it; give a model that one member trained alone");
+                + ": several parties trained this model together, so a liar may have shaped it; give a model that one member trained alone");
       }
       for (Ballot other : ballots) {
         if (origin.start().equals(other.claims().origin().weights())) {

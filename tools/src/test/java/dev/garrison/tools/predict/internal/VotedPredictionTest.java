@@ -181,6 +181,36 @@ class VotedPredictionTest {
     assertTrue(said.contains(message), said);
   }
 
+  @Test
+  void findsWhereAModelCameFromInItsRunAndItsHome() throws IOException {
+    ensemble("label:kind,drop:price", 3);
+    Schema schema = Schema.read(file(0, Schema.FILE_NAME));
+    Path joint = folder.resolve("joint");
+    Training.run(
+        RunConfig.builder()
+            .option("schema", file(0, Schema.FILE_NAME).toString())
+            .option("site-data", "csv,file:" + houses(50), "csv,file:" + houses(60))
+            .option("init-from", file(0, "").toString())
+            .workers(2)
+            .aggregator("average")
+            .steps(1)
+            .quiet()
+            .runDir(joint)
+            .build());
+    ModelClaims.Origin origin = ModelClaims.Origin.of(joint, schema);
+    assertTrue(origin.joint() && !origin.data().isEmpty());
+    assertEquals(ModelClaims.Origin.of(file(0, ""), schema).weights(), origin.start());
+
+    Path home = Files.createDirectories(folder.resolve("home/earlier/1")).getParent().getParent();
+    Files.writeString(home.resolve("site.json"), "{}");
+    Path model = file(0, "");
+    for (String name : List.of("model", "fine-tuned", "earlier/1/model", "trained-alone")) {
+      model = Files.move(model, home.resolve(name));
+      assertEquals(
+          !name.equals("trained-alone"), ModelClaims.Origin.of(model, schema).joint(), name);
+    }
+  }
+
   private Path file(int worker, String name) {
     return EnsembleFile.exportOf(folder.resolve("export"), worker).resolve(name);
   }
