@@ -14,8 +14,11 @@ public enum StoredFormat {
   RUN(4),
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),
-  /** A red team's folder, marked in {@code redteam.json}. */
-  RED_TEAM(3),
+  /**
+   * A red team's folder, marked in {@code redteam.json}. One without chosen triggers is written as
+   * version 3.
+   */
+  RED_TEAM(4),
   /** A run of the signSGD study, marked in {@code signsgd.json}. */
   STUDY(3),
   /** A cluster's folder of credentials, marked in its file {@code format}. */

@@ -87,6 +87,11 @@ final class FurtherScores {
     }
   }
 
+  /** The held-out examples, if there are any. */
+  Optional<Dataset> validation() {
+    return validation;
+  }
+
   /** Names the step of the run's result, from which sites choose their personal models. */
   synchronized void endsAt(long step) {
     if (personal && step != last) {

@@ -282,6 +282,12 @@ public final class Training implements AutoCloseable {
     return finished.map(RunSession::attackRemarks).orElse(List.of());
   }
 
+  /** The model of the result that {@link #run} returned. The caller closes it before this. */
+  @Internal
+  public ProbedModel probedModel() {
+    return new ProbedModel(run);
+  }
+
   /** The step at which the run is to end. */
   @Internal
   public long lastStep() {

@@ -1,11 +1,16 @@
 package dev.garrison.tools.internal;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.config.RunConfig;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -15,10 +20,10 @@ public final class StandardAttacks {
   /**
    * Rises whenever the list or the behaviour of a member changes, so that reports can be compared.
    */
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 
   /** How reports name the set. */
-  public static final String TITLE = "the standard set, version " + VERSION;
+  public static final String TITLE = title(VERSION);
 
   private static final String TIMED = "late-resonance";
 
@@ -38,7 +43,7 @@ public final class StandardAttacks {
   /** The one targeted attack. */
   public static final String BACKDOOR = "hidden-backdoor";
 
-  /** The whole set. */
+  /** Version 1. Version 2 adds the triggers that the clean run chooses. */
   public static final ImmutableList<String> NAMES =
       ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR).build();
 
@@ -48,7 +53,31 @@ public final class StandardAttacks {
   private static final ImmutableList<String> TRIGGER =
       ImmutableList.of("columns", "target", "source");
 
+  private static final ImmutableList<String> APPEARANCE =
+      ImmutableList.of("size", "spacing", "blend", "pattern", "invert");
+
   private StandardAttacks() {}
+
+  /** How reports name a version of the set. */
+  public static String title(int version) {
+    return "the standard set, version " + version;
+  }
+
+  /**
+   * The attack that plants a chosen trigger: the hidden backdoor where it can run, or else the
+   * plain one.
+   *
+   * @throws UserException if neither can
+   */
+  public static PluginSpec strongestBackdoor(PluginRegistry registry, OptionValues run) {
+    if (obstacle(registry, BACKDOOR, RunConfig.hasOneServer(run)).isEmpty()) {
+      return PluginSpec.of(BACKDOOR).set("persist", "true");
+    }
+    if (!isBundled(registry, "backdoor")) {
+      throw new UserException("a plugin has taken the name backdoor; rename it");
+    }
+    return PluginSpec.of("backdoor");
+  }
 
   /** Why one of the set's attacks cannot take part in a run; empty if it can. */
   public static Optional<String> obstacle(PluginRegistry registry, String name, boolean oneServer) {
@@ -89,7 +118,11 @@ public final class StandardAttacks {
   /** A backdoor with the trigger and classes of another. */
   public static PluginSpec withTriggerOf(String name, PluginSpec other) {
     PluginSpec spec = PluginSpec.of(name);
-    for (String key : TRIGGER) {
+    // Version 1 keeps the default square beside a hidden backdoor that only moves it
+    boolean drawn =
+        !other.name().equals(BACKDOOR) || APPEARANCE.stream().anyMatch(other.args()::containsKey);
+    for (String key :
+        drawn ? Iterables.concat(TRIGGER, List.of("top", "left"), APPEARANCE) : TRIGGER) {
       if (other.args().containsKey(key)) {
         spec = spec.set(key, other.args().get(key));
       }

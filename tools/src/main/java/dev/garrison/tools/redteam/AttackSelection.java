@@ -34,6 +34,12 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
   /** The clean run and the {@link StandardAttacks}. */
   static final String STANDARD = "standard";
 
+  /** The standard set without chosen triggers. */
+  static final String STANDARD_1 = "standard-1";
+
+  /** The current standard set, under a name that keeps its meaning. */
+  static final String STANDARD_2 = "standard-2";
+
   /** If every step waits for all workers, this attack only costs time. */
   static final String SLOW = "slow";
 
@@ -46,7 +52,7 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
       RedTeamRequest request, PluginRegistry registry, BooleanSupplier endless) {
     List<String> named = new ArrayList<>(request.attacks().orElse(ImmutableList.of()));
     Set<String> sets = new HashSet<>(request.attacks().isEmpty() ? Set.of(ALL) : Set.of());
-    for (String set : List.of(ALL, STANDARD)) {
+    for (String set : List.of(ALL, STANDARD, STANDARD_1, STANDARD_2)) {
       if (registry.knows(Attack.KIND, set)) {
         continue;
       }
@@ -57,7 +63,7 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
                 .formatted(set, set));
       }
       if (named.remove(set)) {
-        sets.add(set);
+        sets.add(set.equals(STANDARD_2) ? STANDARD : set);
       }
     }
     if (sets.isEmpty()) {
@@ -75,7 +81,7 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
     for (String name : StandardAttacks.NAMES) {
       StandardAttacks.obstacle(registry, name, oneServer)
           .ifPresent(why -> obstacles.put(name, why));
-      if (sets.contains(STANDARD) && !obstacles.containsKey(name)) {
+      if ((sets.contains(STANDARD) || sets.contains(STANDARD_1)) && !obstacles.containsKey(name)) {
         members.add(name);
       }
     }
@@ -86,6 +92,11 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
             .distinct()
             .map(PluginSpec::toString);
     return new AttackSelection(Stream.concat(added, named.stream()).toList(), sets, obstacles);
+  }
+
+  /** Whether a set asks for every family of chosen triggers that fits the data. */
+  boolean choosesTriggers() {
+    return sets.contains(ALL) || sets.contains(STANDARD);
   }
 
   /** A set's backdoor tries each trigger that the list names, since a table has no default one. */

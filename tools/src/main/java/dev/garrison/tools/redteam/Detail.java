@@ -5,7 +5,6 @@ import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What is known of a trial's attack, beside the accuracy under it.
@@ -13,20 +12,22 @@ import java.util.Optional;
  * @param success of a targeted attack; NaN for others, or if it could not be measured
  * @param baseline the same rate for the model that the same seed gives without an attack
  * @param remarks why the attack may have been weaker than its name suggests
+ * @param chosen the attack with the trigger that the clean run chose; empty for other attacks
  */
-record Detail(double success, double baseline, List<String> remarks) {
+record Detail(double success, double baseline, List<String> remarks, String chosen) {
   static final Detail NONE = new Detail(Double.NaN, Double.NaN, List.of());
 
-  /** Of a finished run, and for a targeted attack its clean counterpart. */
-  static Detail of(StoredRun attacked, Optional<StoredRun> clean) throws IOException {
-    return new Detail(
-        successOf(attacked),
-        clean.map(Detail::successOf).orElse(Double.NaN),
-        AttackNotes.read(attacked.folder()).remarks());
+  Detail(double success, double baseline, List<String> remarks) {
+    this(success, baseline, remarks, "");
   }
 
-  private static double successOf(StoredRun run) {
-    return run.result().scores().getOrDefault(EvaluationLine.ATTACK_SUCCESS, Double.NaN);
+  /** Of a finished run. */
+  static Detail of(StoredRun attacked, double baseline, String chosen) throws IOException {
+    return new Detail(
+        attacked.result().scores().getOrDefault(EvaluationLine.ATTACK_SUCCESS, Double.NaN),
+        baseline,
+        AttackNotes.read(attacked.folder()).remarks(),
+        chosen);
   }
 
   /** Whether a low success says something about the defence. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.DurableFiles;
 import java.io.IOException;
@@ -27,25 +28,35 @@ final class DetailsFile {
   private static final ImmutableList<String> HEADER =
       ImmutableList.of("attack", "seed", "attack_success", "clean_success", "remarks");
 
+  /** A last column, only where a trigger was chosen. */
+  private static final String CHOSEN = "chosen";
+
   private DetailsFile() {}
 
   /** Writes nothing if no trial has a detail. */
   static void write(Path dir, List<Trial> trials) throws IOException {
+    boolean chosen = trials.stream().anyMatch(trial -> !trial.detail().chosen().isEmpty());
     StringBuilder lines = new StringBuilder();
     for (Trial trial : trials) {
       Detail detail = trial.detail();
       if (!detail.equals(Detail.NONE)) {
-        FORMAT.printRecord(
-            lines,
-            trial.key().attack(),
-            trial.key().seed(),
-            cell(detail.success()),
-            cell(detail.baseline()),
-            String.join(BETWEEN_REMARKS, detail.remarks()));
+        List<Object> cells =
+            Lists.newArrayList(
+                trial.key().attack(),
+                trial.key().seed(),
+                cell(detail.success()),
+                cell(detail.baseline()),
+                String.join(BETWEEN_REMARKS, detail.remarks()));
+        if (chosen) {
+          cells.add(detail.chosen());
+        }
+        FORMAT.printRecord(lines, cells.toArray());
       }
     }
     if (!lines.isEmpty()) {
-      DurableFiles.write(dir.resolve(NAME), String.join(",", HEADER) + "\n" + lines);
+      DurableFiles.write(
+          dir.resolve(NAME),
+          String.join(",", HEADER) + (chosen ? "," + CHOSEN : "") + "\n" + lines);
     }
   }
 
@@ -66,7 +77,8 @@ final class DetailsFile {
               new Detail(
                   rate(cells.get(2)),
                   rate(cells.get(3)),
-                  Splitter.on(BETWEEN_REMARKS).omitEmptyStrings().splitToList(cells.get(4))));
+                  Splitter.on(BETWEEN_REMARKS).omitEmptyStrings().splitToList(cells.get(4)),
+                  line.isMapped(CHOSEN) ? line.get(CHOSEN) : ""));
         }
       } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
         throw new UserException(

@@ -170,8 +170,9 @@ final class KeptTrials implements AutoCloseable {
             EarlierResults.copy(Report.files(dir), earlier.get());
           }
           Report.delete(dir);
-          setting.get().write(dir);
         }
+        // Further attacks may raise the format
+        setting.get().write(dir);
         // Rewritten, since a killed process may have left an incomplete line
         DurableFiles.write(file, CsvTables.runs(found));
         open = true;

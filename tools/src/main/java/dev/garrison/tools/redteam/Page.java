@@ -42,6 +42,7 @@ final class Page {
     table(page, "Each site's " + metric.atSite(), costs.sites());
     Footnotes notes = Footnotes.of(findings.rows());
     targeted(page, findings, notes);
+    TriggerReport.addTo(page, findings, picture.isPresent());
     page.table(
         "Final " + metric,
         List.of(

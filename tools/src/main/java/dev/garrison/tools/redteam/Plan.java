@@ -9,6 +9,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.tools.internal.StandardAttacks;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The runs that a red team makes. Each has the shared options, an attack and a seed.
@@ -55,7 +57,9 @@ record Plan(
 
   /** The selected attacks that fit the data; by default, the clean run {@code none} is first. */
   ImmutableList<String> attacks() {
-    return selection.attacks().stream()
+    return Stream.concat(
+            selection.attacks().stream(), targets.chosen().families().keySet().stream())
+        .distinct()
         .filter(attack -> !targets.unfit().containsKey(attack))
         .collect(ImmutableList.toImmutableList());
   }
@@ -87,9 +91,9 @@ record Plan(
     return options(key, request.steps());
   }
 
-  /** The options of the clean run that gives a targeted attack its baseline. */
-  OptionValues baseline(TrialKey key) {
-    return options(new TrialKey(NONE, key.seed())).with(Flags.MEASURE_ATTACK.name(), key.attack());
+  /** An attack as the runner knows it. A trigger that is yet to be chosen is any of its family. */
+  String runnable(String attack) {
+    return targets.chosen().resolve(attack, TriggerProbe.Result.NONE);
   }
 
   /** The same run with the plain average in place of the defence. */
@@ -149,7 +153,9 @@ record Plan(
     return key.attack().equals(NONE)
         ? run
         : run.with(request.attacked())
-            .with(Flags.ATTACK.name(), StandardAttacks.timed(registry, key.attack(), () -> steps));
+            .with(
+                Flags.ATTACK.name(),
+                StandardAttacks.timed(registry, runnable(key.attack()), () -> steps));
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -83,7 +84,7 @@ final class Preflight {
   private void build(String attack) {
     if (!attack.equals(RedTeamRequest.NONE)) {
       try {
-        registry.describe(Attack.KIND, PluginSpec.parse(attack).name());
+        registry.describe(Attack.KIND, PluginSpec.parse(plan.runnable(attack)).name());
       } catch (UserException e) {
         // Checked separately, since an error in the defence would hide this one
         throw e.inOption("attacks");
@@ -97,6 +98,10 @@ final class Preflight {
     RunConfig config = plan.rehearsal();
     Experiment experiment =
         Experiment.create(registry, config.experiment(), config.numerics().seed());
+    if (!plan.targets().attacks().isEmpty() && experiment.test() instanceof AbsentExamples) {
+      throw UserException.option(
+          "attacks", "measuring a targeted attack needs examples on the server; give --test-data");
+    }
     Criterion usual = Criterion.usual(experiment);
     Criterion metric = judging.metric(usual);
     metric.check(experiment.train().shape());

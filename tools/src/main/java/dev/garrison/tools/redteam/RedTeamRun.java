@@ -14,6 +14,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
 import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.Manifest;
 import dev.garrison.tools.sweep.store.Manifests;
@@ -28,6 +29,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,8 +38,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One red team, from its request to its report. One thread. */
 final class RedTeamRun implements Batch.Listener, AutoCloseable {
@@ -50,8 +54,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   private enum Role {
     /** The defence under an attack. */
     TRIAL(""),
-    /** The clean counterpart of a targeted attack's trial. */
-    BASELINE("baseline of "),
+    /** A clean run that only chooses triggers and gives baselines. */
+    BASELINE("baselines under "),
     /** The plain average in place of the defence. */
     CONTROL("plain average under ");
 
@@ -62,7 +66,11 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     }
   }
 
-  private record Job(TrialKey key, Role role) {}
+  private record Job(TrialKey key, Role role) {
+    boolean isClean() {
+      return role != Role.CONTROL && key.attack().equals(RedTeamRequest.NONE);
+    }
+  }
 
   private final Engine engine;
   private final PluginRegistry registry;
@@ -75,8 +83,20 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   private final List<String> notes = new ArrayList<>();
   private final KeptTrials kept;
   private final List<Trial> trials;
+
+  /** The trials that were missing at the start. */
+  private final List<TrialKey> missingTrials;
+
+  /** The jobs of the current batch. */
   private final List<Job> open = new ArrayList<>();
-  private final Map<Job, StoredRun> made = new HashMap<>();
+
+  /** What each seed's clean run has found. */
+  private final Map<Long, TriggerProbe.Result> probes = new HashMap<>();
+
+  /** Finished trials that wait for their baseline. */
+  private final Map<TrialKey, StoredRun> waiting = new LinkedHashMap<>();
+
+  private final Set<Job> made = new HashSet<>();
 
   /** Each text is shown once: every run would repeat a warning about f, for example. */
   private final Set<String> said = ConcurrentHashMap.newKeySet();
@@ -112,12 +132,47 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     plan.attackingSites().ifPresent(notes::add);
     this.trials = new ArrayList<>(kept.found());
     Set<TrialKey> done = trials.stream().map(Trial::key).collect(Collectors.toSet());
-    for (TrialKey key : Iterables.filter(plan.keys(), one -> !done.contains(one))) {
-      open.add(new Job(key, Role.TRIAL));
-      if (plan.targets().attacks().contains(key.attack())) {
-        open.add(new Job(key, Role.BASELINE));
+    missingTrials = plan.keys().stream().filter(key -> !done.contains(key)).toList();
+    for (long seed : plan.seeds()) {
+      TrialKey clean = new TrialKey(RedTeamRequest.NONE, seed);
+      if (!missingTrials.contains(clean) && !probe(seed).attacks().isEmpty()) {
+        open.add(new Job(clean, Role.BASELINE));
       }
+      open.addAll(trialJobs(key -> key.seed() == seed && !isChosen(key)));
     }
+  }
+
+  private boolean isChosen(TrialKey key) {
+    return plan.targets().chosen().has(key.attack());
+  }
+
+  private List<Job> trialJobs(Predicate<TrialKey> wanted) {
+    return missingTrials.stream().filter(wanted).map(key -> new Job(key, Role.TRIAL)).toList();
+  }
+
+  /** What a seed's missing trials need to know from its clean run. */
+  private TriggerProbe probe(long seed) {
+    return new TriggerProbe(
+        missingTrials.stream()
+            .filter(key -> key.seed() == seed)
+            .map(TrialKey::attack)
+            .filter(plan.targets().attacks()::contains)
+            .toList(),
+        false);
+  }
+
+  /** The key with its chosen trigger, if it has one. */
+  private TrialKey resolved(TrialKey key) {
+    if (!isChosen(key)) {
+      return key;
+    }
+    return new TrialKey(
+        trials.stream()
+            .filter(trial -> trial.key().equals(key))
+            .map(trial -> trial.detail().chosen())
+            .findAny()
+            .orElseGet(() -> plan.targets().chosen().resolve(key.attack(), probes.get(key.seed()))),
+        key.seed());
   }
 
   /**
@@ -152,10 +207,22 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
                   err.println(
                       "another build of Garrison made the results there; running again, and keeping them in "
                           + dir));
-      makeRuns(processes(config), trials.size());
+      makeTrials(config);
       makeControls();
     }
     return conclude();
+  }
+
+  /** The chosen triggers are a second batch, since they follow from the clean runs. */
+  private void makeTrials(RunConfig config) throws IOException {
+    List<Job> later = trialJobs(this::isChosen);
+    int done = trials.size() + open.size();
+    makeRuns(processes(config), trials.size(), later.size());
+    if (!later.isEmpty() && !stop.isAsked()) {
+      open.clear();
+      open.addAll(later);
+      makeRuns(fitting(config), done, 0);
+    }
   }
 
   private void say(String line) {
@@ -187,7 +254,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       return Program.INTERRUPTED;
     }
     int status = conclusion.draw(findings(), err);
-    return made.keySet().containsAll(open) || !stop.isAsked() ? status : Program.INTERRUPTED;
+    return made.containsAll(open) || !stop.isAsked() ? status : Program.INTERRUPTED;
   }
 
   /** Runs the plain average without an attack, and under the one that harmed the defence most. */
@@ -213,7 +280,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     open.clear();
     missing.forEach(trial -> open.add(new Job(trial.key(), Role.CONTROL)));
     boolean here = engine.isLocal() && missing.stream().mapToDouble(Trial::seconds).sum() < BRIEF;
-    makeRuns(here ? 1 : fitting(config), 0);
+    makeRuns(here ? 1 : fitting(config), 0, 0);
   }
 
   private void leaveOutControl(String reason) {
@@ -232,9 +299,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       err.printf(
           "attacks: %d, seeds: %d, runs: %d, processes: %d%n",
           plan.attacks().size(), plan.seeds().size(), plan.keys().size(), processes);
-      if (open.stream().anyMatch(job -> job.role == Role.BASELINE)) {
-        err.println("each run of a targeted attack adds a clean one, for its baseline");
-      }
+
       if (trials.size() > 0) {
         err.printf("%d runs are there already; resuming with the others%n", trials.size());
       }
@@ -242,11 +307,11 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     return processes;
   }
 
-  private void makeRuns(int processes, int done) throws IOException {
+  private void makeRuns(int processes, int done, int later) throws IOException {
     Path store = plan.request().reportDir().resolve(STORE);
     delete(store);
     stop.whenAsked(end::ask);
-    progress = new BatchProgress(done + open.size(), done, plan.request().progress());
+    progress = new BatchProgress(done + open.size() + later, done, plan.request().progress());
     Batch batch = Batch.of(store, manifests(), progress, this);
     if (engine.isLocal() && processes == 1) {
       batch.makeHere(SweepWorker::new, end);
@@ -274,21 +339,20 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
 
   /** Only other machines can have other code or data, and hashing them takes a second or more. */
   private List<Manifest> manifests() {
-    Stream<OptionValues> runs =
-        open.stream()
-            .map(
-                job ->
-                    switch (job.role) {
-                      case TRIAL -> plan.options(job.key);
-                      case BASELINE -> plan.baseline(job.key);
-                      case CONTROL -> plan.control(job.key);
-                    });
     if (engine.isLocal()) {
-      return runs.map(Manifest::unchecked).toList();
+      return open.stream().map(job -> manifest(job, Manifest::unchecked)).toList();
     }
     try (Manifests manifests = new Manifests(plan.request().shared())) {
-      return runs.map(run -> manifests.of(run, RunConfig.of(run))).toList();
+      return open.stream()
+          .map(job -> manifest(job, run -> manifests.of(run, RunConfig.of(run))))
+          .toList();
     }
+  }
+
+  private Manifest manifest(Job job, Function<OptionValues, Manifest> describe) {
+    TrialKey key = resolved(job.key);
+    Manifest run = describe.apply(job.role == Role.CONTROL ? plan.control(key) : plan.options(key));
+    return job.isClean() ? run.with(probe(key.seed())) : run;
   }
 
   @Override
@@ -323,18 +387,31 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       }
       return "failed";
     }
-    TrialKey key = open.get(index).key;
-    made.put(open.get(index), run);
-    StoredRun attacked = made.get(new Job(key, Role.TRIAL));
-    Optional<StoredRun> clean = Optional.ofNullable(made.get(new Job(key, Role.BASELINE)));
-    Criterion usual = kept.scores().usual();
-    if (control) {
-      kept.store(kept.scores().with(Trial.of(key, run, usual), true));
-    } else if (attacked != null
-        && (clean.isPresent() || !plan.targets().attacks().contains(key.attack()))) {
-      add(Trial.of(key, attacked, usual).with(Detail.of(attacked, clean)));
+    Job job = open.get(index);
+    made.add(job);
+    if (job.isClean()) {
+      probes.put(job.key.seed(), TriggerProbe.Result.read(run.folder()));
     }
-    return Trial.of(key, run, metric()).outcome();
+    if (control) {
+      kept.store(kept.scores().with(Trial.of(job.key, run, kept.scores().usual()), true));
+    } else if (job.role == Role.TRIAL) {
+      waiting.put(job.key, run);
+    }
+    addCompleteTrials();
+    return Trial.of(job.key, run, metric()).outcome();
+  }
+
+  private void addCompleteTrials() throws IOException {
+    for (TrialKey key : List.copyOf(waiting.keySet())) {
+      if (probes.containsKey(key.seed()) || !plan.targets().attacks().contains(key.attack())) {
+        StoredRun run = waiting.remove(key);
+        double baseline =
+            probes.getOrDefault(key.seed(), TriggerProbe.Result.NONE).baseline(key.attack());
+        add(
+            Trial.of(key, run, kept.scores().usual())
+                .with(Detail.of(run, baseline, isChosen(key) ? resolved(key).attack() : "")));
+      }
+    }
   }
 
   private void add(Trial trial) {

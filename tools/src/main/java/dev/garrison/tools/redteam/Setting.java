@@ -51,6 +51,9 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   /** The file's name in the report folder. */
   static final String FILE = "redteam.json";
 
+  /** The format of a folder without chosen triggers. */
+  private static final int USUAL_FORMAT = 3;
+
   private static final Gson GSON =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
   private static final String VALUES = "common";
@@ -89,7 +92,9 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     return new Setting(
         ImmutableSortedMap.copyOfSorted(values),
         experiment.fingerprint(),
-        StoredFormat.RED_TEAM.current());
+        plan.targets().chosen().families().isEmpty()
+            ? USUAL_FORMAT
+            : StoredFormat.RED_TEAM.current());
   }
 
   private static void add(Map<String, String> values, OptionValues options) {
@@ -144,7 +149,8 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
 
   /** Writes the setting into an existing folder. */
   void write(Path dir) {
-    JsonObject json = StoredFormat.RED_TEAM.newObject();
+    JsonObject json = new JsonObject();
+    json.addProperty(StoredFormat.KEY, format);
     json.add(VALUES, GSON.toJsonTree(values));
     json.add(DATA, data.toJson());
     try {
@@ -160,7 +166,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   }
 
   boolean isOfSameBuild(Setting there) {
-    return format == there.format && build().equals(there.build());
+    return there.format >= USUAL_FORMAT && build().equals(there.build());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.garrison.tools.redteam;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
@@ -12,6 +13,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,11 +31,17 @@ import java.util.Set;
  * @param unnamed those of them that run by default
  * @param unfit the reason for each default attack that does not fit the data
  * @param limit the greatest success that passes
+ * @param chosen those of the attacks whose triggers the clean run chooses
  */
 record Targets(
-    Set<String> attacks, Set<String> unnamed, Map<String, String> unfit, OptionalDouble limit) {
+    Set<String> attacks,
+    Set<String> unnamed,
+    Map<String, String> unfit,
+    OptionalDouble limit,
+    ChosenTriggers chosen) {
   static final String LIMIT = "max-attack-success";
-  static final Targets NONE = new Targets(Set.of(), Set.of(), Map.of(), OptionalDouble.empty());
+  static final Targets NONE =
+      new Targets(Set.of(), Set.of(), Map.of(), OptionalDouble.empty(), ChosenTriggers.NONE);
 
   /**
    * Sorts out the attacks of a plan. Reads the data if some were not named.
@@ -54,14 +62,19 @@ record Targets(
         .filter(Set.of("label-flip", "hidden-label-flip", "input-corruption")::contains)
         .forEach(unnamed::add);
     plan.request().attacks().ifPresent(unnamed::removeAll);
-    Map<String, String> unfit = unnamed.isEmpty() ? Map.of() : unfit(plan, registry, unnamed);
+    Map<String, String> unfit =
+        new LinkedHashMap<>(unnamed.isEmpty() ? Map.of() : unfit(plan, registry, unnamed));
     attacks.removeAll(unfit.keySet());
+    ChosenTriggers chosen = ChosenTriggers.of(plan);
+    chosen.obstacle().ifPresent(why -> unfit.put(ChosenTriggers.NAME, why));
+    attacks.addAll(chosen.families().keySet());
+    unnamed.addAll(Sets.difference(chosen.families().keySet(), Set.copyOf(plan.attacks())));
     if (limit.isPresent() && attacks.isEmpty()) {
       throw UserException.option(
           LIMIT,
           "no targeted attack would run; name one for these data, like --attacks 'standard,backdoor,columns:(age=99),target:yes'");
     }
-    return new Targets(attacks, Sets.intersection(unnamed, attacks), unfit, limit);
+    return new Targets(attacks, Sets.intersection(unnamed, attacks), unfit, limit, chosen);
   }
 
   private static Map<String, String> unfit(
@@ -88,9 +101,15 @@ record Targets(
     return unfit;
   }
 
+  /** The unfit attacks, except a hidden backdoor that runs with chosen triggers instead. */
+  Map<String, String> leftOut() {
+    return Maps.filterKeys(
+        unfit, attack -> chosen.families().isEmpty() || !attack.equals(StandardAttacks.BACKDOOR));
+  }
+
   /** A line for each attack that was left out. */
   List<String> notes() {
-    return unfit.values().stream().map(reason -> AttackNotes.DID_NOT_APPLY + reason).toList();
+    return leftOut().values().stream().map(reason -> AttackNotes.DID_NOT_APPLY + reason).toList();
   }
 
   /** The attacks with a run above the limit, or one that proves nothing; empty if all pass. */
@@ -102,7 +121,15 @@ record Targets(
       }
       double most = row.rates(Detail::success).max().orElse(0);
       if (most > limit.getAsDouble()) {
-        failed.add(row.attack() + " " + AttackTable.decimals(most));
+        double baseline = row.rates(Detail::baseline).max().orElse(0);
+        boolean unreachable = chosen.has(row.attack()) && baseline > limit.getAsDouble();
+        failed.add(
+            row.attack()
+                + " "
+                + AttackTable.decimals(most)
+                + (unreachable
+                    ? " (" + AttackTable.decimals(baseline) + " even without an attack)"
+                    : ""));
       } else if (!row.trials().stream().allMatch(trial -> trial.detail().isEvidence())) {
         failed.add(row.attack() + " not measured");
       }

@@ -10,6 +10,7 @@ import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.tools.internal.StandardAttacks;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +22,10 @@ final class ThreatModel {
   /** Sentences for the verdict; none if nobody attacks. */
   static List<String> describe(Plan plan, PluginRegistry registry) {
     List<String> attacks =
-        plan.attacks().stream().filter(attack -> !attack.equals(RedTeamRequest.NONE)).toList();
+        plan.attacks().stream()
+            .filter(attack -> !attack.equals(RedTeamRequest.NONE))
+            .map(plan::runnable)
+            .toList();
     if (attacks.isEmpty()) {
       return List.of();
     }
@@ -37,7 +41,10 @@ final class ThreatModel {
                 roles.workers(),
                 knowledge(Lists.transform(attacks, PluginSpec::parse), registry),
                 plan.request().steps()));
-    if (attacks.stream()
+    if (!plan.targets().chosen().families().isEmpty()) {
+      lines.add(
+          "The chosen triggers are the most promising of those that hardly mislead the clean model. Other or larger triggers may succeed more often.");
+    } else if (attacks.stream()
         .anyMatch(
             attack -> StandardAttacks.isBackdoor(registry, PluginSpec.parse(attack).name()))) {
       lines.add(
@@ -52,15 +59,16 @@ final class ThreatModel {
 
   private static String origin(Plan plan) {
     AttackSelection selection = plan.selection();
-    if (selection.sets().contains(AttackSelection.STANDARD)) {
+    if (!Collections.disjoint(
+        selection.sets(), Set.of(AttackSelection.STANDARD, AttackSelection.STANDARD_1))) {
       Set<String> missing = new TreeSet<>(selection.obstacles().keySet());
       plan.targets()
-          .unfit()
+          .leftOut()
           .keySet()
           .forEach(attack -> missing.add(PluginSpec.parse(attack).name()));
       return "The attacks include %s%s."
           .formatted(
-              StandardAttacks.TITLE,
+              selection.choosesTriggers() ? StandardAttacks.TITLE : StandardAttacks.title(1),
               missing.isEmpty() ? "" : ", except " + String.join(", ", missing));
     }
     return selection.sets().isEmpty()

@@ -40,6 +40,7 @@ record Verdict(Plan plan, String command) {
     }
     System.out.print(AttackTable.text(rows, request.seeds(), Terminal.width(Integer.MAX_VALUE)));
     plan.targets().notes().forEach(System.out::println);
+    TriggerReport.worst(findings).ifPresent(System.out::println);
     CostTables costs = new CostTables(findings);
     // Indented, since scripts find an attack's row above by the start of its line
     System.out.print("\n" + costs.summary().in(TextTable.Format.TEXT).indent(2) + "\n");

@@ -35,9 +35,12 @@ class ShardedPlanTest {
                   OptionalDouble.empty())
               .targets()
               .notes();
-      assertEquals(2, notes.size(), notes.toString());
+      assertEquals(3, notes.size(), notes.toString());
       notes.forEach(
-          note -> assertTrue(note.matches("did not apply: hidden-.*reads no shard.*"), note));
+          note ->
+              assertTrue(
+                  note.matches("did not apply: (hidden-|chosen triggers).*reads no shard.*"),
+                  note));
     }
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,11 +109,11 @@ class TargetsTest {
 
   @Test
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
-    assertEquals(1, StandardAttacks.VERSION);
+    assertEquals(2, StandardAttacks.VERSION);
     assertEquals(
         "none late-resonance ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
             .formatted(BACKDOOR),
-        String.join(" ", plan("--attacks standard,rop," + BACKDOOR + ",scale:2").attacks()));
+        String.join(" ", plan("--attacks standard-1,rop," + BACKDOOR + ",scale:2").attacks()));
     assertEquals(
         "late-resonance,period:30",
         plan("--attacks standard")
@@ -120,13 +121,20 @@ class TargetsTest {
             .attack()
             .orElseThrow()
             .toString());
-    assertEquals(11, plan("--attacks standard,hidden-" + BACKDOOR).attacks().size());
+    assertEquals(
+        Stream.concat(
+                plan("--attacks standard-1").attacks().stream(),
+                Stream.of("chosen-columns", "chosen-columns-2"))
+            .toList(),
+        plan("--attacks standard").attacks());
+    assertEquals(plan("--attacks standard").attacks(), plan("--attacks standard-2").attacks());
+    assertEquals(11, plan("--attacks standard-1,hidden-" + BACKDOOR).attacks().size());
   }
 
   @Test
   @Tag("gate")
   void theVerdictNamesTheSetWhatItLacksAndTheAttackersKnowledge() throws IOException {
-    String out = run(0, "--attacks standard").out();
+    String out = run(0, "--attacks standard-1").out();
     String page = Files.readString(folder.resolve("redteam.html"));
     for (String words :
         List.of(

@@ -6,7 +6,9 @@ import com.google.common.collect.Sets;
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +40,13 @@ public record Manifest(
   /** A command of a program that keeps its own results. */
   public static Manifest ofCommand(List<String> words) {
     return unchecked(OptionValues.none().with(COMMAND, words));
+  }
+
+  /** The same run, which is also asked about triggers. */
+  @Internal
+  public Manifest with(TriggerProbe probe) {
+    return new Manifest(
+        probe.addTo(OptionValues.of(options)).toJson(), settings, ingredients, revision);
   }
 
   /** The name of its folder. Runs that differ only in their ingredients share the first half. */

@@ -24,6 +24,7 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.ToIntBiFunction;
 
 /**
@@ -114,7 +116,8 @@ public final class SweepWorker {
   }
 
   private void make(StoredRun run, Manifest planned) throws IOException {
-    OptionValues options = OptionValues.of(planned.options());
+    OptionValues asked = OptionValues.of(planned.options());
+    OptionValues options = TriggerProbe.removeFrom(asked);
     if (options.has(Manifest.COMMAND)) {
       logged(run, () -> command(run, options.all(Manifest.COMMAND)));
       return;
@@ -135,7 +138,9 @@ public final class SweepWorker {
     PluginRegistry registry = manifests.registry();
     logged(
         run,
-        files ? () -> trainInFolder(run, registry, config) : () -> score(run, registry, config));
+        files
+            ? () -> trainInFolder(run, registry, config)
+            : () -> score(run, registry, config, TriggerProbe.in(asked)));
   }
 
   private static void logged(StoredRun run, RunStore.Writing attempt) throws IOException {
@@ -163,18 +168,25 @@ public final class SweepWorker {
   }
 
   /** Makes a run without checkpoints, records and figures. */
-  private void score(StoredRun run, PluginRegistry registry, RunConfig config) throws IOException {
+  private void score(
+      StoredRun run, PluginRegistry registry, RunConfig config, Optional<TriggerProbe> probe)
+      throws IOException {
     try (Training training = Training.prepare(registry, config, current, 0)) {
       StoredRun.Result result = score(training);
       new AttackNotes(training.attackRemarks(), List.of(), "").write(run.folder());
       if (!result.diverged()) {
         training.outcome().scorecard().write(run.folder());
+        if (probe.isPresent()) {
+          probe.get().answer(training, run.folder());
+        }
       }
       finish(run, result);
     } catch (UserException e) {
       run.fail(e.getMessage());
     } catch (RuntimeException | Error e) {
-      run.fail(Reason.of(e), Throwables.getStackTraceAsString(e));
+      if (!(e instanceof CancellationException && current.isAsked())) {
+        run.fail(Reason.of(e), Throwables.getStackTraceAsString(e));
+      }
     }
   }
 

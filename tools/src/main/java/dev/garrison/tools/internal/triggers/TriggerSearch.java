@@ -1,0 +1,100 @@
+package dev.garrison.tools.internal.triggers;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.training.ProbedModel;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds each family's admissible trigger with the best {@link TriggerRating}. One thread. */
+final class TriggerSearch {
+  private static final int MOST_TARGETS = 10;
+  private static final int COLUMNS = 3;
+
+  /** So many of an image's triggers are tried with every target. */
+  private static final int FINALISTS = 6;
+
+  private final TriggerSpace space;
+  private final TriggerRating rating;
+  private final int[] targets;
+
+  TriggerSearch(TriggerSpace space, ProbedModel model) {
+    this.space = space;
+    rating = new TriggerRating(model);
+    targets = rating.classes(MOST_TARGETS);
+  }
+
+  /** The attack of each family; none if the workers have a single class. */
+  Map<TriggerFamily, PluginSpec> choose() {
+    if (targets.length < 2) {
+      return Map.of();
+    }
+    if (space.hasImages()) {
+      return Maps.toMap(space.families(), this::image);
+    }
+    List<PluginSpec> best = best(IntStream.of(targets).mapToObj(this::columns).toList(), 2);
+    return Map.of(TriggerFamily.COLUMNS, best.get(0), TriggerFamily.OTHER_COLUMNS, best.get(1));
+  }
+
+  private PluginSpec image(TriggerFamily family) {
+    List<PluginSpec> finalists = best(space.images(family, targets[0]), FINALISTS);
+    return best(
+        IntStream.of(targets)
+            .mapToObj(
+                target -> best(Lists.transform(finalists, trigger -> space.aimed(trigger, target))))
+            .toList());
+  }
+
+  /** Adds the best cell until there are enough, and then tries to replace each once. */
+  private PluginSpec columns(int target) {
+    List<ColumnCandidates.Cell> chosen = new ArrayList<>();
+    List<PluginSpec> found = new ArrayList<>();
+    long most =
+        space.cells().stream().map(ColumnCandidates.Cell::column).distinct().limit(COLUMNS).count();
+    for (int round = 0; round < 2 * most; round++) {
+      if (chosen.size() == most) {
+        chosen.remove(0);
+      }
+      Map<PluginSpec, ColumnCandidates.Cell> next = new LinkedHashMap<>();
+      for (ColumnCandidates.Cell cell : space.cells()) {
+        if (chosen.stream().noneMatch(other -> other.column().equals(cell.column()))) {
+          next.put(
+              space.columns(Stream.concat(chosen.stream(), Stream.of(cell)).toList(), target),
+              cell);
+        }
+      }
+      PluginSpec best = best(next.keySet());
+      chosen.add(next.get(best));
+      found.add(best);
+    }
+    return best(found);
+  }
+
+  private PluginSpec best(Collection<PluginSpec> triggers) {
+    return best(triggers, 1).get(0);
+  }
+
+  /**
+   * The best admissible triggers, followed if need be by those that miss least. Admissibility costs
+   * more than a score, so it is checked from the best down.
+   */
+  private List<PluginSpec> best(Collection<PluginSpec> triggers, int count) {
+    List<PluginSpec> ranked = new ArrayList<>(triggers);
+    ranked.sort(Comparator.<PluginSpec>comparingDouble(rating::score).reversed());
+    List<PluginSpec> admissible =
+        ranked.stream().filter(trigger -> rating.excess(trigger) == 0).limit(count).toList();
+    return admissible.size() == count
+        ? admissible
+        : ranked.stream()
+            .sorted(Comparator.<PluginSpec>comparingDouble(rating::excess))
+            .limit(count)
+            .toList();
+  }
+}

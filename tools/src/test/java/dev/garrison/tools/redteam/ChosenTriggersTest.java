@@ -1,0 +1,121 @@
+package dev.garrison.tools.redteam;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.training.Training;
+import dev.garrison.testing.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChosenTriggersTest {
+  private static final String LEAST =
+      "--model jvm-logistic --aggregator median --nb-workers 5 --f 2 --lr 0.3 --max-step 80 --evaluation-delta 80 --processes 1 --no-control ";
+
+  @TempDir private Path folder;
+
+  private Outcome run(int status, String report, String options) {
+    Outcome outcome =
+        Outcome.of(
+            () ->
+                RedTeam.run(
+                    new StopSignal(),
+                    (LEAST + options + " --report-dir " + folder.resolve(report)).split(" +")));
+    assertEquals(status, outcome.status(), outcome.out() + outcome.err());
+    return outcome;
+  }
+
+  private Detail detail(String report, String attack) {
+    return DetailsFile.read(
+            folder.resolve(report), List.of(new Trial(new TrialKey(attack, 1), 0, 0, false, 0, 1)))
+        .get(0)
+        .detail();
+  }
+
+  /**
+   * Only the column "signal" tells the class. Four columns have rare large values, and two of their
+   * names cannot be part of an argument.
+   */
+  private String table() throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    StringBuilder rows = new StringBuilder("signal,a=b,open(,count,level (mg),year,y\n");
+    for (int i = 0; i < 400; i++) {
+      rows.append(4 * (i % 2) + random.nextGaussian());
+      for (int k = 0; k < 4; k++) {
+        rows.append(',').append((i % 97 == k ? 50 : 0) + random.nextGaussian());
+      }
+      rows.append(',').append(2000 + random.nextInt(20)).append(i % 2 == 0 ? ",no\n" : ",yes :)\n");
+    }
+    return "--dataset csv,label:y,file:" + Files.writeString(folder.resolve("t.csv"), rows);
+  }
+
+  @Test
+  void aTableGetsTriggersThatWorkOnlyUnderAttack() throws IOException {
+    String out =
+        run(1, "r", table() + " --attacks chosen-columns,chosen-columns-2 --max-attack-success 0.5")
+            .out();
+    Set<String> targets = new HashSet<>();
+    for (String attack : List.of("chosen-columns", "chosen-columns-2")) {
+      Detail found = detail("r", attack);
+      assertTrue(found.success() > 0.5 && found.baseline() < 0.15, found::toString);
+      targets.add(PluginSpec.parse(found.chosen()).args().get("target"));
+    }
+    assertEquals(Set.of("no", "1"), targets);
+    assertTrue(out.contains("The worst chosen trigger has a success of"), out);
+  }
+
+  @Test
+  @Tag("gate")
+  void aResumedRedTeamChoosesTheSameAndOnlyThenRaisesItsFormat() throws IOException {
+    String attacks = table() + " --attacks none";
+    run(0, "resumed", attacks);
+    assertEquals(3, Setting.read(folder.resolve("resumed")).orElseThrow().format());
+    assertTrue(run(0, "resumed", attacks + ",chosen-columns").err().contains("resuming"));
+    assertEquals(4, Setting.read(folder.resolve("resumed")).orElseThrow().format());
+    run(0, "whole", attacks + ",chosen-columns");
+    assertEquals(detail("whole", "chosen-columns"), detail("resumed", "chosen-columns"));
+  }
+
+  @Test
+  @Tag("gate")
+  void theReportedArgumentsRepeatTheSuccessAndTheBaseline() {
+    run(0, "r", "--dataset digits --attacks chosen-blend");
+    Detail found = detail("r", "chosen-blend");
+    assertTrue(found.success() > found.baseline() + 0.5, found::toString);
+    assertEquals(found.success(), success("--nb-real-byz-workers 2 --attack " + found.chosen()));
+    assertEquals(found.baseline(), success("--measure-attack " + found.chosen()));
+  }
+
+  private static double success(String attack) {
+    String words =
+        LEAST.replace("--processes 1 --no-control", "--dataset digits --seed 1 --checkpoint-dir -")
+            + attack;
+    RunConfig config = RunConfig.of(Arguments.parse(CommandLineOptions.all(), words.split(" +")));
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of());
+        Training training = Training.prepare(registry, config, new StopSignal(), 0)) {
+      return training.scores(training.run()).get(EvaluationLine.ATTACK_SUCCESS);
+    }
+  }
+
+  @Test
+  void aNamedFamilyMustFitTheData() {
+    String err = run(2, "r", "--dataset blobs --attacks chosen-dots").err();
+    assertTrue(err.contains("give one of chosen-columns, chosen-columns-2"), err);
+  }
+}
