@@ -68,7 +68,7 @@ record AdviceOptions(
     own.one(
         "backdoor",
         "ARGS",
-        "arguments of the attack backdoor, like 'columns:(age=99),target:yes'; default: a trigger that fits the data");
+        "arguments of the attack backdoor, like 'columns:(age=99),target:yes'; default: the triggers that each clean run chooses");
     own.one(
         "max-attack-success",
         "SHARE",

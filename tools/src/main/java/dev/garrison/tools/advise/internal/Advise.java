@@ -1,6 +1,5 @@
 package dev.garrison.tools.advise.internal;
 
-import com.google.common.collect.Maps;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
@@ -62,8 +61,7 @@ public final class Advise {
     preset.calibrate(runs);
     preset.chooseBackdoor(runs);
     Race race = new Race(preset.candidates(), preset.attacks(), preset.metric(), preset.options());
-    Control control =
-        new Control((title, heats) -> runs.make(title, Maps.toMap(heats, preset::trial), 1));
+    Control control = new Control(preset.track(runs, 1));
     race.run(control, runs::affordable);
     List<Standing> ranking = race.ranking();
     if (ranking.isEmpty() && !stop.isAsked()) {

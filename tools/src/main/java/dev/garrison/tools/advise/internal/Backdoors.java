@@ -1,23 +1,34 @@
 package dev.garrison.tools.advise.internal;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
-import dev.garrison.core.DataShape;
+import com.google.common.collect.Maps;
+import dev.garrison.cluster.internal.attack.LocalAttacks;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.python.PythonExperiment;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
-import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
-import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.internal.StandardAttacks;
+import dev.garrison.tools.internal.triggers.TriggerFamily;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
+import dev.garrison.tools.internal.triggers.TriggerSpace;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -27,82 +38,67 @@ final class Backdoors {
   /** The least gain over the baseline at which a backdoor has worked. */
   static final double WORKS = 0.1;
 
-  private static final int COLUMNS = 3;
-
   /** A clean model may answer one class for the trigger anyway, but not two. */
   private static final int TARGETS = 2;
 
   private final AdviceOptions options;
-  private final List<PluginSpec> choices = new ArrayList<>();
-  private String verdict = "the examples have no single class";
+  private final PluginRegistry registry;
 
-  /**
-   * Takes the user's backdoor, or else the white square for images, and unusual values in the first
-   * columns for other data.
-   *
-   * @param check throws a {@link UserException} for one that does not fit
-   */
-  Backdoors(AdviceOptions options, Experiment data, Consumer<PluginSpec> check) {
+  /** The backdoors with the user's own trigger, or else the labels of the triggers' families. */
+  private final List<String> choices = new ArrayList<>();
+
+  /** Present if clean runs choose the triggers. */
+  private Optional<TriggerSpace> space = Optional.empty();
+
+  private List<String> attacks = List.of();
+  private String verdict = "";
+
+  /** How the user gives a trigger. */
+  private final String ownTrigger;
+
+  /** Takes the user's trigger, or else has each clean run choose some, as the red team does. */
+  Backdoors(AdviceOptions options, PluginRegistry registry, RunConfig config, Experiment data) {
     this.options = options;
-    if (data.test() instanceof AbsentExamples) {
-      verdict = "measuring it needs --test-data";
-      if (options.backdoor().isPresent() || options.maxSuccess().isPresent()) {
-        throw Flags.TEST_DATA.refusal(
-            "missing; a backdoor's success is measured on the server's examples");
+    this.registry = registry;
+    ownTrigger = data instanceof PythonExperiment ? "trigger=FUNCTION" : "--backdoor";
+    int f = config.population().declared();
+    if (data.test() instanceof AbsentExamples
+        && (options.backdoor().isPresent() || options.maxSuccess().isPresent())) {
+      throw Flags.TEST_DATA.refusal(
+          "missing; a backdoor's success is measured on the server's examples");
+    }
+    try {
+      List<PluginSpec> own = usersBackdoors(data);
+      for (PluginSpec spec : own) {
+        LocalAttacks.check(registry, spec, data, f);
+        choices.add(spec.toString());
       }
-    } else if (options.backdoor().isPresent()) {
-      try {
-        check.accept(options.backdoor().get());
-      } catch (UserException e) {
+      if (own.isEmpty()) {
+        space = Optional.of(new TriggerSpace(registry, config, data));
+        space.get().families().stream()
+            .map(TriggerFamily::label)
+            .filter(label -> TriggerFamily.find(registry, label).isPresent())
+            .forEach(choices::add);
+      }
+    } catch (UserException e) {
+      if (options.backdoor().isPresent()) {
         throw e.inOption("backdoor");
       }
-      choices.add(options.backdoor().get());
-    } else if (data.schema().label() instanceof Label.Classes classes) {
-      for (String target : Iterables.limit(classes.names(), TARGETS)) {
-        PluginSpec aimed = PluginSpec.of("backdoor").set("target", target);
-        Optional.of(aimed)
-            .filter(spec -> fits(spec, check))
-            .or(
-                () ->
-                    cells(data)
-                        .filter(cell -> fits(aimed.set("columns", cell), check))
-                        .limit(COLUMNS)
-                        .reduce((some, next) -> some + "," + next)
-                        .map(columns -> aimed.set("columns", columns)))
-            .ifPresent(choices::add);
-      }
-    }
-    if (choices.isEmpty()) {
-      giveUp(verdict);
+      giveUp(e.getMessage());
     }
   }
 
-  private boolean fits(PluginSpec spec, Consumer<PluginSpec> check) {
-    try {
-      // As text, which is how the runs get it
-      check.accept(PluginSpec.parse(spec.toString()));
-      return true;
-    } catch (UserException e) {
-      verdict = e.getMessage();
-      return false;
+  private List<PluginSpec> usersBackdoors(Experiment data) {
+    if (options.backdoor().isEmpty()
+        && data instanceof PythonExperiment python
+        && python.hasTrigger()
+        && data.schema().label() instanceof Label.Classes classes) {
+      return classes.names().stream()
+          .limit(TARGETS)
+          .map(target -> PluginSpec.of("backdoor").set("target", target))
+          .toList();
     }
-  }
-
-  /** Numbers come first: a value beyond their range does not occur in clean data. */
-  private static Stream<String> cells(Experiment data) {
-    if (!(data.schema().inputs() instanceof TableInputs table)) {
-      DataShape shape = data.train().shape();
-      return shape.input().size() > 1
-          ? Stream.empty()
-          : IntStream.range(0, shape.features()).mapToObj(Integer::toString);
-    }
-    return table.columns().stream()
-        .sorted(Comparator.comparing(Column.Categorical.class::isInstance))
-        .map(
-            column ->
-                column instanceof Column.Categorical words
-                    ? column.name() + "=" + Iterables.getLast(words.categories(), "")
-                    : column.name());
+    return options.backdoor().stream().toList();
   }
 
   private void giveUp(String reason) {
@@ -113,41 +109,123 @@ final class Backdoors {
     verdict = "No backdoor was tested: " + reason + ".";
   }
 
-  List<PluginSpec> choices() {
-    return choices;
-  }
-
-  /**
-   * The choice that gains most against the average, if that works. A rate is NaN if its run did not
-   * end well and in time.
-   */
-  Optional<PluginSpec> choose(
-      ToDoubleFunction<PluginSpec> success, ToDoubleFunction<PluginSpec> baseline) {
+  /** Tries the choices against the average, and keeps them for the race if one works. */
+  void choose(Race.Track track, StopSignal stop) throws IOException {
     if (choices.isEmpty()) {
-      return Optional.empty();
+      return;
     }
-    ToDoubleFunction<PluginSpec> gain =
-        spec -> success.applyAsDouble(spec) - baseline.applyAsDouble(spec);
-    Optional<PluginSpec> best =
+    Map<Heat, Heat.Score> scores =
+        track.make(
+            "trying the backdoor",
+            Stream.concat(Stream.of(Heat.NONE), choices.stream())
+                .map(this::againstAverage)
+                .toList());
+    if (stop.isAsked()) {
+      return;
+    }
+    TriggerProbe.Result clean = probed(scores, againstAverage(Heat.NONE));
+    ToDoubleFunction<String> success =
+        choice ->
+            Optional.ofNullable(scores.get(againstAverage(choice)))
+                .map(Heat.Score::success)
+                .orElse(Double.NaN);
+    ToDoubleFunction<String> gain =
+        choice -> success.applyAsDouble(choice) - clean.baseline(choice);
+    Optional<String> best =
         choices.stream()
-            .filter(spec -> !Double.isNaN(gain.applyAsDouble(spec)))
+            .filter(choice -> !Double.isNaN(gain.applyAsDouble(choice)))
             .max(Comparator.comparingDouble(gain));
     String found =
         best.map(
-                spec ->
+                choice ->
                     String.format(
                         Locale.ROOT,
                         "against the average, %s reaches %.1f%% from a baseline of %.1f%%",
-                        spec,
-                        100 * success.applyAsDouble(spec),
-                        100 * baseline.applyAsDouble(spec)))
+                        resolve(choice, clean),
+                        100 * success.applyAsDouble(choice),
+                        100 * clean.baseline(choice)))
             .orElse("its trial against the average gave no rate within the budget");
     verdict = "The backdoor works: " + found + ".";
     if (best.isEmpty() || gain.applyAsDouble(best.get()) < WORKS) {
       giveUp(found);
-      return Optional.empty();
+    } else {
+      attacks = space.isPresent() ? choices : withHiddenForm(best.get());
     }
-    return best;
+    if (space.isPresent()) {
+      verdict += " Each clean run chooses its triggers; give " + ownTrigger + " to test your own.";
+    }
+  }
+
+  private Heat againstAverage(String attack) {
+    return new Heat(Candidate.AVERAGE, attack, options.firstSeed());
+  }
+
+  private List<String> withHiddenForm(String plain) {
+    String name = StandardAttacks.BACKDOOR;
+    return StandardAttacks.obstacle(registry, name, RunConfig.hasOneServer(options.training()))
+            .isPresent()
+        ? List.of(plain)
+        : List.of(
+            StandardAttacks.withTriggerOf(name, PluginSpec.parse(plain))
+                .set("persist", "true")
+                .toString(),
+            plain);
+  }
+
+  /** The backdoors of the race, after {@link #choose}. */
+  List<String> attacks() {
+    return attacks;
+  }
+
+  /**
+   * Makes the clean runs before the others, since they give the backdoors' triggers and baselines.
+   *
+   * @param share of the remaining time that each of the two batches may take
+   */
+  Race.Track track(BudgetedRuns runs, Function<Heat, OptionValues> trial, double share) {
+    return (title, heats) -> {
+      Map<Heat, Heat.Score> scores =
+          new HashMap<>(
+              runs.make(
+                  title + ", clean",
+                  Maps.toMap(
+                      Iterables.filter(heats, Heat::isClean),
+                      clean -> probe(clean, heats).addTo(trial.apply(clean))),
+                  share));
+      ImmutableMap.Builder<Heat, OptionValues> attacked = ImmutableMap.builder();
+      for (Heat heat : heats) {
+        if (!heat.isClean() && (!isBackdoor(heat) || scores.containsKey(heat.under(Heat.NONE)))) {
+          attacked.put(heat, trial.apply(heat.under(resolve(heat.attack(), probed(scores, heat)))));
+        }
+      }
+      scores.putAll(runs.make(title, attacked.buildOrThrow(), share));
+      return scores;
+    };
+  }
+
+  private boolean isBackdoor(Heat heat) {
+    return choices.contains(heat.attack()) || attacks.contains(heat.attack());
+  }
+
+  private TriggerProbe probe(Heat clean, List<Heat> heats) {
+    return new TriggerProbe(
+        heats.stream()
+            .filter(heat -> isBackdoor(heat) && heat.under(Heat.NONE).equals(clean))
+            .map(Heat::attack)
+            .toList(),
+        true);
+  }
+
+  private static TriggerProbe.Result probed(Map<Heat, Heat.Score> scores, Heat heat) {
+    return Optional.ofNullable(scores.get(heat.under(Heat.NONE)))
+        .map(Heat.Score::probed)
+        .orElse(TriggerProbe.Result.NONE);
+  }
+
+  private String resolve(String attack, TriggerProbe.Result clean) {
+    return TriggerFamily.find(registry, attack)
+        .map(family -> space.orElseThrow().attack(family, clean))
+        .orElse(attack);
   }
 
   /** A sentence on what {@link #choose} found. */

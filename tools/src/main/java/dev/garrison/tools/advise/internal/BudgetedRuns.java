@@ -15,6 +15,7 @@ import dev.garrison.tools.common.ScratchFolder;
 import dev.garrison.tools.internal.Assessment;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
 import dev.garrison.tools.redteam.Processes;
 import dev.garrison.tools.redteam.TrialProcess;
 import dev.garrison.tools.sweep.store.Engine;
@@ -201,6 +202,7 @@ final class BudgetedRuns {
         finite ? run.assessment(true) : Assessment.DIVERGED,
         all.getOrDefault(EvaluationLine.VALIDATION + EvaluationLine.ATTACK_SUCCESS, Double.NaN),
         all.getOrDefault(StoredRun.Result.DEFENCE_MS, Double.NaN),
-        AttackNotes.read(run.folder()).remarks());
+        AttackNotes.read(run.folder()).remarks(),
+        TriggerProbe.Result.read(run.folder()));
   }
 }

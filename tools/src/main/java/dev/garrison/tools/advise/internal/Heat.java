@@ -1,6 +1,7 @@
 package dev.garrison.tools.advise.internal;
 
 import dev.garrison.tools.internal.Assessment;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
 import java.util.List;
 
 /** One run of the race. */
@@ -15,8 +16,27 @@ record Heat(Candidate defence, String attack, long seed) {
    * @param success of the backdoor; NaN if it was not measured
    * @param defenceMillis mean time of the defence in a step; NaN if the model diverged
    * @param remarks on the limits of the attack
+   * @param probed the triggers and baselines that a clean run gave
    */
-  record Score(Assessment model, double success, double defenceMillis, List<String> remarks) {}
+  record Score(
+      Assessment model,
+      double success,
+      double defenceMillis,
+      List<String> remarks,
+      TriggerProbe.Result probed) {
+    Score(Assessment model, double success, double defenceMillis, List<String> remarks) {
+      this(model, success, defenceMillis, remarks, TriggerProbe.Result.NONE);
+    }
+  }
+
+  boolean isClean() {
+    return attack.equals(NONE);
+  }
+
+  /** The same defence and seed under another attack. */
+  Heat under(String other) {
+    return new Heat(defence, other, seed);
+  }
 
   @Override
   public String toString() {

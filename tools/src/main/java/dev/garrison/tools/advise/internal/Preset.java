@@ -6,11 +6,9 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Experiment;
@@ -79,7 +77,7 @@ final class Preset {
   private final List<Candidate> candidates = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final Backdoors backdoors;
-  private Optional<PluginSpec> backdoor = Optional.empty();
+
   private OptionValues shared;
 
   /**
@@ -129,9 +127,7 @@ final class Preset {
     for (String attack : StandardAttacks.NAMES) {
       obstacle(attack).ifPresent(why -> notes.add("Left out " + why + "."));
     }
-    backdoors =
-        new Backdoors(
-            options, experiment, spec -> LocalAttacks.check(registry, spec, experiment, f));
+    backdoors = new Backdoors(options, registry, plain, experiment);
   }
 
   /** If the score counts all classes the same, so should the training. */
@@ -279,27 +275,13 @@ final class Preset {
 
   /** Tries the backdoors against the average, after {@link #calibrate}. */
   void chooseBackdoor(BudgetedRuns runs) throws IOException {
-    ImmutableMap.Builder<String, OptionValues> trials = ImmutableMap.builder();
-    for (PluginSpec spec : backdoors.choices()) {
-      trials.put(
-          spec.toString(),
-          trial(new Heat(Candidate.AVERAGE, spec.toString(), options.firstSeed())));
-      trials.put(
-          "baseline of " + spec,
-          trial(new Heat(Candidate.AVERAGE, Heat.NONE, options.firstSeed()))
-              .with(Flags.MEASURE_ATTACK.name(), spec));
-    }
-    Map<String, Double> rates =
-        Maps.transformValues(
-            runs.make("trying the backdoor", trials.buildOrThrow(), CALIBRATION_SHARE),
-            Heat.Score::success);
-    if (!stop.isAsked()) {
-      backdoor =
-          backdoors.choose(
-              spec -> rates.getOrDefault(spec.toString(), Double.NaN),
-              spec -> rates.getOrDefault("baseline of " + spec, Double.NaN));
-      notes.add(backdoors.verdict());
-    }
+    backdoors.choose(track(runs, CALIBRATION_SHARE), stop);
+    notes.add(backdoors.verdict());
+  }
+
+  /** Makes heats within a share of the remaining time. */
+  Race.Track track(BudgetedRuns runs, double share) {
+    return backdoors.track(runs, this::trial, share);
   }
 
   /**
@@ -407,9 +389,7 @@ final class Preset {
             .with(Flags.EVALUATION_DELTA.name(), evaluationDelta(heat))
             .with(HostFlags.CHECKPOINT_DIR.name(), "-")
             .with(HostFlags.NO_PROGRESS.name(), List.of());
-    return heat.attack().equals(Heat.NONE)
-        ? backdoor.map(spec -> run.with(Flags.MEASURE_ATTACK.name(), spec)).orElse(run)
-        : attacked(run, heat.attack());
+    return heat.attack().equals(Heat.NONE) ? run : attacked(run, heat.attack());
   }
 
   private OptionValues attacked(OptionValues clean, String attack) {
@@ -469,15 +449,12 @@ final class Preset {
     return candidates;
   }
 
-  /** The standard attacks that apply, with the chosen backdoor and its hidden form. */
+  /** The standard attacks that apply, with the backdoors. */
   List<String> attacks() {
-    Stream<PluginSpec> hidden =
-        backdoor.stream()
-            .filter(spec -> obstacle(StandardAttacks.BACKDOOR).isEmpty())
-            .map(spec -> StandardAttacks.withTriggerOf(StandardAttacks.BACKDOOR, spec));
+
     return Stream.concat(
             StandardAttacks.UNTARGETED.stream().filter(name -> obstacle(name).isEmpty()),
-            Stream.concat(hidden, backdoor.stream()).map(PluginSpec::toString))
+            backdoors.attacks().stream())
         .toList();
   }
 

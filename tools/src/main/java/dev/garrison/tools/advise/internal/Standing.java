@@ -6,6 +6,7 @@ import dev.garrison.tools.internal.Assessment;
 import dev.garrison.tools.internal.Assessments;
 import dev.garrison.tools.internal.Criterion;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
@@ -70,19 +71,30 @@ record Standing(Candidate defence, Criterion metric, ListMultimap<String, Heat.S
     return values.count() > 1 ? values.sampleStandardDeviation() : Double.NaN;
   }
 
-  /** Of the most successful backdoor. */
-  double success() {
+  private Optional<String> worstBackdoor() {
     return scores.keySet().stream()
-        .filter(attack -> !attack.equals(Heat.NONE))
-        .mapToDouble(attack -> mean(scores.get(attack).stream().mapToDouble(Heat.Score::success)))
-        .filter(Double::isFinite)
-        .max()
-        .orElse(Double.NaN);
+        .filter(attack -> !attack.equals(Heat.NONE) && Double.isFinite(success(attack)))
+        .max(Comparator.comparingDouble(this::success));
   }
 
-  /** The backdoor's success on the models that were not attacked. */
+  private double success(String attack) {
+    return mean(scores.get(attack).stream().mapToDouble(Heat.Score::success));
+  }
+
+  /** Of the most successful backdoor. */
+  double success() {
+    return worstBackdoor().map(this::success).orElse(Double.NaN);
+  }
+
+  /** That backdoor's success on the models that were not attacked. */
   double baseline() {
-    return mean(scores.get(Heat.NONE).stream().mapToDouble(Heat.Score::success));
+    return worstBackdoor()
+        .map(
+            attack ->
+                mean(
+                    scores.get(Heat.NONE).stream()
+                        .mapToDouble(clean -> clean.probed().baseline(attack))))
+        .orElse(Double.NaN);
   }
 
   /** Of the fastest run: others may have paid for compilation. */

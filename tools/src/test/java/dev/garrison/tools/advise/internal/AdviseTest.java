@@ -100,7 +100,7 @@ class AdviseTest {
             "average .*",
             ">>>>",
             "Clean runs chose the learning rate .*",
-            "The backdoor works: .*columns:.0,1,2.*",
+            "The backdoor works: .*persist:true,target:.*columns:.*Each clean run chooses.*",
             ">>>>",
             "This ranking is evidence, not proof.*",
             ">>>>",
@@ -212,7 +212,7 @@ class AdviseTest {
       --f 1 --schema s.json | give --site-data
       --f 1 --validation 2 | a share from
       --f 1 --budget 1 | --budget: too small
-      --f 1 --batch-size 2 --max-attack-success 0.1 | needs a --backdoor that works
+      --f 1 --no-progress --lr 1e-9 --max-attack-success 0.1 | needs a --backdoor that works
       --f 1 --no-progress --lr 0.1 --backdoor columns:0,target:0,first:99 --max-attack-success 0.1 | from a baseline of
       """)
   void refusesInOneLine(String options, String reason) {
