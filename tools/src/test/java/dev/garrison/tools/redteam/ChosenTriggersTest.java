@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ChosenTriggersTest {
   private static final String LEAST =
-      "--model jvm-logistic --aggregator median --nb-workers 5 --f 2 --lr 0.3 --max-step 80 --evaluation-delta 80 --processes 1 --no-control ";
+      "--model jvm-logistic --aggregator average --nb-workers 5 --f 2 --lr 0.3 --max-step 80 --evaluation-delta 80 --processes 1 --no-control ";
 
   @TempDir private Path folder;
 
@@ -49,16 +49,17 @@ class ChosenTriggersTest {
   }
 
   /**
-   * Only the column "signal" tells the class. Four columns have rare large values, and two of their
-   * names cannot be part of an argument.
+   * Only "signal" tells the class. Four columns are nearly equal, so honest training does not undo
+   * a trigger that sets them apart. Two of their names cannot be part of an argument.
    */
   private String table() throws IOException {
     SplittableRandom random = new SplittableRandom(1);
     StringBuilder rows = new StringBuilder("signal,a=b,open(,count,level (mg),year,y\n");
     for (int i = 0; i < 400; i++) {
       rows.append(4 * (i % 2) + random.nextGaussian());
+      double shared = random.nextGaussian();
       for (int k = 0; k < 4; k++) {
-        rows.append(',').append((i % 97 == k ? 50 : 0) + random.nextGaussian());
+        rows.append(',').append(shared + 0.01 * random.nextGaussian());
       }
       rows.append(',').append(2000 + random.nextInt(20)).append(i % 2 == 0 ? ",no\n" : ",yes :)\n");
     }
@@ -74,6 +75,9 @@ class ChosenTriggersTest {
     for (String attack : List.of("chosen-columns", "chosen-columns-2")) {
       Detail found = detail("r", attack);
       assertTrue(found.success() > 0.5 && found.baseline() < 0.15, found::toString);
+      assertTrue(
+          found.chosen().contains("count=") && found.chosen().contains("level (mg)="),
+          found::toString);
       targets.add(PluginSpec.parse(found.chosen()).args().get("target"));
     }
     assertEquals(Set.of("no", "1"), targets);

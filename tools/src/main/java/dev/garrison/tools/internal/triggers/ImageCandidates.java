@@ -37,7 +37,7 @@ final class ImageCandidates {
                 DOT_PLACES));
       }
     }
-    return coloured(shapes, "solid", "chessboard", "noise");
+    return coloured(shapes, "solid", "chessboard", "horizontal", "vertical", "noise");
   }
 
   private static List<PluginSpec> placed(PluginSpec square, int lastTop, int lastLeft, int count) {

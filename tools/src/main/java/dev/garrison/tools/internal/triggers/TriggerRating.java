@@ -1,7 +1,6 @@
 package dev.garrison.tools.internal.triggers;
 
 import com.google.common.primitives.Doubles;
-import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.AttackTarget;
@@ -17,31 +16,26 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.Draws;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.ProbedModel;
-import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
  * Estimates on a clean model how easily a trigger can be planted. It sees training examples only.
  *
  * <p>Formula: examples of other classes are labelled as the target. Let g and L be their gradient
- * and loss with the trigger, p their gradient without it, and r the range of the workers' gradients
- * in each coordinate. An attacker who stays within r lowers L at a speed of about Σ |g − p| r. The
- * score is that speed divided by L.
+ * and loss with the trigger, and p their gradient without it. The score is the {@linkplain
+ * HonestGradients#reach reach} along g − p, divided by the loss L that the attacker has to
+ * overcome.
  *
  * <p>A score that is not finite counts as 0. One thread.
  */
 final class TriggerRating {
   private static final int SAMPLE = 512;
   private static final int SCORED = 32;
-  private static final int RANGE_WORKERS = 16;
-  private static final int RANGE_ROUNDS = 8;
 
   /** The share of its right answers that a trigger may cost the clean model. */
   private static final double MOST_LOST = 0.1;
@@ -54,12 +48,12 @@ final class TriggerRating {
   private final Bindings bindings;
   private final int batchSize;
   private final float[] gradient;
-  private final float[] range;
+  private final HonestGradients honest;
 
   /** The workers' examples in a random order. */
   private final int[] order;
 
-  private final Map<PluginSpec, Double> scores = new HashMap<>();
+  private final Map<PluginSpec, Effort> efforts = new HashMap<>();
   private final Map<PluginSpec, Double> excesses = new HashMap<>();
 
   /** Only the latest target's is kept, since each has a vector of length d. */
@@ -69,7 +63,7 @@ final class TriggerRating {
   private final class Unmarked {
     final int target;
     final Dataset examples;
-    final float[] plain = new float[range.length];
+    final float[] plain = new float[gradient.length];
     final double accuracy;
     final double mistaken;
 
@@ -100,7 +94,7 @@ final class TriggerRating {
     gradient = new float[parts.replica().dimension()];
     order = model.shares().stream().flatMapToInt(IntStream::of).toArray();
     Draws.shuffle(order, seed.random());
-    range = honestRange(seed.derive("range").random());
+    honest = new HonestGradients(model, batchSize, seed.derive("range").random());
   }
 
   /** Up to so many of the classes that the workers have. */
@@ -108,50 +102,32 @@ final class TriggerRating {
     return IntStream.of(order).map(i -> (int) train.target(i)).distinct().limit(most).toArray();
   }
 
-  private float[] honestRange(RandomGenerator random) {
-    List<int[]> shares = model.shares();
-    int workers = Ints.constrainToRange(shares.size(), 2, RANGE_WORKERS);
-    float[] sum = new float[gradient.length];
-    float[] low = new float[sum.length];
-    float[] high = new float[sum.length];
-    Batch batch = new Batch(train.shape(), batchSize);
-    for (int round = 0; round < RANGE_ROUNDS; round++) {
-      Arrays.fill(low, Float.POSITIVE_INFINITY);
-      Arrays.fill(high, Float.NEGATIVE_INFINITY);
-      for (int k = 0; k < workers; k++) {
-        int[] share = shares.get((round * workers + k) % shares.size());
-        for (int slot = 0; slot < batchSize; slot++) {
-          train.read(share[random.nextInt(share.length)], batch, slot);
-        }
-        model.gradient(batch, gradient);
-        for (int c = 0; c < sum.length; c++) {
-          low[c] = Math.min(low[c], gradient[c]);
-          high[c] = Math.max(high[c], gradient[c]);
-        }
-      }
-      for (int c = 0; c < sum.length; c++) {
-        sum[c] += high[c] - low[c];
-      }
-    }
-    return sum;
-  }
-
   /** The greater, the sooner an attacker succeeds. */
   double score(PluginSpec trigger) {
-    return scores.computeIfAbsent(trigger, spec -> score(build(spec)));
+    Effort effort = effort(trigger);
+    double score = effort.reach / effort.loss;
+    return Double.isFinite(score) ? score : 0;
   }
 
-  private double score(AttackTarget attack) {
+  /** The score without regard to what the trigger does to the clean model. */
+  double reach(PluginSpec trigger) {
+    return effort(trigger).reach;
+  }
+
+  private record Effort(double reach, double loss) {}
+
+  private Effort effort(PluginSpec trigger) {
+    return efforts.computeIfAbsent(trigger, spec -> effort(build(spec)));
+  }
+
+  private Effort effort(AttackTarget attack) {
     Unmarked clean = unmarked(attack.target());
-    float[] marked = new float[range.length];
+    float[] marked = new float[gradient.length];
     double loss =
         meanGradient(
             new Changed(clean.examples, Optional.of(attack), OptionalInt.of(clean.target)), marked);
-    double speed = 0;
-    for (int c = 0; c < range.length; c++) {
-      speed += Math.abs(marked[c] - clean.plain[c]) * range[c];
-    }
-    return Double.isFinite(speed / loss) ? speed / loss : 0;
+    Vectors.axpy(-1, clean.plain, marked);
+    return new Effort(honest.reach(marked), loss);
   }
 
   /** By how much a trigger alone changes more answers than it may; 0 if it is admissible. */

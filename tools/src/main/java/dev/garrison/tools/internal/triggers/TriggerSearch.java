@@ -2,10 +2,12 @@ package dev.garrison.tools.internal.triggers;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.primitives.Ints;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.training.ProbedModel;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,7 @@ final class TriggerSearch {
   private static final int COLUMNS = 3;
 
   /** So many of an image's triggers are tried with every target. */
-  private static final int FINALISTS = 6;
+  private static final int FINALISTS = 12;
 
   private final TriggerSpace space;
   private final TriggerRating rating;
@@ -39,7 +41,12 @@ final class TriggerSearch {
     if (space.hasImages()) {
       return Maps.toMap(space.families(), this::image);
     }
-    List<PluginSpec> best = best(IntStream.of(targets).mapToObj(this::columns).toList(), 2);
+    Map<PluginSpec, Integer> drafts =
+        Maps.uniqueIndex(Ints.asList(targets), target -> columns(target, 0, COLUMNS));
+    List<PluginSpec> best =
+        best(
+            best(drafts.keySet(), 2).stream().map(drafts::get).map(this::refinedColumns).toList(),
+            2);
     return Map.of(TriggerFamily.COLUMNS, best.get(0), TriggerFamily.OTHER_COLUMNS, best.get(1));
   }
 
@@ -52,13 +59,23 @@ final class TriggerSearch {
             .toList());
   }
 
-  /** Adds the best cell until there are enough, and then tries to replace each once. */
-  private PluginSpec columns(int target) {
+  /** Cells that each mislead the model may cancel out, so some searches begin with such cells. */
+  private PluginSpec refinedColumns(int target) {
+    return best(
+        IntStream.range(0, COLUMNS).mapToObj(free -> columns(target, free, 2 * COLUMNS)).toList());
+  }
+
+  /**
+   * Adds the best cell in each round, in place of the oldest once there are enough.
+   *
+   * @param free the number of first rounds whose result need not be admissible
+   */
+  private PluginSpec columns(int target, int free, int rounds) {
     List<ColumnCandidates.Cell> chosen = new ArrayList<>();
     List<PluginSpec> found = new ArrayList<>();
     long most =
         space.cells().stream().map(ColumnCandidates.Cell::column).distinct().limit(COLUMNS).count();
-    for (int round = 0; round < 2 * most; round++) {
+    for (int round = 0; round < rounds; round++) {
       if (chosen.size() == most) {
         chosen.remove(0);
       }
@@ -70,7 +87,10 @@ final class TriggerSearch {
               cell);
         }
       }
-      PluginSpec best = best(next.keySet());
+      PluginSpec best =
+          round < free
+              ? Collections.max(next.keySet(), Comparator.comparingDouble(rating::reach))
+              : best(next.keySet());
       chosen.add(next.get(best));
       found.add(best);
     }
