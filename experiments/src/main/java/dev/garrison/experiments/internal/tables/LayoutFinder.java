@@ -2,7 +2,9 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Multiset;
 import dev.garrison.core.UserException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +15,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -149,21 +150,36 @@ final class LayoutFinder {
     throw unclear();
   }
 
-  /** Whether a first row has numbers or dates, and a cell that recurs in its column. */
+  /**
+   * Whether a first row has numbers or dates, a cell that recurs below, and none that is a name.
+   */
   boolean beginsWithExample(PrivateLayout layout) {
+    if (layout.looksLikeNames()) {
+      return false;
+    }
     Row top = layout.top();
-    return !layout.looksLikeNames()
-        && IntStream.range(0, top.width())
-            .filter(k -> !top.cell(k).isEmpty())
-            .anyMatch(
-                k ->
-                    readings.get(layout.separator()).stream()
-                            .filter(
-                                row ->
-                                    row.cell(k).equals(top.cell(k))
-                                        && !row.cells().equals(top.cells()))
-                            .count()
-                        >= FEWEST_VOTES);
+    List<Row> others =
+        readings.get(layout.separator()).stream()
+            .filter(row -> !row.cells().equals(top.cells()))
+            .toList();
+    boolean recurs = false;
+    for (int k = 0; k < top.width(); k++) {
+      Multiset<String> column = HashMultiset.create();
+      for (Row row : others) {
+        column.add(row.cell(k));
+      }
+      String cell = top.cell(k);
+      if (MissingValues.amongNumbers(cell)) {
+        continue;
+      } else if (!column.contains(cell)
+          && !Layout.isValue(cell)
+          && (4 * column.elementSet().size() <= others.size()
+              || column.elementSet().stream().anyMatch(Layout::isValue))) {
+        return false;
+      }
+      recurs |= column.count(cell) >= FEWEST_VOTES;
+    }
+    return recurs;
   }
 
   /** True from two thirds of the rows on, and false up to one third. */

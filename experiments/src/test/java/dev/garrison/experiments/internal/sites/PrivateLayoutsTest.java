@@ -40,7 +40,7 @@ class PrivateLayoutsTest extends SiteTables {
         "'age\tsex\till'!#,%s!'\t'",
         ",age,sex,ill!#,%s!,",
         "age,sex,ill!%s,!,",
-        "age,sex,ill,2020,2021!%s,#,5!,",
+        "age,sex,ill,4,5!%s,#,5!,",
         "age,sex,ill,a;b!%s,c;d;e;f!,",
         "'age,sex,ill,\"long\nnote\"'!'%s,\"one,\n\ntwo, \"\"three\"\"\"'!,",
         "note,age,sex,ill!'\"one\ntwo\",%s'!,"
