@@ -1,6 +1,7 @@
 package dev.garrison.experiments;
 
 import com.google.common.base.Preconditions;
+import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Timeline;
@@ -28,6 +29,7 @@ public final class GradientComputer extends Lane implements AutoCloseable {
   private final Supplier<ClippedSum> clippingAlone;
   private final Supplier<ClippedSum> clipping;
   private boolean alone;
+  private ImmutableDoubleArray classWeights = ImmutableDoubleArray.of();
 
   /** Null until it is needed, like the copy of the parameters. */
   private ClippedSum clipped;
@@ -171,9 +173,15 @@ public final class GradientComputer extends Lane implements AutoCloseable {
    * Has {@link #addClipped} compute each example alone from now on, as a guarantee against hostile
    * parameters needs. Kernels round some places of a batch differently, such parameters can magnify
    * that, and one added example moves all later ones to other places.
+   *
+   * @param factors of each class's clipped gradients, from 0 to 1; empty for none
    */
   @Internal
-  public synchronized void isolateExamples() {
+  public synchronized void isolateExamples(ImmutableDoubleArray factors) {
+    Preconditions.checkArgument(
+        factors.stream().allMatch(factor -> factor >= 0 && factor <= 1),
+        "factors: expected 0 to 1");
+    classWeights = factors;
     if (!alone && clipped != null) {
       clipped.close();
       clipped = null;
@@ -205,10 +213,27 @@ public final class GradientComputer extends Lane implements AutoCloseable {
     requireClipping();
     long start = System.nanoTime();
     try {
-      return clipped.add(parameters, batch, 0, count, seed, clip, sum);
+      return !classWeights.isEmpty()
+          ? addWeighted(parameters, batch, count, seed, clip, sum)
+          : clipped.add(parameters, batch, 0, count, seed, clip, sum);
     } finally {
       Timeline.note("gradient", start);
     }
+  }
+
+  private double addWeighted(
+      Parameters parameters, Batch batch, int count, Seed seed, double clip, double[] sum) {
+    double[] one = new double[sum.length];
+    double losses = 0;
+    for (int i = 0; i < count; i++) {
+      losses += clipped.add(parameters, batch, i, i + 1, seed, clip, one);
+      double weight = classWeights.get((int) batch.targets()[i]);
+      for (int k = 0; k < sum.length; k++) {
+        sum[k] += weight * one[k];
+        one[k] = 0;
+      }
+    }
+    return losses;
   }
 
   /**

@@ -8,15 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.TextFormat;
 import dev.garrison.cluster.TestRuns;
 import dev.garrison.cluster.internal.federation.Invitation;
+import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.internal.site.Approvals;
 import dev.garrison.cluster.internal.site.LogSummary;
 import dev.garrison.cluster.internal.site.MemberOptions;
 import dev.garrison.cluster.internal.site.SiteClient;
 import dev.garrison.cluster.internal.site.SitePolicy;
+import dev.garrison.cluster.internal.update.Privacy;
+import dev.garrison.cluster.internal.update.StageMessages;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.privacy.ClassWeights;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
@@ -132,6 +136,24 @@ class MemberBudgetTest extends MemberFixture {
     Files.writeString(table, "a,b,ill,note\n1,1,no,\"\n2,2,no,none\n3,3,yes,2\"\n");
     assertRefused("quotation marks join them", join(BUDGETED));
     assertEquals(List.of(), server.heard);
+  }
+
+  @Test
+  void aClassWeightActsAfterClipping() throws Exception {
+    Files.writeString(table, "a,b,ill\n" + "3,3,no\n".repeat(100));
+    MemberOptions ample =
+        MemberOptions.DEFAULTS.withBudget(PrivacyBudget.parse("epsilon:900,delta:1e-5"));
+    Task.Builder task = task(1);
+    StageMessages.write(StageMessages.read(task.build()).with(new Privacy(1, 0.1, 0.01, 1)), task);
+    Future<Boolean> site = join(ample.withClassWeights(ClassWeights.parse("non:0.25")));
+    offer(task).next();
+    assertRefused("no class \"non\"", site);
+
+    var unused = join(ample.withClassWeights(ClassWeights.parse("no:0.25")));
+    offer(task).joined().step(0);
+    double squares = server.updates.get(0).stream().mapToDouble(value -> value * value).sum();
+    // Ten deviations of the noise
+    assertEquals(100 * 0.01 * 0.25, Math.sqrt(squares), 0.01);
   }
 
   @Test

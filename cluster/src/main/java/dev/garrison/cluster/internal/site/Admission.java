@@ -56,6 +56,7 @@ final class Admission {
       member.consent().check(offer);
       model = member.policy().model(task, offer.recipe());
       offer.update().checkClasses(offer.recipe().schema().shape(), model);
+      member.consent().budget().ifPresent(guard -> guard.checkModel(offer, model));
     } catch (UserException e) {
       throw Departure.unusableTask(e);
     }
@@ -212,7 +213,7 @@ final class Admission {
     }
     Custody custody =
         budget
-            .map(guard -> guard.custody(covered.orElseThrow().units()))
+            .map(guard -> guard.custody(offer, covered.orElseThrow().units()))
             .orElse(Custody.secret(used -> {}));
     return new AcceptedTask(member, offer, source, experiment, custody, farOff, test > 0);
   }

@@ -9,6 +9,8 @@ import dev.garrison.cluster.internal.update.Custody;
 import dev.garrison.cluster.internal.update.Privacy;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.internal.privacy.ClassWeights;
 import dev.garrison.experiments.internal.privacy.PrivacyAccount;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
@@ -40,11 +42,18 @@ final class BudgetGuard {
 
   private final SiteLimits limits;
   private final SiteLog log;
+  private final ClassWeights classWeights;
 
   /** Each run's part of the ledger's sum. */
   private final Map<String, Double> runCosts;
 
-  private BudgetGuard(PrivacyLedger ledger, SiteLimits limits, SiteLog log, LoggedCharges logged) {
+  private BudgetGuard(
+      PrivacyLedger ledger,
+      SiteLimits limits,
+      SiteLog log,
+      LoggedCharges logged,
+      ClassWeights classWeights) {
+    this.classWeights = classWeights;
     this.limits = limits;
     this.log = log;
     runCosts = new ConcurrentHashMap<>(logged.runCosts());
@@ -57,8 +66,9 @@ final class BudgetGuard {
    * @param closer gets the ledger
    */
   static BudgetGuard open(
-      SiteHome home, Optional<PrivacyBudget> given, SiteLimits limits, SiteLog log, Closer closer)
+      SiteHome home, MemberOptions options, SiteLimits limits, SiteLog log, Closer closer)
       throws IOException {
+    Optional<PrivacyBudget> given = options.budget();
     Path dir = home.folder().path();
     boolean first = !home.hasBudget();
     LogSummary logged = LogSummary.read(dir);
@@ -77,7 +87,7 @@ final class BudgetGuard {
           "the privacy budget does not cover the {} updates that this home has already sent",
           earlier);
     }
-    return new BudgetGuard(ledger, limits, log, logged.charges());
+    return new BudgetGuard(ledger, limits, log, logged.charges(), options.classWeights());
   }
 
   /** Refuses the member's own options if the guarantee would not hold with them. */
@@ -215,10 +225,25 @@ final class BudgetGuard {
     BudgetText.warnings(ledger.account().budget(), mechanism(offer), examples).forEach(LOG::warn);
   }
 
+  /**
+   * Judges a task's model and classes, without an example.
+   *
+   * @throws UserException if the site could not train as its member means to
+   */
+  void checkModel(OfferedTask offer, Model model) {
+    if (!offer.onlyEvaluates()) {
+      ModelTrial.check(model, offer.recipe().schema().shape());
+    }
+    classWeights.of(offer.recipe().schema().label());
+  }
+
   /** What binds a worker to the budget. */
-  Custody custody(SamplingUnits units) {
+  Custody custody(OfferedTask offer, SamplingUnits units) {
     return Custody.secret(this::redeem)
-        .budgeted(units, Duration.ofMillis(limits.get(Limit.ANSWER_TIME)));
+        .budgeted(
+            units,
+            Duration.ofMillis(limits.get(Limit.ANSWER_TIME)),
+            classWeights.of(offer.recipe().schema().label()));
   }
 
   boolean isUnused() {

@@ -7,6 +7,7 @@ import dev.garrison.cluster.internal.update.Privacy;
 import dev.garrison.cluster.wire.proto.Work;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.privacy.ClassWeights;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.sites.ClassCounts;
 import java.io.IOException;
@@ -59,6 +60,11 @@ final class Consent {
       throw UserException.option(
           "local-attack", "a site that only evaluates sends no update; leave it out");
     }
+    if (!options.classWeights().equals(ClassWeights.NONE) && !budgeted) {
+      throw UserException.option(
+          "class-weights",
+          "needs a privacy budget; add --privacy-budget, or ask the operator to balance the classes");
+    }
     ForeignFiles.check(home.folder().path(), restricted);
     closer.register(HomeFiles.lock(home.folder(), restricted));
     if (restricted) {
@@ -66,7 +72,7 @@ final class Consent {
     }
     Optional<BudgetGuard> budget =
         budgeted
-            ? Optional.of(BudgetGuard.open(home, options.budget(), limits, log, closer))
+            ? Optional.of(BudgetGuard.open(home, options, limits, log, closer))
             : Optional.empty();
     if (!limits.inForce().equals(stored.inForce())) {
       log.event(SiteLog.Event.LIMITS, limits.toString());

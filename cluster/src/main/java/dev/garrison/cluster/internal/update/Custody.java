@@ -1,5 +1,6 @@
 package dev.garrison.cluster.internal.update;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
@@ -14,15 +15,21 @@ import java.util.function.Consumer;
 public final class Custody {
   /** Keeps nothing. All randomness is seeded, so privacy is only simulated. */
   public static final Custody SIMULATED =
-      new Custody(false, privacy -> {}, Optional.empty(), Duration.ZERO);
+      new Custody(false, privacy -> {}, Optional.empty(), Duration.ZERO, ImmutableDoubleArray.of());
 
   private final boolean secret;
   private final Consumer<Privacy> charge;
   private final Optional<SamplingUnits> units;
   private final AnswerTime time;
+  private final ImmutableDoubleArray classWeights;
 
   private Custody(
-      boolean secret, Consumer<Privacy> charge, Optional<SamplingUnits> units, Duration time) {
+      boolean secret,
+      Consumer<Privacy> charge,
+      Optional<SamplingUnits> units,
+      Duration time,
+      ImmutableDoubleArray classWeights) {
+    this.classWeights = classWeights;
     this.units = units;
     this.time = new AnswerTime(time);
     this.secret = secret;
@@ -36,7 +43,7 @@ public final class Custody {
    *     to prevent that
    */
   public static Custody secret(Consumer<Privacy> charge) {
-    return new Custody(true, charge, Optional.empty(), Duration.ZERO);
+    return new Custody(true, charge, Optional.empty(), Duration.ZERO, ImmutableDoubleArray.of());
   }
 
   /**
@@ -47,7 +54,18 @@ public final class Custody {
    */
   @Internal
   public Custody budgeted(SamplingUnits sampled, Duration answerTime) {
-    return new Custody(secret, charge, Optional.of(sampled), answerTime);
+    return budgeted(sampled, answerTime, ImmutableDoubleArray.of());
+  }
+
+  /** The same with a factor for the clipped gradients of each class; empty for none. */
+  @Internal
+  public Custody budgeted(
+      SamplingUnits sampled, Duration answerTime, ImmutableDoubleArray weights) {
+    return new Custody(secret, charge, Optional.of(sampled), answerTime, weights);
+  }
+
+  ImmutableDoubleArray classWeights() {
+    return classWeights;
   }
 
   Samples samples(UpdateSpec spec, Experiment experiment, int[] shard, Seed seed) {

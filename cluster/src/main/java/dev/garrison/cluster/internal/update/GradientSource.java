@@ -46,7 +46,7 @@ public final class GradientSource implements AutoCloseable {
   public float compute(GradientRequest request) {
     spec.privacy().ifPresent(custody::charge);
     if (custody.hasBudget()) {
-      request.lane().isolateExamples();
+      request.lane().isolateExamples(custody.classWeights());
     }
     long start = System.nanoTime();
     float loss = gradient.compute(request, samples, random);

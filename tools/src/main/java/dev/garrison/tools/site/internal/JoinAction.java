@@ -24,6 +24,7 @@ import dev.garrison.core.internal.HttpProxy;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.privacy.ClassWeights;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.runner.config.RunConfig;
@@ -149,6 +150,12 @@ final class JoinAction {
       } else if (given.has(option)) {
         options = options.withLimit(limit, limit.isSwitch() ? 1 : value(limit));
       }
+    }
+    if (given.has("class-weights")) {
+      options =
+          options.withClassWeights(
+              SiteArguments.read(
+                  given, "class-weights", "give them like no:0.1", ClassWeights::parse));
     }
     return given.has("privacy-budget")
         ? options.withBudget(

@@ -44,6 +44,7 @@ enum SiteAction {
       "no-evaluate-only",
       "privacy-budget",
       "budget-per-run",
+      "class-weights",
       "answer-time"),
   APPROVE(List.of("ID"), "home"),
   LOG(List.of(), "home"),
@@ -110,6 +111,10 @@ enum SiteAction {
     all.flag("trusted", "let the server's SavedModel use files and the network");
     all.flag("use-gpu", "use TensorFlow's GPU devices if there are any");
     all.one("local-attack", "NAME", "misbehave, for a drill");
+    all.one(
+        "class-weights",
+        "WEIGHTS",
+        "under a privacy budget, scale the clipped gradients of common classes, like no:0.1; others have 1");
     all.flag("stay", "wait for later runs until a signal ends the site");
     all.flag(
         "personal",

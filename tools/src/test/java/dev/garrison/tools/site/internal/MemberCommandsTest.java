@@ -11,6 +11,7 @@ import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.Release;
+import dev.garrison.testing.RunningProgram;
 import dev.garrison.tools.predict.internal.Predicting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +129,9 @@ class MemberCommandsTest extends SiteCommands {
         """
         JOIN --min-batch -1|--min-batch
         JOIN --budget-per-run 25%|a whole percentage from 0 to 100
+        JOIN --class-weights no:0.5|needs a privacy budget
+        JOIN --class-weights yes:10|at most 1
+        JOIN --class-weights balanced|like no:0.1
         JOIN --approve --no-approve|contradicts --no-approve
         JOIN --evaluate-only --local-attack blind|sends no update
         JOIN --privacy-budget epsilon:0,delta:1e-5|--privacy-budget
@@ -158,6 +162,23 @@ class MemberCommandsTest extends SiteCommands {
     Outcome old = Outcome.of(Release.of("0.2.0").program(Site.class, words(joining("a", TABLE))));
     assertEquals(2, old.status());
     assertHas("has format 2", old.err());
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("extras")
+  void aReleasesPrivateModelIsScoredOnThatReleasesTestRows() throws Exception {
+    String budgeted = TABLE + " --privacy-budget epsilon:3,delta:1e-5";
+    try (RunningProgram old =
+        new RunningProgram(
+            Release.of("0.3.0").program(Site.class, words(joining("a", budgeted))))) {
+      List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
+      train(RUN + "--model jvm-logistic --privacy rate:0.2,noise:3" + served());
+      assertEquals(0, old.status(), old::text);
+      assertComplete(others);
+    }
+    assertHas("10 steps of the federation", output("report --home @a-home"));
+    assertFalse(printed.err().contains("the data have changed"), printed::err);
   }
 
   @Test
