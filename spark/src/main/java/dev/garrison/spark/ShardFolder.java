@@ -74,19 +74,7 @@ record ShardFolder(Path path) implements AutoCloseable {
             .peek(row -> seen.add(ShardRow.cells(row)))
             .iterator(),
         row -> "sample.csv");
-    StringBuilder arguments =
-        new StringBuilder(
-            ",missing:mean,identifiers:drop,task:"
-                + task
-                + ",label:"
-                + columns.argument(columns.label()));
-    columns.strings().stream()
-        .collect(
-            Collectors.groupingBy(
-                k -> seen.identifies(k) ? "drop" : "category",
-                Collectors.mapping(columns::argument, Collectors.joining("+"))))
-        .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
-    Made schema = make("schema", List.of(table() + arguments));
+    Made schema = make("schema", List.of(table(columns, seen, task, true)));
     Stream<String> dropped =
         columns.strings().stream()
             .filter(seen::identifies)
@@ -96,6 +84,12 @@ record ShardFolder(Path path) implements AutoCloseable {
                         .formatted(columns.names().get(k)));
     return new Made(
         schema.text(), Stream.concat(dropped, schema.notes().stream()).toList(), schema.error());
+  }
+
+  /** A line for each file here that disagrees with the others: its name, a blank, and how. */
+  Made dissent(Columns columns, Columns.Seen seen, String task) throws IOException {
+    // One file of junk can make a column look like an identifier, so the vote has to see it
+    return make("dissent", List.of(table(columns, seen, task, false)));
   }
 
   /** The manifest of the shards here. */
@@ -114,6 +108,23 @@ record ShardFolder(Path path) implements AutoCloseable {
           Files.writeString(path.resolve(files.size() + ".json"), part.orRefuse()).toString());
     }
     return Files.writeString(path.resolve("manifest.json"), make("merge", files).orRefuse());
+  }
+
+  private String table(Columns columns, Columns.Seen seen, String task, boolean dropsIdentifiers) {
+    StringBuilder arguments =
+        new StringBuilder(
+            ",missing:mean,identifiers:drop,task:"
+                + task
+                + ",label:"
+                + columns.argument(columns.label()));
+    columns.strings().stream()
+        .filter(k -> dropsIdentifiers || !seen.identifies(k))
+        .collect(
+            Collectors.groupingBy(
+                k -> seen.identifies(k) ? "drop" : "category",
+                Collectors.mapping(columns::argument, Collectors.joining("+"))))
+        .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
+    return table() + arguments;
   }
 
   private String table() {

@@ -22,8 +22,9 @@ import scala.Tuple2;
  *
  * @param shards a sorted partition of {@link ShardRow}s for each worker
  * @param dataset the value of the runner's {@code --dataset}
+ * @param warnings about the table's files
  */
-record SparkTable(Columns columns, JavaRDD<String> shards, String dataset) {
+record SparkTable(Columns columns, JavaRDD<String> shards, String dataset, List<String> warnings) {
   private static final int SAMPLE_ROWS = 10_000;
   private static final double TEST_ROWS = 10_000;
   private static final double TEST_SHARE = 0.2;
@@ -39,8 +40,10 @@ record SparkTable(Columns columns, JavaRDD<String> shards, String dataset) {
       for (String statement : settings.statements()) {
         table = session.sql(statement);
       }
-      return shard(
-          Columns.of(table.schema().fields(), settings.label()), table.javaRDD(), settings);
+      Columns columns = Columns.of(table.schema().fields(), settings.label());
+      SourceFiles files = SourceFiles.check(table, columns, settings);
+      files.warnings().forEach(System.err::println);
+      return shard(columns, files, settings);
     } catch (Exception e) {
       // Scala throws these without declaring them
       if (e instanceof SparkThrowable) {
@@ -52,8 +55,9 @@ record SparkTable(Columns columns, JavaRDD<String> shards, String dataset) {
     }
   }
 
-  private static SparkTable shard(Columns columns, JavaRDD<Row> table, TableSettings settings)
+  private static SparkTable shard(Columns columns, SourceFiles files, TableSettings settings)
       throws IOException {
+    JavaRDD<Row> table = files.table().javaRDD();
     int workers = settings.workers();
     JavaRDD<String> all =
         sorted(
@@ -90,7 +94,8 @@ record SparkTable(Columns columns, JavaRDD<String> shards, String dataset) {
         shards,
         "shards,file:(%s),test-file:(%s)"
             .formatted(
-                manifest, settings.testFile().orElse(here.path().resolve("test.csv").toString())));
+                manifest, settings.testFile().orElse(here.path().resolve("test.csv").toString())),
+        files.warnings());
   }
 
   private static JavaRDD<String> sorted(JavaRDD<String> rows, int partitions) {

@@ -14,9 +14,15 @@ import java.util.stream.Stream;
  * @param statements of which the last gives the table
  * @param task classification, regression or auto
  * @param testFile on the driver; empty to hold rows out
+ * @param badFiles warn, drop or ignore
  */
 record TableSettings(
-    List<String> statements, String label, String task, Optional<String> testFile, int workers) {
+    List<String> statements,
+    String label,
+    String task,
+    Optional<String> testFile,
+    int workers,
+    String badFiles) {
   private static final String PREFIX = "spark.garrison.";
   private static final Pattern WORKERS = Pattern.compile("--nb-workers[= ](\\d{1,6})\\b");
   private static final Pattern CONFIGURED =
@@ -29,7 +35,9 @@ record TableSettings(
    */
   static Optional<TableSettings> of(BinaryOperator<String> conf, List<String> words, int nodes) {
     UnaryOperator<String> get = key -> conf.apply(PREFIX + key, "");
-    if (Stream.of("table", "sql", "label", "task", "testFile").map(get).allMatch(String::isEmpty)) {
+    if (Stream.of("table", "sql", "label", "task", "testFile", "badFiles")
+        .map(get)
+        .allMatch(String::isEmpty)) {
       return Optional.empty();
     }
     List<String> statements = new ArrayList<>(Statements.of(get.apply("sql")));
@@ -40,6 +48,7 @@ record TableSettings(
               + (table.contains("/") && !table.contains("`") ? "parquet.`" + table + "`" : table));
     }
     String task = conf.apply(PREFIX + "task", "auto");
+    String badFiles = conf.apply(PREFIX + "badFiles", "warn");
     if (statements.isEmpty()) {
       throw new Refusal(
           PREFIX
@@ -51,6 +60,9 @@ record TableSettings(
     } else if (!task.matches("auto|classification|regression")) {
       throw new Refusal(
           PREFIX + "task: expected classification or regression, got \"" + task + "\"");
+    } else if (!badFiles.matches("warn|drop|ignore")) {
+      throw new Refusal(
+          PREFIX + "badFiles: expected warn, drop or ignore, got \"" + badFiles + "\"");
     } else if (words.stream().anyMatch(word -> word.matches("(?s)--(dataset|experiment)(=.*)?"))) {
       throw new Refusal("--dataset: Spark's table is the data; leave one of the two out");
     }
@@ -60,7 +72,8 @@ record TableSettings(
             get.apply("label"),
             task,
             Optional.of(get.apply("testFile")).filter(file -> !file.isEmpty()),
-            workers(words, nodes)));
+            workers(words, nodes),
+            badFiles));
   }
 
   private static int workers(List<String> words, int nodes) {

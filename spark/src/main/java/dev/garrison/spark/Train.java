@@ -82,14 +82,18 @@ public final class Train {
       SparkTable data = SparkTable.prepare(table.get());
       List<String> all =
           Stream.concat(words.stream(), Stream.of("--dataset", data.dataset())).toList();
-      return train(
-          spark,
-          nodes,
-          all,
-          tickets ->
-              tickets.stream()
-                  .map(ticket -> startWithShards(spark, data, ticket, nodes, all))
-                  .toList());
+      int status =
+          train(
+              spark,
+              nodes,
+              all,
+              tickets ->
+                  tickets.stream()
+                      .map(ticket -> startWithShards(spark, data, ticket, nodes, all))
+                      .toList());
+      // Spark's own log has buried them by now
+      data.warnings().forEach(System.err::println);
+      return status;
     }
   }
 

@@ -175,6 +175,25 @@ class SparkIT extends EngineSuite {
             .contains("wrote 3000 predictions"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"3.5", "4"})
+  @Tag("long")
+  void aFileInAnotherUnitIsNamedAndDroppedOnRequest(String version) throws Exception {
+    startSpark(version);
+    String sql =
+        "CREATE TABLE t USING parquet LOCATION '%s' AS SELECT (2 + sin(id)) * if(id < 500, 1000, 1) AS x, md5(string(id)) AS note, if(sin(id) > 0, 'up', 'down') AS y FROM range(0, 3500, 1, 7)"
+            .formatted(folder.resolve("table"));
+
+    String said =
+        run(
+            onTable(sql, "t", "--max-step 50")
+                .replace("--archives", "--conf spark.garrison.badFiles=drop --archives"));
+
+    assertTrue(said.matches("(?s).*/part-00000[^ ]*: column x is far off the scale.*"), said);
+    assertTrue(said.contains("of the table's 3000 rows"), said);
+    assertTrue(said.matches("(?s).*result: step=50 top1-X-acc=(0\\.9|1).*"), said);
+  }
+
   private String page(String name) throws IOException {
     return Resources.toString(
         URI.create("http://127.0.0.1:%d/%s/".formatted(page, name)).toURL(), UTF_8);

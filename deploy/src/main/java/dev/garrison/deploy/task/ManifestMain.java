@@ -2,11 +2,15 @@ package dev.garrison.deploy.task;
 
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.shards.Manifest;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
+import dev.garrison.experiments.internal.votes.Vote;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes manifests for a Spark job, whose archive does not have {@code garrison data}. */
@@ -17,20 +21,31 @@ public final class ManifestMain {
   /**
    * Writes a file, and ends the process with its status.
    *
-   * @param words {@code schema FILE DATA}, {@code part FILE DATA} or {@code merge FILE PART...}
+   * @param words {@code schema FILE DATA}, {@code part FILE DATA}, {@code dissent FILE DATA} or
+   *     {@code merge FILE PART...}
    */
   public static void main(String[] words) {
     System.exit(
         Program.<RuntimeException>run(
             () -> {
-              Manifest manifest =
-                  words[0].equals("merge")
-                      ? Manifest.merge(Stream.of(words).skip(2).map(Path::of).toList())
-                      : ManifestMaker.of(PluginSpec.parse(words[2]));
               Files.writeString(
                   Path.of(words[1]),
-                  words[0].equals("schema") ? manifest.schemaJson() : manifest.toJson());
+                  switch (words[0]) {
+                    case "merge" ->
+                        Manifest.merge(Stream.of(words).skip(2).map(Path::of).toList()).toJson();
+                    case "schema" -> ManifestMaker.of(PluginSpec.parse(words[2])).schemaJson();
+                    case "dissent" -> dissent(PluginSpec.parse(words[2]));
+                    default -> ManifestMaker.of(PluginSpec.parse(words[2])).toJson();
+                  });
               return 0;
             }));
+  }
+
+  private static String dissent(PluginSpec data) {
+    Vote vote = new Vote(OptionalInt.empty());
+    ManifestMaker.of(data, vote);
+    return vote.dissent().entrySet().stream()
+        .map(file -> Escape.oneLine(file.getKey().getFileName() + " " + file.getValue()))
+        .collect(Collectors.joining("\n"));
   }
 }

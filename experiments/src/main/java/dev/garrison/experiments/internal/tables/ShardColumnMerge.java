@@ -152,7 +152,7 @@ public final class ShardColumnMerge extends ColumnMerge {
     List<String> values = ownValues(own);
     if (floods(own)) {
       return Optional.of(
-          "has far more different values than the others, like %s, which stay out of the schema"
+          "has far more different values than the others, like %s"
               .formatted(Notes.quoted(values.get(0))));
     }
     // Where shards are sorted by this column, each lacks most of the common values

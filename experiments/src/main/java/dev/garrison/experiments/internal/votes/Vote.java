@@ -50,7 +50,7 @@ public final class Vote {
 
   /** Notes a file whose labels do not fit the others' schema. */
   public void leaveOut(Path file, String why) {
-    dissent.put(file, why + ", so the file is left out");
+    dissent.put(file, why);
     leftOut.add(file);
   }
 
@@ -66,7 +66,11 @@ public final class Vote {
 
   /** Warns of each file that disagrees, and then gives the advice. */
   public void log(String advice) {
-    dissent.forEach((file, how) -> LOG.warn(Escape.oneLine(file + ": " + how)));
+    dissent.forEach(
+        (file, how) ->
+            LOG.warn(
+                Escape.oneLine(
+                    file + ": " + how + (leftOut.contains(file) ? "; the file is left out" : ""))));
     if (!dissent.isEmpty()) {
       LOG.warn(
           "{} {}; {}",

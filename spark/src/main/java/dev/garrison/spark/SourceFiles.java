@@ -1,0 +1,156 @@
+package dev.garrison.spark;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.apache.spark.SparkThrowable;
+import org.apache.spark.api.java.JavaRDD;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.functions;
+import scala.Tuple2;
+
+/**
+ * Compares the files behind Spark's table, before their rows are dealt to all workers, where no
+ * rule can discard them. An executor lets a sample of each file vote, as a folder's shards do.
+ *
+ * @param table without the files that are dropped
+ * @param warnings one for each file that disagrees, and what became of them
+ */
+record SourceFiles(Dataset<Row> table, List<String> warnings) {
+  private static final int FEWEST_FILES = 3;
+  private static final int MOST_FILES = 10_000;
+  private static final int FEWEST_ROWS = 200;
+  private static final int MOST_ROWS = 5000;
+  private static final int CELLS = 5_000_000;
+
+  static SourceFiles check(Dataset<Row> table, Columns columns, TableSettings settings) {
+    int count = table.inputFiles().length;
+    if (settings.badFiles().equals("ignore")) {
+      return new SourceFiles(table, List.of());
+    } else if (count < FEWEST_FILES || count > MOST_FILES) {
+      return unchecked(
+          table,
+          settings,
+          "that takes from %d to %d files, and it has %d"
+              .formatted(FEWEST_FILES, MOST_FILES, count));
+    }
+    JavaRDD<Row> traced;
+    try {
+      traced =
+          table.select(functions.input_file_name(), functions.struct(functions.col("*"))).javaRDD();
+    } catch (Exception e) {
+      // Scala throws this without declaring it
+      if (e instanceof SparkThrowable) {
+        return unchecked(table, settings, "its rows come from several sources");
+      }
+      throw e;
+    }
+    int size = Math.max(FEWEST_ROWS, Math.min(MOST_ROWS, CELLS / count / columns.names().size()));
+    String task = settings.task();
+    ShardFolder.Made found =
+        traced
+            .mapToPair(row -> new Tuple2<>(row.getString(0), ShardRow.text(row.getStruct(1))))
+            .aggregateByKey(new Sample(size), 1, Sample::add, Sample::merge)
+            .mapPartitions(samples -> List.of(compare(samples, columns, task)).iterator())
+            .collect()
+            .get(0);
+    if (!found.error().isEmpty()) {
+      return unchecked(table, settings, found.error());
+    } else if (found.text().isEmpty()) {
+      return new SourceFiles(table, List.of());
+    }
+    List<String> warnings = new ArrayList<>(found.notes());
+    Object[] bad = found.text().lines().toArray();
+    if (settings.badFiles().equals("warn")) {
+      warnings.add(
+          "warn: the rows of these files reach every worker, so --f does not protect against them; correct them, or set spark.garrison.badFiles=drop");
+      return new SourceFiles(table, warnings);
+    }
+    warnings.add("warn: %d of the table's %d files are dropped".formatted(bad.length, count));
+    return new SourceFiles(
+        table.filter(functions.not(functions.input_file_name().isin(bad))), warnings);
+  }
+
+  private static SourceFiles unchecked(Dataset<Row> table, TableSettings settings, String why) {
+    String problem = "the table's files cannot be compared (" + why + ")";
+    if (settings.badFiles().equals("drop")) {
+      throw new Refusal("spark.garrison.badFiles: " + problem + "; leave the setting out");
+    }
+    return new SourceFiles(
+        table, List.of("warn: " + problem + ", and any bad rows reach every worker"));
+  }
+
+  /** Returns the files that disagree as its text, and a note on each. */
+  private static ShardFolder.Made compare(
+      Iterator<Tuple2<String, Sample>> samples, Columns columns, String task) throws IOException {
+    try (ShardFolder folder = ShardFolder.create()) {
+      Map<String, String> sources = new HashMap<>();
+      Columns.Seen seen = columns.new Seen();
+      while (samples.hasNext()) {
+        Tuple2<String, Sample> sample = samples.next();
+        if (sample._1().isEmpty()) {
+          return new ShardFolder.Made("", List.of(), "the query hides which file a row is from");
+        }
+        String name = UUID.nameUUIDFromBytes(sample._1().getBytes(UTF_8)) + ".csv";
+        sources.put(name, sample._1());
+        sample._2().rows.forEach(row -> seen.add(ShardRow.cells(row)));
+        folder.write(columns, sample._2().rows.iterator(), row -> name);
+      }
+      ShardFolder.Made vote = folder.dissent(columns, seen, task);
+      Map<String, String> bad = new TreeMap<>();
+      vote.text()
+          .lines()
+          .map(line -> line.split(" ", 2))
+          .forEach(line -> bad.put(sources.get(line[0]), line[1]));
+      String error = vote.error();
+      for (Map.Entry<String, String> source : sources.entrySet()) {
+        error = error.replace(source.getKey(), "a sample of " + source.getValue());
+      }
+      return new ShardFolder.Made(
+          String.join("\n", bad.keySet()),
+          bad.entrySet().stream()
+              .map(file -> "warn: " + file.getKey() + ": " + file.getValue())
+              .toList(),
+          error);
+    }
+  }
+
+  /** A file's rows with the lowest hashes. Equal rows get different ones, so that each counts. */
+  private static final class Sample implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    private final TreeSet<String> rows = new TreeSet<>();
+    private final int size;
+    private long seen;
+
+    Sample(int size) {
+      this.size = size;
+    }
+
+    Sample add(String text) {
+      keep(ShardRow.of(text, seen++));
+      return this;
+    }
+
+    Sample merge(Sample other) {
+      other.rows.forEach(this::keep);
+      return this;
+    }
+
+    private void keep(String row) {
+      if (rows.add(row) && rows.size() > size) {
+        rows.pollLast();
+      }
+    }
+  }
+}
