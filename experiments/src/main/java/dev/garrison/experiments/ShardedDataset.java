@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Seed;
 import dev.garrison.core.internal.Internal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -37,6 +38,21 @@ public interface ShardedDataset extends Dataset {
    */
   BatchStream batches(int[] shards, Seed seed, boolean balanced);
 
-  /** How one worker's shards differ most from all, if that is enough to mislead a robust rule. */
+  /**
+   * How one worker's shards differ most from the median, if that is enough to mislead a robust
+   * rule.
+   */
   Optional<String> skew(Map<Integer, int[]> shardsByWorker);
+
+  /** A line with a remedy for each group of files that are left out, or far off the schema. */
+  List<String> misfits();
+
+  /** The names of the largest of some shards. */
+  String names(int[] shards);
+
+  /** Whether the largest counts of rows are capped, since they may be false. */
+  boolean capsCounts();
+
+  /** The number of examples of each class in all shards, under that cap. */
+  long[] cappedClassSizes();
 }

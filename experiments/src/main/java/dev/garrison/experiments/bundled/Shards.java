@@ -68,6 +68,7 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
               help =
                   "folder of the shards; unset: $GARRISON_SHARD_DIR, else where they were when the manifest was made")
           Optional<Path> dataDir,
+@Arg(name = "cap-counts", value = "true", earlier = "false", help = "whether the f largest workers' counts of rows are capped for epochs and weights, if they dwarf the others") boolean capCounts,
       PluginRegistry registry) {
     balanced = List.of(BALANCED, BALANCED.set("of", IID.name())).contains(options.partition());
     if (!balanced && !options.partition().equals(IID)) {
@@ -87,7 +88,7 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
             manifest,
             dataDir.or(() -> variable("GARRISON_SHARD_DIR")),
             variable("GARRISON_SHARD_CACHE")
-                .orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")));
+                .orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")), capCounts);
     test =
         Suppliers.memoize(
             () ->

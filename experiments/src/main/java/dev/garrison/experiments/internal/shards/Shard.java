@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.shards;
 
 import com.google.common.base.Splitter;
+import com.google.common.primitives.Doubles;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.PartFiles;
 import java.nio.file.Path;
@@ -54,6 +55,13 @@ record Shard(
   /** Equal for shards with the same rows, since a partition's cells are in the folders' names. */
   String contents() {
     return sha256 + PartFiles.partition(Path.of(name));
+  }
+
+  /** The k-th mean, within the range of floats; 0 if the entry lacks it. */
+  double mean(int k) {
+    return k < means.size()
+        ? Doubles.constrainToRange(means.get(k), -Float.MAX_VALUE, Float.MAX_VALUE)
+        : 0;
   }
 
   Shard inPart(int other) {

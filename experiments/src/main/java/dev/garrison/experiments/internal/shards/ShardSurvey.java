@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 /** Counts and averages the rows of one file, for its entry in a manifest. One thread. */
 final class ShardSurvey {
-  /** The inputs whose means a manifest has. */
-  private static final int MEANS = 100;
 
   private final ShardFormat format;
   private final Batch example;
@@ -29,7 +27,7 @@ final class ShardSurvey {
     example = new Batch(shape, 1);
     moments = Stream.generate(StatsAccumulator::new).limit(format.width()).toList();
     classes = new int[shape.classes()];
-    sums = new double[Math.min(MEANS, shape.features()) + 1];
+    sums = new double[Math.min(MeanInput.MOST, shape.features()) + 1];
   }
 
   /** Empty for a file without rows. */

@@ -1,17 +1,22 @@
 package dev.garrison.experiments.internal.shards;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.votes.ClaimedCounts;
+import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -19,7 +24,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +42,7 @@ public final class ShardedExamples implements ShardedDataset {
 
   private final Manifest manifest;
   private final ShardStore store;
+  private final boolean capsCounts;
 
   /**
    * Takes this host's folders.
@@ -42,6 +51,13 @@ public final class ShardedExamples implements ShardedDataset {
    * @param cache for their decoded copies
    */
   public ShardedExamples(Manifest manifest, Optional<Path> dataDir, Path cache) {
+    this(manifest, dataDir, cache, true);
+  }
+
+  /** The same, with a choice of whether it {@link #capsCounts}. */
+  public ShardedExamples(
+      Manifest manifest, Optional<Path> dataDir, Path cache, boolean capsCounts) {
+    this.capsCounts = capsCounts;
     this.manifest = manifest;
     store = new ShardStore(manifest, dataDir, cache);
   }
@@ -125,7 +141,56 @@ public final class ShardedExamples implements ShardedDataset {
   @Override
   public Optional<String> skew(Map<Integer, int[]> shardsByWorker) {
     return Skew.of(
-        schema(), ImmutableMap.copyOf(Maps.transformValues(shardsByWorker, this::entries)));
+        manifest, ImmutableMap.copyOf(Maps.transformValues(shardsByWorker, this::entries)));
+  }
+
+  @Override
+  public List<String> misfits() {
+    List<String> lines = new ArrayList<>(Skew.misfits(manifest));
+    if (!manifest.leftOut().isEmpty()) {
+      lines.add(
+          "the manifest leaves out %s for labels that do not fit, and a worker without a shard repeats another's; correct the labels, and write the manifest again"
+              .formatted(
+                  Escape.oneLine(
+                      Ascii.truncate(String.join(", ", manifest.leftOut()), 300, "..."))));
+    }
+    return lines;
+  }
+
+  @Override
+  public String names(int[] shards) {
+    return Skew.names(
+        manifest,
+        ImmutableList.sortedCopyOf(
+            Comparator.comparingInt(Shard::rows).reversed(), entries(shards)));
+  }
+
+  @Override
+  public boolean capsCounts() {
+    return capsCounts;
+  }
+
+  @Override
+  public long[] cappedClassSizes() {
+    // A host may list any number of shards, so hosts vote where there are enough of them
+    Collection<List<Shard>> hosts =
+        manifest.shards().stream().collect(Collectors.groupingBy(Shard::part)).values();
+    List<List<Shard>> voters =
+        hosts.size() > 2 ? List.copyOf(hosts) : Lists.partition(manifest.shards(), 1);
+    long[] claims =
+        voters.stream().mapToLong(own -> own.stream().mapToLong(Shard::rows).sum()).toArray();
+    long cap = ClaimedCounts.cap(claims, capsCounts ? Vote.usualF(claims.length) : 0);
+    long[] sizes = new long[shape().classes()];
+    for (int voter = 0; voter < claims.length; voter++) {
+      double share = Math.min(1, (double) cap / claims[voter]);
+      voters
+          .get(voter)
+          .forEach(
+              shard ->
+                  Arrays.setAll(
+                      sizes, k -> sizes[k] + (long) Math.ceil(share * shard.classes().get(k))));
+    }
+    return sizes;
   }
 
   private List<Shard> entries(int[] shards) {

@@ -35,7 +35,7 @@ public final class ClassShares {
     long[] counts = new long[sets.get(0).shape().classes()];
     for (Dataset data : sets) {
       if (data instanceof ShardedDataset sharded) {
-        int[] sizes = sharded.classSizes(IntStream.range(0, sharded.shards()));
+        long[] sizes = sharded.cappedClassSizes();
         Arrays.setAll(counts, k -> counts[k] + sizes[k]);
       } else if (Metric.BALANCED_ACCURACY.fits(data.shape()) && !(data instanceof AbsentExamples)) {
         for (int i = 0; i < data.size(); i++) {

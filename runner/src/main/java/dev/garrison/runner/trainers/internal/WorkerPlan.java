@@ -399,22 +399,22 @@ public final class WorkerPlan implements StepsPerEpoch {
   private StepsPerEpoch measureEpoch() {
     Assignments all = assignments();
     int computing = all.byWorker().size();
+    long examples =
+        new RowCounts(parts.experiment().train(), all, config.population().declared()).total();
     int batch =
         update
             .privacy()
-            .map(
-                privacy ->
-                    (int) Math.max(1, Math.round(privacy.rate() * all.examples() / computing)))
+            .map(privacy -> (int) Math.max(1, Math.round(privacy.rate() * examples / computing)))
             .orElse(parts.experiment().batchSize());
     Rounds rounds = config.rounds();
     if (rounds.localSteps() > 1) {
       return new ExactEpoch(
-          Math.max(1L, all.examples() / computing) * participation.workers(),
+          Math.max(1L, examples / computing) * participation.workers(),
           (long) batch * rounds.localSteps() * rounds.participants());
     }
     // An asynchronous server asks all workers, and takes only a buffer of them
     Participation taken = config.arrivals().isPresent() ? new Windows(config) : participation;
-    long steps = taken.steps(StepsPerEpoch.of(all.examples(), computing, batch));
+    long steps = taken.steps(StepsPerEpoch.of(examples, computing, batch));
     return () -> steps;
   }
 

@@ -55,6 +55,14 @@ final class ClaimedWeights {
     return capped(claims, low);
   }
 
+  /** The weights of workers on shards. Claims that cannot dominate a step stand as they are. */
+  static long[] ofShards(long[] claims, long cap, Cohort cohort) {
+    long[] weights = capped(claims, cap);
+    return isSafe(LongStream.of(weights), cohort.n(), cohort.f())
+        ? weights
+        : of(claims, cap, cohort, IntStream.range(0, claims.length).toArray());
+  }
+
   private static long[] capped(long[] claims, long cap) {
     return LongStream.of(claims).map(claim -> claim == 0 ? cap : Math.min(claim, cap)).toArray();
   }

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.SignAggregator;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.attacks.KnownDefence;
+import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.SharedSetup;
 import dev.garrison.cluster.WorkerPool;
@@ -30,6 +31,7 @@ import dev.garrison.runner.options.internal.SiteTrainingOption;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.Adversary;
 import dev.garrison.runner.trainers.internal.ModelState;
+import dev.garrison.runner.trainers.internal.RowCounts;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.trainers.internal.ServerGradient;
 import dev.garrison.runner.trainers.internal.WorkerPlan;
@@ -264,7 +266,16 @@ final class ServerComponents implements AutoCloseable {
               cohort,
               IntStream.range(0, settings.count()).toArray()));
     }
-    Weights examples = Weights.of(plan.assignments().weights());
+    Assignments assignments = plan.assignments();
+    RowCounts counts = new RowCounts(experiment.train(), assignments, cohort.f());
+    if (counts.areClaims()) {
+      return Weights.of(
+          ClaimedWeights.ofShards(
+              assignments.weights(),
+              Math.min(counts.cap(), rounds.weightCap().orElse(Long.MAX_VALUE)),
+              cohort));
+    }
+    Weights examples = Weights.of(assignments.weights());
     return rounds.weightCap().isPresent()
         ? examples.capped(rounds.weightCap().getAsLong())
         : examples;

@@ -1,0 +1,39 @@
+package dev.garrison.runner.trainers.internal;
+
+import dev.garrison.cluster.Assignments;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.votes.ClaimedCounts;
+
+/** The workers' numbers of examples. Those of shards are claims, of which f may be false. */
+@Internal
+public final class RowCounts {
+  private final long[] claims;
+  private final long cap;
+  private final boolean doubted;
+
+  /** Takes the run's f. */
+  public RowCounts(Dataset data, Assignments assignments, int f) {
+    claims =
+        assignments.byWorker().values().stream()
+            .mapToLong(one -> ShardedDataset.examples(data, one.shard()))
+            .toArray();
+    doubted = data instanceof ShardedDataset sharded && sharded.capsCounts();
+    cap = doubted ? ClaimedCounts.cap(claims, f) : Long.MAX_VALUE;
+  }
+
+  /** Whether f of them may be false. */
+  public boolean areClaims() {
+    return doubted;
+  }
+
+  /** The most that one worker counts for; {@link Long#MAX_VALUE} if all counts stand. */
+  public long cap() {
+    return cap;
+  }
+
+  long total() {
+    return ClaimedCounts.total(claims, cap);
+  }
+}
