@@ -5,8 +5,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.garrison.core.internal.Internal;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What tells the data of one run from those of another: two runs with equal fingerprints have the
@@ -81,13 +85,18 @@ public record DataFingerprint(DatasetFingerprint train, DatasetFingerprint test,
    * @return empty if they are the same
    */
   public Optional<String> difference(DataFingerprint other, String here, String there) {
-    return train
-        .difference(other.train, "training", here, there)
-        .or(() -> test.difference(other.test, "test", here, there))
-        .or(
-            () ->
-                Objects.equals(model, other.model)
-                    ? Optional.empty()
-                    : Optional.of("the model's file is another one " + here + " than " + there));
+    return differences(other, here, there).stream().findFirst();
+  }
+
+  /** Each kind of {@link #difference}. */
+  @Internal
+  public List<String> differences(DataFingerprint other, String here, String there) {
+    Set<String> all = new LinkedHashSet<>();
+    if (!Objects.equals(model, other.model)) {
+      all.add("the model's file is another one " + here + " than " + there);
+    }
+    all.addAll(train.differences(other.train, "training", here, there));
+    all.addAll(test.differences(other.test, "test", here, there));
+    return List.copyOf(all);
   }
 }

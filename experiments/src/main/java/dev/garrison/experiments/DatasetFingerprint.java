@@ -7,6 +7,7 @@ import dev.garrison.core.Batch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What tells one dataset from another: equal for the same examples in the same order, wherever they
@@ -108,19 +109,20 @@ public record DatasetFingerprint(
   }
 
   /**
-   * What differs first, as {@link DataFingerprint#difference} says it.
+   * What differs, the most harmful first.
    *
    * @param kind of examples, "training" or "test"
    */
-  Optional<String> difference(DatasetFingerprint other, String kind, String here, String there) {
-    if (equals(other)) {
-      return Optional.empty();
-    }
-    return className(other, here, there)
-        .or(() -> shape(other, here, there))
-        .or(() -> number(other, kind, here, there))
-        .or(() -> classSize(other, kind, here, there))
-        .or(() -> Optional.of(rest(other, kind)));
+  List<String> differences(DatasetFingerprint other, String kind, String here, String there) {
+    List<String> found =
+        Stream.of(
+                className(other, here, there),
+                shape(other, here, there),
+                number(other, kind, here, there),
+                classSize(other, kind, here, there))
+            .flatMap(Optional::stream)
+            .toList();
+    return found.isEmpty() && !equals(other) ? List.of(rest(other, kind)) : found;
   }
 
   private Optional<String> className(DatasetFingerprint other, String here, String there) {

@@ -200,6 +200,11 @@ class ResumingTest {
     assertEquals(2, refused.status(), refused.err());
     assertTrue(refused.err().contains("  the data: "), refused.err());
     assertTrue(refused.err().contains("apple"), refused.err());
+    // The two outputs would swap their meanings
+    assertEquals(2, run(text.formatted(moved) + " --resume-with-changes").status());
+
+    Files.move(moved.resolve("train/zapple"), moved.resolve("train/apples"));
+    Files.move(moved.resolve("val/zapple"), moved.resolve("val/apples"));
     assertEquals(0, run(text.formatted(moved) + " --resume-with-changes").status());
   }
 

@@ -68,7 +68,18 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
               help =
                   "folder of the shards; unset: $GARRISON_SHARD_DIR, else where they were when the manifest was made")
           Optional<Path> dataDir,
-@Arg(name = "cap-counts", value = "true", earlier = "false", help = "whether the f largest workers' counts of rows are capped for epochs and weights, if they dwarf the others") boolean capCounts,
+      @Arg(
+              name = "schema",
+              help =
+                  "file of a schema to use in place of the manifest's; unset: that of the model that the run continues, if any")
+          Optional<Path> schema,
+      @Arg(
+              name = "cap-counts",
+              value = "true",
+              earlier = "false",
+              help =
+                  "whether the f largest workers' counts of rows are capped for epochs and weights, if they dwarf the others")
+          boolean capCounts,
       PluginRegistry registry) {
     balanced = List.of(BALANCED, BALANCED.set("of", IID.name())).contains(options.partition());
     if (!balanced && !options.partition().equals(IID)) {
@@ -78,7 +89,8 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
     }
     this.options = options;
     this.file = file;
-    manifest = Manifest.read(file);
+    Manifest listed = Manifest.read(file);
+    manifest = schema.map(listed::under).orElse(listed);
     if (balanced && !manifest.schema().shape().isClassification()) {
       throw new UserException(
           "shards: a regression has no classes to balance; leave --class-weights out");
@@ -88,7 +100,8 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
             manifest,
             dataDir.or(() -> variable("GARRISON_SHARD_DIR")),
             variable("GARRISON_SHARD_CACHE")
-                .orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")), capCounts);
+                .orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")),
+            capCounts);
     test =
         Suppliers.memoize(
             () ->
@@ -179,6 +192,6 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
 
   @Override
   public Set<String> sentArguments() {
-    return Set.of("file");
+    return Set.of("file", "schema");
   }
 }

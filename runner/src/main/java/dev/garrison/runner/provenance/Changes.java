@@ -1,6 +1,7 @@
 package dev.garrison.runner.provenance;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -79,7 +80,7 @@ public final class Changes {
         continue;
       }
       if (key.equals(DATA)) {
-        data(first, second).ifPresent(lines::add);
+        lines.addAll(data(first, second));
       } else if (key.equals(Flags.ONEDNN.name())) {
         line(option(key), OneDnnSetting.of(first).toString(), OneDnnSetting.of(second).toString())
             .ifPresent(lines::add);
@@ -96,13 +97,14 @@ public final class Changes {
     return lines.build();
   }
 
-  private Optional<String> data(JsonObject first, JsonObject second) {
+  private List<String> data(JsonObject first, JsonObject second) {
     if (!knowsData(first) || !knowsData(second)) {
-      return Optional.empty();
+      return List.of();
     }
-    return DataFingerprint.of(second.get(DATA))
-        .difference(DataFingerprint.of(first.get(DATA)), now, before)
-        .map(difference -> "the data: " + difference);
+    return Lists.transform(
+        DataFingerprint.of(second.get(DATA))
+            .differences(DataFingerprint.of(first.get(DATA)), now, before),
+        "the data: "::concat);
   }
 
   private Optional<String> plugin(

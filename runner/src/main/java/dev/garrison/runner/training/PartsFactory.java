@@ -5,6 +5,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.state.internal.KeptSchema;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Transport;
@@ -37,7 +38,7 @@ final class PartsFactory {
     RunConfig config = own ? complete : UpgradedRun.config(registry, complete);
     Transport transport = RunPlugins.transport(registry, config);
     // Class weights change the experiment's partition, and then the data are read again
-    TrainerParts parts =
+    TrainerParts asRead =
         experiment
             .map(
                 data ->
@@ -46,6 +47,11 @@ final class PartsFactory {
                         : Recommendation.readQuietly(registry, config))
             .map(data -> new TrainerParts(registry, config, transport, stop, data))
             .orElseGet(() -> new TrainerParts(registry, config, transport, stop));
+    TrainerParts parts =
+        own
+            ? asRead
+            : KeptSchema.parts(
+                config, asRead, kept -> new TrainerParts(registry, kept, transport, stop));
     recommended.ifPresent(
         one -> {
           one.warnings().forEach(parts.notes()::warn);

@@ -100,7 +100,7 @@ final class PreparedRun implements AutoCloseable {
     this.identity = provenance.identity(config);
     if (latest.isPresent()) {
       try (Checkpoint checkpoint = latest.get()) {
-        resumption.restore(checkpoint, identity, observer.isPresent());
+        resumption.restore(checkpoint, identity, parts.experiment().schema(), observer.isPresent());
       }
     }
     PrivacyClaim.of(identity).ifPresent(claim -> claim.checkLimit(config.options(), lastStep()));

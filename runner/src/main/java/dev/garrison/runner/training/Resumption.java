@@ -5,6 +5,7 @@ import com.google.gson.JsonParser;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.options.internal.Flags;
@@ -14,10 +15,14 @@ import dev.garrison.runner.provenance.ResolvedArguments;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.state.internal.SchemaChanges;
+import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.trainers.Trainer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -39,7 +44,7 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
   }
 
   /** Refuses the checkpoint of a run with another identity, unless changes are allowed. */
-  void restore(Checkpoint checkpoint, JsonObject identity, boolean quietly) {
+  void restore(Checkpoint checkpoint, JsonObject identity, Schema schema, boolean quietly) {
     JsonObject before = JsonParser.parseString(checkpoint.run()).getAsJsonObject();
     List<String> changes =
         new Changes(
@@ -47,6 +52,9 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
                 "in the checkpoint of step " + checkpoint.step(),
                 "now")
             .between(extended(before, identity, checkpoint.step()), identity);
+    if (!changes.isEmpty()) {
+      changes = withThoseOf(schema, changes);
+    }
     if (!changes.isEmpty() && !config.resuming().withChanges()) {
       throw inRunDir(config, "the run there is another one:\n  " + String.join("\n  ", changes))
           .withRemedy(
@@ -75,6 +83,22 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
       same.add(Flags.LEARNING_RATE.key(), now.get(Flags.LEARNING_RATE.key()));
     }
     return same;
+  }
+
+  /** Puts the schema's changes first. No option allows those that spoil the weights. */
+  private List<String> withThoseOf(Schema schema, List<String> others) {
+    Path dir = config.outputs().runDir().orElseThrow();
+    SchemaChanges changes = new SchemaChanges(StoredModel.schema(dir).orElse(schema), schema);
+    List<String> all =
+        Stream.concat(changes.lines().stream().map("the schema: "::concat), others.stream())
+            .toList();
+    if (changes.areHarmful()) {
+      throw inRunDir(config, "the run there is another one:\n  " + String.join("\n  ", all))
+          .withRemedy(
+              "its weights fit only their own schema, so give data that follow %s, or name another folder"
+                  .formatted(dir.resolve(Schema.FILE_NAME)));
+    }
+    return all;
   }
 
   private void restore(Checkpoint checkpoint, boolean withChanges) {

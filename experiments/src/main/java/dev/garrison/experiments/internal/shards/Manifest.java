@@ -42,7 +42,7 @@ import org.apache.logging.log4j.LogManager;
 @Internal
 public final class Manifest {
   /** The keys of its file. */
-  static final ImmutableList<String> KEYS =
+  public static final ImmutableList<String> KEYS =
       ImmutableList.of(StoredFormat.KEY, "schema", "reading", "folders", "left-out", "shards");
 
   private static final Gson GSON =
@@ -160,6 +160,18 @@ public final class Manifest {
       }
     }
     return new Manifest("--merge", first.schemaJson(), first.reading, folders, shards, leftOut);
+  }
+
+  /** The same shards under the schema in a file, as if they had been listed with it. */
+  public Manifest under(Path file) {
+    Schema other = Schema.read(file);
+    return new Manifest(
+        file.toString(),
+        SchemaAnnotations.read(file).withConstantWords(Set.of()).toJson(other),
+        reading,
+        folders,
+        shards.stream().map(new Reencoding(schema, other, file)::apply).toList(),
+        leftOut);
   }
 
   /**

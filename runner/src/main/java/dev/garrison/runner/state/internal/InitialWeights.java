@@ -6,10 +6,11 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.bundled.Csv;
+import dev.garrison.experiments.bundled.Shards;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.NamedTensors;
-import dev.garrison.experiments.schema.Column;
-import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.RunConfig;
@@ -64,7 +65,7 @@ public final class InitialWeights {
    * @throws UserException if they are those of another model
    */
   public float[] valuesFor(Experiment experiment) {
-    StoredModel.schema(dir).ifPresent(before -> compare(before, experiment.schema()));
+    StoredModel.schema(dir).ifPresent(before -> compare(before, experiment));
     DataShape data = experiment.train().shape();
     List<Weight> wanted =
         ImmutableList.copyOf(
@@ -92,36 +93,29 @@ public final class InitialWeights {
   /**
    * Weights of the right shape are still wrong for other columns, or for these in another order.
    */
-  private void compare(Schema before, Schema now) {
-    if (before.digest().equals(now.digest())) {
+  private void compare(Schema before, Experiment experiment) {
+    SchemaChanges changes = new SchemaChanges(before, experiment.schema());
+    if (changes.lines().isEmpty()) {
       return;
     }
-    if (!(before.inputs() instanceof TableInputs there
-        && now.inputs() instanceof TableInputs here)) {
-      LOG.warn(
-          "--init-from: {} was trained with other classes, or on inputs prepared otherwise", dir);
-      return;
+    String all = String.join("; ", changes.lines());
+    boolean tables =
+        before.inputs() instanceof TableInputs
+            && experiment.schema().inputs() instanceof TableInputs;
+    // Other experiments take no schema, so their users could not avoid another scaling
+    boolean takesSchema =
+        experiment instanceof Csv
+            || experiment instanceof Shards
+            || experiment instanceof Federated;
+    if (tables
+        && changes.reach(
+            takesSchema ? SchemaChanges.Harm.INPUT_SCALE : SchemaChanges.Harm.LAYOUT)) {
+      throw UserException.option(OPTION, dir, "its model has another schema (" + all + ")")
+          .withRemedy(
+              "read the data with schema:%s, or leave the option out"
+                  .formatted(dir.resolve(Schema.FILE_NAME)));
     }
-    String remedy = "add schema:" + dir.resolve(Schema.FILE_NAME) + " to the experiment";
-    if (!layout(there).equals(layout(here)) || !classes(before).equals(classes(now))) {
-      throw UserException.option(
-              OPTION, dir, "its columns, categories or classes are not this table's, in this order")
-          .withRemedy(remedy);
-    }
-    LOG.warn(
-        "--init-from: this table is scaled otherwise than that of {}; to scale it alike, {}",
-        dir,
-        remedy);
-  }
-
-  private static List<Object> layout(TableInputs table) {
-    return table.columns().stream()
-        .<Object>map(column -> column instanceof Column.Numeric ? column.name() : column)
-        .toList();
-  }
-
-  private static List<String> classes(Schema schema) {
-    return schema.label() instanceof Label.Classes classes ? classes.names() : List.of();
+    LOG.warn("--init-from: {} was trained with another schema: {}", dir, all);
   }
 
   private UserException misfit(String there, String here) {
