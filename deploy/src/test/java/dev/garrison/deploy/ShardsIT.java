@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts that each hold only their own shards, and a server that holds none. */
@@ -30,22 +31,75 @@ class ShardsIT extends HostsSuite {
             .toList());
   }
 
+  /** Makes a schema and a manifest of what the hosts have now, as the manual does. */
+  private void listShards() throws Exception {
+    run("rm -f schema.json all.json");
+    run("BIN/data --write-schema schema.json --merge" + fromEachHost("label:y --write-summary"));
+    for (String host : NODES) {
+      run("cp schema.json " + home(host));
+    }
+    run(
+        "BIN/data --write-manifest all.json --merge"
+            + fromEachHost("schema:schema.json --write-manifest"));
+    run("cp all.json test.csv " + home("alpha"));
+  }
+
+  private String fromEachHost(String arguments) throws Exception {
+    StringBuilder files = new StringBuilder();
+    for (String host : NODES) {
+      Path file = home(host).resolve("own.json");
+      Files.deleteIfExists(file);
+      runOn(host, 0, "garrison data csv,file:data," + arguments + " own.json");
+      files.append(' ').append(file);
+    }
+    return files.toString();
+  }
+
+  /**
+   * The depot decides the class. One row has a depot of that day alone, which shifts the others.
+   */
+  private static void writeDay(Path file, int day, String rare) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.write(
+        file,
+        Stream.concat(
+                Stream.of("depot,y", rare + ",a"),
+                new Random(day).ints(500, 0, 4).mapToObj(k -> "d" + k + (k % 2 == 0 ? ",a" : ",b")))
+            .toList());
+  }
+
+  @Test
+  @Tag("long")
+  void aMovingWindowKeepsItsAccuracyAlthoughItsManifestHasAnotherSchema() throws Exception {
+    boot("alpha", NODES.toArray(String[]::new));
+    writeDay(folder.resolve("test.csv"), 9, "d0");
+    for (int k = 0; k < NODES.size(); k++) {
+      writeDay(home(NODES.get(k)).resolve("data/day.csv"), k, k == 0 ? "closed" : "d0");
+    }
+    listShards();
+    startOn("alpha", DEPLOY).await("cluster is up");
+    String until =
+        "garrison train --server @cluster.json --no-wait --dataset shards,file:all.json,test-file:test.csv --nb-workers 4 --f 1 --checkpoint-dir run --until-step ";
+    runOn("alpha", 0, until + 100);
+
+    writeDay(home("beta").resolve("data/day.csv"), 4, "opened");
+    listShards();
+    String said = runOn("alpha", 0, until + "101 --resume-with-changes");
+
+    assertTrue(said.contains("the model keeps its schema"), said);
+    assertTrue(said.contains("result: step=101 top1-X-acc=1.0"), said);
+  }
+
   @Test
   void aKilledRunEndsWithTheBitsOfOneProcessAndAChangedShardIsNamed() throws Exception {
     assumeTrue(Files.isDirectory(root.resolve("tools/target/lib")), "needs garrison data");
     boot("alpha", NODES.toArray(String[]::new));
     write(folder.resolve("test.csv"), 9);
-    run("BIN/data csv,file:test.csv,label:y --write-schema schema.json");
     for (int k = 0; k < NODES.size(); k++) {
-      String host = NODES.get(k);
-      write(home(host).resolve("data/part.csv"), k);
+      write(home(NODES.get(k)).resolve("data/part.csv"), k);
       write(folder.resolve("all/" + k + "/part.csv"), k);
-      run("cp schema.json " + home(host));
-      runOn(host, 0, "garrison data csv,file:data,schema:schema.json --write-manifest part.json");
-      Files.copy(home(host).resolve("part.json"), folder.resolve(k + ".json"));
     }
-    run("BIN/data --merge 0.json 1.json 2.json 3.json --write-manifest all.json");
-    run("cp all.json test.csv " + home("alpha"));
+    listShards();
 
     startOn("alpha", DEPLOY).await("cluster is up");
     String server = "garrison train --server @cluster.json --no-wait ";
