@@ -100,7 +100,7 @@ final class ShardCommands {
     Vote vote = new Vote(request.f());
     SummaryMerge merge = SummaryMerge.ofShards(hosts, vote);
     vote.log(
-        "check the shards of such hosts; --f says how many may be outvoted, and --f 0 trusts all");
+        "check the shards of such hosts; garrison data --f N outvotes up to N, so give it --f 0 only if all are right");
     System.out.println(
         new TextTable(List.of("column", "in the schema"), merge.overview())
             .in(TextTable.Format.TEXT));

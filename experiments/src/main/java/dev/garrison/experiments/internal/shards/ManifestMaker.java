@@ -44,7 +44,7 @@ public final class ManifestMaker {
       ImmutableList.of("separator", "header", "decimal", "date-order", "encoding", "skip-lines");
 
   private static final String ADVICE =
-      "correct or remove such files, since each can spoil a worker; --f says how many may be outvoted, and --f 0 trusts all";
+      "correct or remove such files, since each can spoil a worker; garrison data --f N outvotes up to N, so give it --f 0 only if all are right";
 
   private ManifestMaker() {}
 
