@@ -2,12 +2,10 @@ package dev.garrison.tools.predict.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
-import dev.garrison.core.UserException;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunConfig;
@@ -252,19 +250,19 @@ class PredictTest {
   }
 
   @Test
-  void initFromRefusesTheSameColumnsInAnotherOrder() throws IOException {
+  void initFromReadsTheSameColumnsInAnotherOrderByItsSchema() throws IOException {
     Path table =
         Files.write(
             folder.resolve("other.csv"),
             cells(test).stream().map(row -> String.join(",", Lists.reverse(row))).toList());
     RunConfigBuilder other =
         config("csv,label:kind,drop:price,file:" + table, folder).withoutFiles().initFrom(run);
-    String message =
-        assertThrows(UserException.class, () -> Training.run(other.build())).getMessage();
+    double loss = Training.run(other.build()).evaluation().loss();
     String schema = "schema:" + run.resolve("schema.json");
-    assertTrue(message.contains(schema), message);
+
     other.experiment("csv,label:kind,drop:price,file:" + table + "," + schema);
-    assertTrue(Training.run(other.build()).evaluation().loss() < result.evaluation().loss());
+    assertEquals(Training.run(other.build()).evaluation().loss(), loss);
+    assertTrue(loss < result.evaluation().loss());
   }
 
   @Test
