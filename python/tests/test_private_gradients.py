@@ -142,6 +142,31 @@ def test_weights_that_fit_only_one_row_do_not_decide_whether_the_site_joins(rais
     assert learner.clipped_sum([0], 1000) == [162]
 
 
+@pytest.mark.parametrize("place", ["frozen", "buffer", "teacher", "index"])
+def test_fixed_tensors_that_fit_only_one_row_do_not_decide_it_either(place, caplog):
+    teacher = nn.Linear(1, 1, bias=False).requires_grad_(False)
+    model = nn.Sequential(nn.BatchNorm1d(1).eval().requires_grad_(False), nn.Linear(1, 1))
+    model.register_buffer("index", torch.zeros(10, dtype=torch.long))
+    model.register_buffer("expanded", torch.ones(1).expand(3))
+    model.register_buffer("sparse", torch.eye(2).to_sparse())
+    model.register_buffer("scale", torch.tensor(1.0))
+    chosen, value = {
+        "frozen": (model[0].weight, 2.0**127),
+        "buffer": (model.scale, 2.0**127),
+        "teacher": (teacher.weight, 2.0**127),
+        "index": (model.index[9], 5),
+    }[place]
+    chosen.fill_(value)
+
+    def loss(model, x):
+        return (model(x * model.scale) - teacher(x)).square()[model.index[x.long()]]
+
+    for rows in [[9.0], [0]], [[9.0]]:
+        TorchLearner(model, torch.tensor(rows), loss)
+    assert "but not at random ones" in caplog.text
+    assert chosen == value and model[0].running_var == 1
+
+
 def test_a_simulation_also_names_weights_without_a_gradient_once(model, simulations, capfd):
     model.spare = nn.Parameter(torch.ones(1))
     data = torch.utils.data.TensorDataset(torch.randn(64, 2), torch.arange(64) % 2)

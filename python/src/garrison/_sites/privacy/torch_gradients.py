@@ -47,11 +47,13 @@ class ExampleGradients:
         parts = zip(self._gradient.split(sizes), self.weights, strict=True)
         self._parts = [part.view(weight.shape) for part, weight in parts]
 
-    def save_state(self) -> SavedState:
-        """With the modules that the loss is or names, such as a criterion or a teacher."""
+    def modules(self) -> dict[str, torch.nn.Module]:
+        """The model, and those that the loss is or names, such as a criterion or a teacher."""
         named = {"": self.model, **variables_of(self._loss)}
-        modules = {name: one for name, one in named.items() if isinstance(one, torch.nn.Module)}
-        return SavedState(modules, self._dataset)
+        return {name: one for name, one in named.items() if isinstance(one, torch.nn.Module)}
+
+    def save_state(self) -> SavedState:
+        return SavedState(self.modules(), self._dataset)
 
     @contextmanager
     def training(self) -> Iterator[SavedState]:

@@ -1,7 +1,7 @@
 """Shows mistakes in a member's code before the site dials. No guarantee rests on this trial.
 
-The model's weights may come from a server, which could choose them so that one row decides a check.
-A check therefore refuses only what also fails at fixed random weights.
+The model's weights and buffers may come from a server, which could choose them so that one row
+decides a check. A check therefore refuses only what also fails with fixed values in all of them.
 """
 
 import logging
@@ -46,21 +46,38 @@ class Trial:
         try:
             return check(state)
         except Exception as error:
-            with self._random_weights(state) as other:
-                try:
-                    result = check(other)
-                except Exception:
-                    raise error from error.__cause__
-            LOG.warning("the trial fails at the model's weights, but not at random ones: %r", error)
-            return result
+            # Some models work only with their own buffers
+            for trained_only in True, False:
+                with self._random_weights(state, trained_only) as other:
+                    try:
+                        result = check(other)
+                    except Exception:
+                        LOG.debug("the trial fails at random weights too", exc_info=True)
+                        continue
+                LOG.warning(
+                    "the trial fails at the model's weights, but not at random ones: %r", error
+                )
+                return result
+            raise
 
     @contextmanager
-    def _random_weights(self, state: SavedState) -> Iterator[SavedState]:
+    def _random_weights(self, state: SavedState, trained_only: bool) -> Iterator[SavedState]:
         draws = torch.Generator().manual_seed(0)
-        for weight in self._gradients.weights:
-            values = torch.randn(weight.shape, generator=draws, device="cpu")
-            weight.detach().copy_(values / max(1, weight.shape[1:].numel()) ** 0.5)
+
+        def centred(shape: torch.Size) -> torch.Tensor:
+            values = torch.randn(shape, generator=draws, device="cpu")
+            return values / max(1, shape[1:].numel()) ** 0.5
+
+        def positive(shape: torch.Size) -> torch.Tensor:
+            """Suits a variance or a probability, and becomes a true mask or the index 0."""
+            return 0.5 + torch.rand(shape, generator=draws, device="cpu") / 4
+
+        modules = torch.nn.ModuleList(self._gradients.modules().values())
         try:
+            for weight in self._gradients.weights if trained_only else modules.parameters():
+                _overwrite(weight, centred)
+            for buffer in () if trained_only else modules.buffers():
+                _overwrite(buffer, positive)
             yield self._gradients.save_state()
         finally:
             state.restore()
@@ -107,13 +124,15 @@ class Trial:
         if not self._needs_batches(state):
             return
         # A hinge loss may be flat at the member's weights, but is not at random ones
-        with self._random_weights(state) as other:
-            if self._needs_batches(other):
-                raise GarrisonError(
-                    "loss: it learns only by comparing the examples of a batch, as Cox's partial"
-                    " likelihood and contrastive losses do, but privacy computes each example"
-                    " alone; use a loss for one example, such as a discrete-time survival loss"
-                )
+        for trained_only in True, False:
+            with self._random_weights(state, trained_only) as other:
+                if not self._needs_batches(other):
+                    return
+        raise GarrisonError(
+            "loss: it learns only by comparing the examples of a batch, as Cox's partial"
+            " likelihood and contrastive losses do, but privacy computes each example"
+            " alone; use a loss for one example, such as a discrete-time survival loss"
+        )
 
     def _check_writes(self, state: SavedState) -> list[int]:
         """Refuses running statistics, which would never advance. Returns some rows that work."""
@@ -213,6 +232,15 @@ class Trial:
             return None
         finally:
             state.restore()
+
+
+def _overwrite(tensor: torch.Tensor, draw: Callable[[torch.Size], torch.Tensor]) -> None:
+    """Leaves sparse and quantized tensors as they are."""
+    if tensor.layout == torch.strided and not (tensor.is_quantized or tensor.is_meta):
+        # An expanded tensor has one value for a whole axis
+        own = tuple(slice(None if step else 1) for step in tensor.stride())
+        with torch.inference_mode():
+            tensor.data[own] = draw(tensor.data[own].shape).to(tensor)
 
 
 def _fingerprints(model: torch.nn.Module) -> dict[str, int]:
