@@ -12,6 +12,7 @@ from torch.utils.data import ConcatDataset, Subset, TensorDataset, random_split
 from garrison import GarrisonError
 from garrison._sites.privacy import noise
 from garrison._sites.privacy.class_weights import ClassWeights
+from garrison._sites.privacy.groups import Groups
 from garrison._sites.privacy.private_loop import PrivateLoop
 from garrison._sites.privacy.torch_learner import TorchLearner
 from garrison._sites.stages import Poisson, PrivateGradient
@@ -185,3 +186,10 @@ def test_class_weights_rescue_a_rare_class_where_those_of_the_loss_do_not(seed, 
     print("recalls of the common and the rare class:", plain, in_loss, weighted)
     # A constant answer has a balanced accuracy of 0.5
     assert np.mean(weighted) > 0.7 and max(np.mean(plain), np.mean(in_loss)) < 0.55
+
+
+@pytest.mark.parametrize(("first", "kind"), [(2**24, torch.float32), (2**53, torch.float64)])
+def test_keys_that_a_float_cannot_hold_get_a_warning(first, kind, caplog):
+    keys = torch.tensor([first, first + 1])
+    assert len(Groups(keys, 2)) == len(Groups((keys - 2).to(kind), 2)) == 2 and not caplog.text
+    assert len(Groups(keys.to(kind), 2)) == 1 and "lost digits" in caplog.text

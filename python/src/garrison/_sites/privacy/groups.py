@@ -19,6 +19,7 @@ class Groups:
     def __init__(self, keys: Any, rows: int) -> None:
         """Takes a key for each row. Equal values are one key, whatever tensor holds them."""
         given = type(keys).__name__
+        exact = 2**24 if "float32" in str(getattr(keys, "dtype", "")).lower() else 2**53
         keys = keys.tolist() if hasattr(keys, "tolist") else keys
         if isinstance(keys, str | bytes | Mapping | Set) or not isinstance(keys, Iterable):
             raise GarrisonError(
@@ -40,6 +41,7 @@ class Groups:
             )
         _warn_of_spellings(members)
         _warn_of_markers(members)
+        _warn_of_rounding(members, exact)
         self._members = list(members.values())
 
     def __len__(self) -> int:
@@ -119,6 +121,18 @@ def _warn_of_markers(keys: Iterable[Hashable]) -> None:
                 "groups: %r looks like a missing key, but counts as one unit, so its examples are"
                 " not protected together with their persons' others; give each its key, or leave"
                 " them out",
+                key,
+            )
+            return
+
+
+def _warn_of_rounding(keys: Iterable[Hashable], exact: int) -> None:
+    """From `exact` on, different whole numbers can become the same float."""
+    for key in keys:
+        if any(isinstance(part, float) and abs(part) >= exact for part in _parts(key)):
+            LOG.warning(
+                "groups: keys like %r may have lost digits, so that several persons share one;"
+                " read the keys as texts",
                 key,
             )
             return
