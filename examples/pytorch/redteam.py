@@ -8,7 +8,7 @@ train, test = (datasets.MNIST("data", part, transforms.ToTensor(), download=True
 workers = torch.utils.data.random_split(train, [1 / 8] * 8)
 model = nn.Sequential(nn.Conv2d(1, 8, 5, stride=2), nn.ReLU(), nn.Flatten(), nn.Linear(1152, 10))
 found = garrison.redteam(
-    model, workers, nn.CrossEntropyLoss(), test=test, aggregator="winsorize caf", f=2, lr=0.2, worker_momentum=0.9,
+    model, workers, nn.CrossEntropyLoss(), test=test, f=2,
     max_step=100, evaluation_delta=100, attacks="standard",
 )
 print(found.result["worst-attack"], found.report)

@@ -6,7 +6,7 @@
 #SBATCH --no-kill --requeue --signal=B:USR1@120 --open-mode=append
 
 steps=${1:-300}
-# Requeued jobs resume with these defaults. For a new run, give --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 among your options.
+# Requeued jobs resume with these defaults. For a new run, give your own options, with --f and no --aggregator for the recommended defence.
 [ $# -gt 1 ] || set -- "$steps" --experiment digits --aggregator multi-krum --nb-workers 11 \
   --nb-decl-byz-workers 2 --learning-rate-args initial-rate:0.1
 run=runs/slurm-$SLURM_JOB_ID

@@ -2,8 +2,8 @@
 # id is the release's name and which has as many worker nodes.
 image: ""
 nodes: 3
-# The options of bin/runner. Installed charts resume with these defaults; for a new run, we recommend
-# "pre-aggregators: winsorize" and "aggregator: caf" with "worker-momentum: 0.9".
+# The options of bin/runner. Installed charts resume with these defaults; for a new run, set
+# "aggregator" and "learning-rate-args" to null, which selects the recommended defence.
 run:
   experiment: digits
   aggregator: multi-krum
