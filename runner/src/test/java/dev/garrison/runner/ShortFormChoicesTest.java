@@ -82,6 +82,14 @@ class ShortFormChoicesTest {
   }
 
   @Test
+  void topKGetsNoWinsorize() throws IOException {
+    write("x,y", 100, k -> k % 10 + "," + (k % 10 > 4));
+    assertFalse(
+        command(train("--codec", "top-k", "--model", "logistic", "--max-step", "1"))
+            .contains("winsorize"));
+  }
+
+  @Test
   void numberedClassesStayClasses() throws IOException {
     write(
         "kind,y",

@@ -2,6 +2,8 @@ package dev.garrison.runner.cli.internal;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Ints;
+import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
@@ -164,7 +166,11 @@ final class ChosenOptions {
       choose(
           Flags.NB_DECL_BYZ_WORKERS,
           Math.min((workers - 1) / 2, Math.max(tolerated, (workers - 3) / 4)));
-      if (!Flags.AGGREGATOR.isGiven(given)) {
+      // Winsorizing would clamp away the few coordinates that each worker sends
+      boolean mostlyZeros =
+          ChosenCodec.of(registry, Flags.CODEC.get(given)).codec() instanceof SparseCodec sparse
+              && !sparse.sharesMask();
+      if (!Flags.AGGREGATOR.isGiven(given) && !mostlyZeros) {
         choose(Flags.PRE_AGGREGATORS, "winsorize");
       }
       choose(Flags.AGGREGATOR, "caf");
