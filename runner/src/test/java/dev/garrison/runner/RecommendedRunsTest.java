@@ -101,7 +101,7 @@ class RecommendedRunsTest {
     assertTrue(
         chosen(outcome)
             .endsWith(
-                "0.9 --learning-rate polynomial,initial-rate:0.05,end-rate:0,decay-step:%d,power:0.5"
+                "--worker-clip 20 --learning-rate polynomial,initial-rate:0.05,end-rate:0,decay-step:%d,power:0.5"
                     .formatted((int) outcome.result("step"))),
         outcome.out());
   }

@@ -66,6 +66,16 @@ final class RateChoice {
     }
     long steps = run.lastStep(0);
     double peak = run.givenPeak().orElseGet(() -> rounded(peak(steps)));
+    if (run.givenPeak().isPresent()
+        && peak > 0
+        && !run.sendsDeltas()
+        && !run.isPrivate()
+        && !run.codec().packsSigns()) {
+      // A low rate may be meant for long gradients, so the bound is on the step
+      run.choose(
+          Flags.WORKER_CLIP,
+          FallingRate.text(rounded(clip() / Doubles.constrainToRange(peak, 1e-9, 1))));
+    }
     if (steps > 0) {
       // A delta's rate cannot start above 1, so it stays high for longer. So does a user's
       // rate, which is usually one that works as a constant.
