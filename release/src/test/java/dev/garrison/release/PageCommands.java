@@ -85,6 +85,9 @@ record PageCommands(Map<String, String> sources, String session) {
     if (command.startsWith("garrison ")) {
       assertFalse(outcome.err().matches("(?s).*(WARNING: |I0000).*"), outcome.err());
     }
+    if (outcome.out().startsWith("chosen: --")) {
+      assertFalse(outcome.out().contains("does not beat the"), command + "\n" + outcome.out());
+    }
     if (!shown.isEmpty()) {
       assertShown(shown, outcome.out());
     }
