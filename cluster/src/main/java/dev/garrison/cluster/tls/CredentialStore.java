@@ -188,7 +188,12 @@ public final class CredentialStore {
         folder.touch();
         return good.get();
       }
-      Credentials issued = authority.issue(slot);
+      Credentials issued;
+      try {
+        issued = authority.issue(slot);
+      } catch (IllegalArgumentException e) {
+        throw damaged(e);
+      }
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       issued.write(bytes);
       folder.write(name(slot), bytes.toByteArray());
@@ -231,9 +236,13 @@ public final class CredentialStore {
       return CertificateAuthority.of(
           new String(certificate, US_ASCII), new String(key.get(), US_ASCII));
     } catch (IllegalArgumentException e) {
-      throw new UserException(
-          folder.path() + ": " + e.getMessage() + "; remove the folder to start afresh", e);
+      throw damaged(e);
     }
+  }
+
+  private UserException damaged(IllegalArgumentException cause) {
+    return new UserException(
+        folder.path() + ": " + cause.getMessage() + "; remove the folder to start afresh", cause);
   }
 
   /** Formats 1 and 2 lack only the mark, and so does a folder into which one file was copied. */

@@ -273,4 +273,35 @@ class CredentialStoreTest {
     credentials.write(bytes);
     Files.writeString(store.folder().resolve("workers-0.credentials"), bytes.toString(US_ASCII));
   }
+
+  @Test
+  void aDamagedOrForeignKeyOfTheAuthorityIsRefusedAndKept() throws IOException {
+    store.issue(WORKER);
+    String key = read("authority-key.pem");
+    for (String wrong :
+        List.of(key.substring(0, 60), key + key, CertificateAuthority.create("ab").privateKey())) {
+      Files.writeString(store.folder().resolve("authority-key.pem"), wrong);
+      String message = assertThrows(UserException.class, () -> store.issue(SERVER)).getMessage();
+      assertTrue(message.endsWith("remove the folder to start afresh"), message);
+      assertEquals(wrong, read("authority-key.pem"));
+    }
+  }
+
+  @Test
+  void credentialsOfAnotherClusterOrWithAnotherKeyAreNotRead() throws IOException {
+    Credentials own = store.issue(WORKER);
+    CredentialStore other = new CredentialStore(folder.resolve("clusters"), OTHER);
+    String key = other.issue(WORKER).privateKey();
+    String name = WORKER.fileName("credentials");
+    for (String wrong :
+        List.of(
+            read(name).replace(own.privateKey(), key),
+            Files.readString(other.folder().resolve(name)))) {
+      Files.writeString(store.folder().resolve(name), wrong);
+      String message = assertThrows(UserException.class, () -> store.read(WORKER)).getMessage();
+      assertTrue(
+          message.matches(".*(not that of the certificate|in cluster " + OTHER.id() + ")"),
+          message);
+    }
+  }
 }

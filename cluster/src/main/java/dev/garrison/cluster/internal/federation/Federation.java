@@ -61,9 +61,13 @@ public final class Federation {
     try {
       authority = CertificateAuthority.of(text(AUTHORITY), text(AUTHORITY_KEY));
     } catch (IllegalArgumentException e) {
-      throw new UserException(
-          "%s: %s; restore the folder".formatted(folder.path(), e.getMessage()), e);
+      throw damaged(e);
     }
+  }
+
+  private UserException damaged(IllegalArgumentException cause) {
+    return new UserException(
+        "%s: %s; restore the folder".formatted(folder.path(), cause.getMessage()), cause);
   }
 
   /**
@@ -321,6 +325,8 @@ public final class Federation {
           own.getNotBefore().toInstant(),
           own.getNotAfter().toInstant(),
           InvitedHosts.read(folder));
+    } catch (IllegalArgumentException e) {
+      throw damaged(e);
     } catch (IOException e) {
       throw new UserException(Reason.withFile(e) + "; restore the federation's folder", e);
     }
