@@ -6,11 +6,16 @@ import sys
 import numpy as np
 import pytest
 from conftest import finish
+from cryptography.hazmat.primitives import serialization as forms
 from grpc import StatusCode
+from mock_server import PEM
 from safetensors.numpy import load_file
 from scripted import Script, control, request
 
 from garrison import GarrisonError, home
+from garrison._sites.network.identity import Identity
+from garrison._sites.network.invitation import Invitation
+from garrison._sites.storage.home import Home
 from garrison._sites.storage.log import Log
 
 
@@ -184,3 +189,41 @@ def test_a_home_with_a_model_of_its_own_keeps_its_format_when_it_is_sealed(serve
     (server.home / "limits.json").unlink()
     server.site(max_steps=5)
     assert json.loads(file.read_text()) == marks
+
+
+def identity(server):
+    return Identity(Invitation(server.invitation), Home(server.home, "0" * 16))
+
+
+@pytest.mark.parametrize("damage", ["damaged", "encrypted"])
+def test_an_unusable_key_is_refused_and_kept(server, damage):
+    identity(server)
+    (file,) = server.home.glob("*/key.pem")
+    encrypted = forms.load_pem_private_key(file.read_bytes(), None).private_bytes(
+        PEM, forms.PrivateFormat.PKCS8, forms.BestAvailableEncryption(b"password")
+    )
+    file.write_bytes(unusable := file.read_bytes()[:60] if damage == "damaged" else encrypted)
+    with pytest.raises(GarrisonError, match=f"key.pem: {damage}"):
+        identity(server)
+    assert file.read_bytes() == unusable
+
+
+def test_only_a_certificate_for_the_sites_key_is_stored(server):
+    for wrong in "damaged", Invitation(server.invitation).authority.decode():
+        with pytest.raises(GarrisonError, match="not for this site's key"):
+            identity(server).store(wrong)
+    assert not list(server.home.glob("*/certificate.pem"))
+
+
+def test_a_missing_invitation_is_named(tmp_path):
+    with pytest.raises(GarrisonError, match="absent: .*name the invitation's file"):
+        Invitation(tmp_path / "absent")
+
+
+def test_a_task_that_was_replaced_cannot_be_approved(tmp_path):
+    approvals = Home(tmp_path, "0" * 16).approvals
+    approvals.ask("a", "first")
+    approvals.ask("b", "second")
+    with pytest.raises(GarrisonError):
+        approvals.approve("a")
+    assert approvals.pending() == {"b": "second"} and not approvals.is_approved("a")

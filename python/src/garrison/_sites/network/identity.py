@@ -45,6 +45,8 @@ class Identity:
             self._public = forms.load_pem_private_key(self._key, None).public_key()
         except ValueError:
             raise GarrisonError(f"{file}: damaged; restore it, or get a new invitation") from None
+        except TypeError:
+            raise GarrisonError(f"{file}: encrypted; store the key without a password") from None
 
     def is_enrolled(self) -> bool:
         return self._certificate().exists() and self._is_valid(self._certificate().read_bytes())
