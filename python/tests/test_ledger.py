@@ -4,12 +4,14 @@ import random
 import subprocess
 from dataclasses import astuple
 from pathlib import Path
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
 from conftest import HOME, finish, read_until
 
 from garrison import GarrisonError
+from garrison._sites.privacy import budget_guard
 from garrison._sites.privacy import noise as _noise
 from garrison._sites.privacy.account import parse_budget
 from garrison._sites.privacy.accountant import ORDERS, conversion, cost
@@ -140,3 +142,46 @@ def test_rows_are_sampled_independently_at_the_rate(monkeypatch):
     # Five standard errors each
     assert abs(taken.mean(0) - 0.1).max() < 0.024
     assert (taken.sum(1) == 0).mean() == pytest.approx(0.9**20, abs=0.026)
+
+
+def test_a_ledger_that_is_replaced_during_a_run_grants_nothing(home):
+    file = home.path / "privacy.json"
+    unspent = file.read_bytes()
+    with open_ledger(home.path) as ledger:
+        assert ledger.charge(0.05, 1.75, 1)
+        file.write_bytes(unspent)
+        with pytest.raises(GarrisonError, match="was replaced while the site ran"):
+            ledger.charge(0.05, 1.75, 1)
+
+
+@pytest.mark.parametrize("gradients", [0, -1])
+def test_a_charge_is_for_at_least_one_gradient(home, gradients):
+    with open_ledger(home.path) as ledger, pytest.raises(ValueError, match="at least 1"):
+        ledger.charge(0.05, 1.75, gradients)
+    assert read(home.path).spent == 0
+
+
+def test_a_first_budget_names_the_updates_that_it_does_not_cover(tmp_path, caplog):
+    home = Home(tmp_path / "home", "0" * 16)
+    for kind in "accepted", "update", "update":
+        home.log.add("run", kind)
+    set_budget(home, parse_budget("epsilon:3,delta:1e-5"))
+    assert "does not cover the 2 earlier updates" in caplog.text
+
+
+@pytest.mark.parametrize("unit", ["", "a\nb", "a" * 101])
+def test_a_unit_is_a_short_printable_name(unit):
+    with pytest.raises(GarrisonError, match="unit: expected a name"):
+        parse_budget(f"epsilon:3,delta:1e-5,unit:{unit}")
+
+
+def test_a_late_answer_waits_for_the_next_multiple_and_is_reported_once(home, monkeypatch, caplog):
+    home.change_limits({"answer_time": 2})
+    waits = []
+    monkeypatch.setattr(budget_guard, "time", Mock(monotonic=lambda: 4.5, sleep=waits.append))
+    with open_ledger(home.path) as ledger:
+        guard = budget_guard.BudgetGuard(home, ledger)
+        guard.await_answer_time(0)
+        guard.await_answer_time(1)
+    assert waits == [1.5, 0.5]
+    assert caplog.text.count("over answer_time") == 1
