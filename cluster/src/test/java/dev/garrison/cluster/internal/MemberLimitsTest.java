@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.protobuf.UnknownFieldSet;
 import dev.garrison.cluster.internal.proto.Stage;
 import dev.garrison.cluster.internal.site.Approvals;
@@ -137,5 +139,18 @@ class MemberLimitsTest extends MemberFixture {
     offer(task(1)).joined();
     assertRefused("another site is running", join(limit(Limit.MAX_STEPS, 3)));
     assertFalse(Files.exists(home.resolve("limits.json")));
+  }
+
+  @Test
+  void aRenewedCertificateIsStoredOnlyIfItIsTheSites() throws Exception {
+    Future<Boolean> site = join();
+    offer(task(1)).joined().end(Status.UNAVAILABLE);
+    String renewed = sites.federation.certify(sites.federation.members().get(0));
+    offer(task(1).setCertificate(renewed)).joined().end(Status.UNAVAILABLE);
+    offer(task(1).setCertificate(sites.enrol(sites.federation, "other").certificate()));
+    assertRefused("not this site's", site);
+    JsonObject stored =
+        JsonParser.parseString(Files.readString(home.resolve("site.json"))).getAsJsonObject();
+    assertEquals(renewed, stored.get("certificate").getAsString());
   }
 }

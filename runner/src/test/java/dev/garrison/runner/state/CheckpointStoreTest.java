@@ -266,4 +266,19 @@ class CheckpointStoreTest {
     Checkpoint.Builder builder = Checkpoint.builder(step, "run").put(name, new float[1]);
     return assertThrows(IllegalArgumentException.class, builder::build).getMessage();
   }
+
+  @Test
+  void aFailedWriteKeepsTheEarlierCheckpointAndLeavesNothing() throws IOException {
+    CheckpointStore store = store(1);
+    Checkpoints.save(store, 1);
+    List<String> before = Checkpoints.files(folder);
+    Checkpoint closed = Checkpoints.of(2);
+    closed.close();
+    String message = assertThrows(IOException.class, () -> store.save(closed)).getMessage();
+    assertTrue(message.contains("model.ckpt-2 cannot be written"), message);
+    assertEquals(before, Checkpoints.files(folder));
+    try (Checkpoint latest = store.latest().orElseThrow()) {
+      Checkpoints.check(1, latest);
+    }
+  }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -171,5 +172,30 @@ class PrivacyLedgerTest {
     // The sum is rounded up
     assertEquals(1e-5, account.share(), 1e-15);
     assertEquals(99_999, (double) account.answersLeft(cheap, 1), 1);
+  }
+
+  @Test
+  void aClosedLedgerNeitherChargesNorFreesTheLockOfTheNext() {
+    PrivacyLedger closed = PrivacyLedger.create(home, BUDGET);
+    closed.close();
+    try (PrivacyLedger next = PrivacyLedger.open(home)) {
+      assertThrows(IllegalStateException.class, () -> closed.charge(USUAL, 1));
+      closed.close();
+      assertThrows(UserException.class, () -> PrivacyLedger.open(home));
+      assertEquals(next.account(), PrivacyLedger.read(home));
+    }
+  }
+
+  @Test
+  void aBudgetNeedsAnEpsilonAndRowsAndAUnitWithinTheirBounds() {
+    assertThrows(UserException.class, () -> PrivacyBudget.parse("delta:1e-5"));
+    for (String part :
+        List.of("rows:1000000001", "unit:", "unit:a\nb", "unit:" + "a".repeat(101))) {
+      String message =
+          assertThrows(
+                  UserException.class, () -> PrivacyBudget.parse("epsilon:3,delta:1e-5," + part))
+              .getMessage();
+      assertTrue(message.startsWith(part.substring(0, 5) + " expected"), message);
+    }
   }
 }
