@@ -50,8 +50,8 @@ class Arm64IT {
   @Test
   void aConvolutionalNetLearnsAsOnThisProcessor() throws Exception {
     String train =
-        " train --dataset digits --model opacus-cnn --aggregator median --nb-workers 3"
-            + " --f 1 --optimizer adam --lr 0.01 --checkpoint-dir - --max-step ";
+        " train --dataset digits --model cnn,conv1:2,conv2:4,dense1:16 --aggregator median"
+            + " --nb-workers 3 --f 1 --lr 0.1 --checkpoint-dir - --max-step ";
     double first = desk.run(0, "garrison" + train + 1).result(LOSS);
     double expected = desk.run(0, "garrison" + train + 8).result(LOSS);
     assertTrue(first - expected > 10 * ROUNDING, first + " to " + expected);
