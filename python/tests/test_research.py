@@ -262,3 +262,9 @@ def test_triggers_and_models_get_a_plain_tuple_as_a_list():
     options = {"aggregator": "median", "max_step": 1, "checkpoint_dir": "-"}
     run = simulate(TwoInputs(10, 8), SETS, cross_entropy, **USUAL, **parts, **options)
     assert "attack-success" in run.result
+
+
+def test_privacy_refuses_running_statistics():
+    model, privacy = net(nn.BatchNorm1d(16)), "rate:0.1,noise:1,clip:1,delta:1e-5"
+    with pytest.raises(GarrisonError, match="does not cover running statistics"):
+        simulate(model, SETS, cross_entropy, aggregator="median", max_step=1, privacy=privacy)

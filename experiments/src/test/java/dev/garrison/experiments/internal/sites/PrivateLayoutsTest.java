@@ -122,4 +122,12 @@ class PrivateLayoutsTest extends SiteTables {
     Path unclear = table("unclear.csv", header, 30, k -> k / 8.0 + ";0;no");
     assertRefused("has decimal points", () -> check(unclear, "decimal:comma"));
   }
+
+  @Test
+  void aTableInWhichNoRowNamesItsUnitIsRefused() throws IOException {
+    Path file = table("unnamed.csv", "age,sex,ill,patient", 30, k -> patient(k) + ",");
+    assertRefused(
+        "no row that can be used",
+        () -> PrivateExamples.read(data(file), Optional.of("patient"), schema()));
+  }
 }
