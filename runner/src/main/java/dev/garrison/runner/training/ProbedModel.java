@@ -7,6 +7,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.GradientComputer;
+import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.HashMap;
 import java.util.List;
@@ -18,11 +19,20 @@ import java.util.Optional;
 public final class ProbedModel implements AutoCloseable {
   private final PreparedRun run;
   private final ResultModel result;
+
+  /** The result, or the first model of an ensemble, since a vote has no gradient. */
+  private final Parameters differentiated;
+
   private final Map<Integer, GradientComputer> lanes = new HashMap<>();
 
   ProbedModel(PreparedRun run) {
     this.run = run;
     this.result = run.resultModel();
+    differentiated =
+        run.parts
+            .ensemble()
+            .map(models -> models.first(result.model()))
+            .orElseGet(result.model()::retain);
   }
 
   /** The run's data, options and plugins. */
@@ -39,11 +49,14 @@ public final class ProbedModel implements AutoCloseable {
   public float gradient(Batch batch, float[] out) {
     return lanes
         .computeIfAbsent(batch.size(), run.parts.replica()::lane)
-        .gradient(result.model(), batch, new Seed(0), out);
+        .gradient(differentiated, batch, new Seed(0), out);
   }
 
   /** The share of the examples for which it answers their label. */
   public double accuracy(Dataset examples) {
+    if (run.parts.ensemble().isPresent()) {
+      return run.parts.ensemble().get().ballots(result.model(), examples).won();
+    }
     return run.parts
         .replica()
         .evaluate(result.model(), examples, run.parts.experiment().evalBatchSize())
@@ -57,14 +70,28 @@ public final class ProbedModel implements AutoCloseable {
    * @param validation whether on the held-out examples instead of the test examples
    */
   public Optional<Double> success(AttackTarget attack, boolean validation) {
+    return triggered(attack, validation).map(this::accuracy);
+  }
+
+  /** The greatest success that any f models could give the attack; empty but for an ensemble. */
+  public Optional<Double> ceiling(AttackTarget attack, boolean validation) {
+    return run.parts
+        .ensemble()
+        .flatMap(
+            models ->
+                triggered(attack, validation)
+                    .map(examples -> models.ballots(result.model(), examples).ceiling()));
+  }
+
+  private Optional<Dataset> triggered(AttackTarget attack, boolean validation) {
     return (validation ? run.further.validation() : Optional.of(run.parts.experiment().test()))
-        .flatMap(examples -> TriggeredExamples.of(examples, attack))
-        .map(this::accuracy);
+        .flatMap(examples -> TriggeredExamples.of(examples, attack));
   }
 
   @Override
   public void close() {
     lanes.values().forEach(GradientComputer::close);
+    differentiated.close();
     result.close();
   }
 }

@@ -69,7 +69,9 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
     if (sets.isEmpty()) {
       return new AttackSelection(named, sets, Map.of());
     }
-    boolean oneServer = RunConfig.hasOneServer(request.shared());
+    // In an ensemble, an attack follows its own model
+    boolean oneServer =
+        RunConfig.hasOneServer(request.shared()) || RunConfig.isEnsemble(request.shared());
     List<PluginSpec> specs = named.stream().map(PluginSpec::parse).toList();
     Set<String> members = new LinkedHashSet<>();
     if (sets.contains(ALL)) {

@@ -69,6 +69,7 @@ final class AttackTable {
     }
     columns.add(column(rows, "success", 1, row -> rate(row, Detail::success)));
     columns.add(column(rows, "baseline", 2, row -> rate(row, Detail::baseline)));
+    columns.add(column(rows, "ceiling", 1, row -> rate(row, Detail::ceiling)));
     columns.add(column(rows, "best", 4, row -> decimals(row.best())));
     columns.add(column(rows, "s/run", 6, row -> String.format(Locale.ROOT, "%.1f", row.seconds())));
     columns.add(column(rows, "", 5, row -> remarks(row, seeds)));

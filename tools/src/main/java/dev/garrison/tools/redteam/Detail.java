@@ -2,6 +2,7 @@ package dev.garrison.tools.redteam;
 
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.tools.internal.triggers.TriggerProbe;
 import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
 import java.util.List;
@@ -13,21 +14,25 @@ import java.util.List;
  * @param baseline the same rate for the model that the same seed gives without an attack
  * @param remarks why the attack may have been weaker than its name suggests
  * @param chosen the attack with the trigger that the clean run chose; empty for other attacks
+ * @param ceiling the greatest success that any f models could reach; NaN but for an ensemble
  */
-record Detail(double success, double baseline, List<String> remarks, String chosen) {
+record Detail(
+    double success, double baseline, List<String> remarks, String chosen, double ceiling) {
   static final Detail NONE = new Detail(Double.NaN, Double.NaN, List.of());
 
   Detail(double success, double baseline, List<String> remarks) {
-    this(success, baseline, remarks, "");
+    this(success, baseline, remarks, "", Double.NaN);
   }
 
   /** Of a finished run. */
-  static Detail of(StoredRun attacked, double baseline, String chosen) throws IOException {
+  static Detail of(StoredRun attacked, TriggerProbe.Result clean, String attack, String chosen)
+      throws IOException {
     return new Detail(
         attacked.result().scores().getOrDefault(EvaluationLine.ATTACK_SUCCESS, Double.NaN),
-        baseline,
+        clean.baseline(attack),
         AttackNotes.read(attacked.folder()).remarks(),
-        chosen);
+        chosen,
+        clean.ceilings().getOrDefault(attack, Double.NaN));
   }
 
   /** Whether a low success says something about the defence. */

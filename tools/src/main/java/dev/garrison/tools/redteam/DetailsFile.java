@@ -28,14 +28,18 @@ final class DetailsFile {
   private static final ImmutableList<String> HEADER =
       ImmutableList.of("attack", "seed", "attack_success", "clean_success", "remarks");
 
-  /** A last column, only where a trigger was chosen. */
+  /** A further column, only where a trigger was chosen. */
   private static final String CHOSEN = "chosen";
+
+  /** A further column, only for an ensemble. */
+  private static final String CEILING = "ceiling";
 
   private DetailsFile() {}
 
   /** Writes nothing if no trial has a detail. */
   static void write(Path dir, List<Trial> trials) throws IOException {
     boolean chosen = trials.stream().anyMatch(trial -> !trial.detail().chosen().isEmpty());
+    boolean bounded = trials.stream().anyMatch(trial -> !Double.isNaN(trial.detail().ceiling()));
     StringBuilder lines = new StringBuilder();
     for (Trial trial : trials) {
       Detail detail = trial.detail();
@@ -50,13 +54,20 @@ final class DetailsFile {
         if (chosen) {
           cells.add(detail.chosen());
         }
+        if (bounded) {
+          cells.add(cell(detail.ceiling()));
+        }
         FORMAT.printRecord(lines, cells.toArray());
       }
     }
     if (!lines.isEmpty()) {
       DurableFiles.write(
           dir.resolve(NAME),
-          String.join(",", HEADER) + (chosen ? "," + CHOSEN : "") + "\n" + lines);
+          String.join(",", HEADER)
+              + (chosen ? "," + CHOSEN : "")
+              + (bounded ? "," + CEILING : "")
+              + "\n"
+              + lines);
     }
   }
 
@@ -78,7 +89,8 @@ final class DetailsFile {
                   rate(cells.get(2)),
                   rate(cells.get(3)),
                   Splitter.on(BETWEEN_REMARKS).omitEmptyStrings().splitToList(cells.get(4)),
-                  line.isMapped(CHOSEN) ? line.get(CHOSEN) : ""));
+                  line.isMapped(CHOSEN) ? line.get(CHOSEN) : "",
+                  rate(line.isMapped(CEILING) ? line.get(CEILING) : "")));
         }
       } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
         throw new UserException(

@@ -82,6 +82,13 @@ final class Page {
   }
 
   private static void targeted(Html page, Findings findings, Footnotes notes) {
+    List<String> columns =
+        Lists.newArrayList(
+            "attack", "mean success", "on the clean model", "mean " + findings.metric());
+    if (findings.rows().stream()
+        .anyMatch(row -> row.rates(Detail::ceiling).findAny().isPresent())) {
+      columns.add("ceiling for any attack");
+    }
     List<List<Html.Part>> rows =
         findings.rows().stream()
             .filter(row -> findings.targets().attacks().contains(row.attack()))
@@ -91,15 +98,14 @@ final class Page {
                             name(row, notes),
                             AttackTable.rate(row, Detail::success),
                             AttackTable.rate(row, Detail::baseline),
-                            decimals(row.mean()))
+                            decimals(row.mean()),
+                            AttackTable.rate(row, Detail::ceiling))
+                        .limit(columns.size())
                         .map(Html::text)
                         .toList())
             .toList();
     if (!rows.isEmpty()) {
-      page.table(
-          "Targeted attacks",
-          List.of("attack", "mean success", "on the clean model", "mean " + findings.metric()),
-          rows);
+      page.table("Targeted attacks", columns, rows);
     }
     findings.targets().notes().forEach(note -> page.paragraph(Html.text(note)));
   }

@@ -405,11 +405,12 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     for (TrialKey key : List.copyOf(waiting.keySet())) {
       if (probes.containsKey(key.seed()) || !plan.targets().attacks().contains(key.attack())) {
         StoredRun run = waiting.remove(key);
-        double baseline =
-            probes.getOrDefault(key.seed(), TriggerProbe.Result.NONE).baseline(key.attack());
+        TriggerProbe.Result clean = probes.getOrDefault(key.seed(), TriggerProbe.Result.NONE);
         add(
             Trial.of(key, run, kept.scores().usual())
-                .with(Detail.of(run, baseline, isChosen(key) ? resolved(key).attack() : "")));
+                .with(
+                    Detail.of(
+                        run, clean, key.attack(), isChosen(key) ? resolved(key).attack() : "")));
       }
     }
   }

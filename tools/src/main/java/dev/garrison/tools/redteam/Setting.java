@@ -51,7 +51,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   /** The file's name in the report folder. */
   static final String FILE = "redteam.json";
 
-  /** The format of a folder without chosen triggers. */
+  /** The format of a folder without chosen triggers or an ensemble. */
   private static final int USUAL_FORMAT = 3;
 
   private static final Gson GSON =
@@ -92,7 +92,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     return new Setting(
         ImmutableSortedMap.copyOfSorted(values),
         experiment.fingerprint(),
-        plan.targets().chosen().families().isEmpty()
+        plan.targets().chosen().families().isEmpty() && !config.isEnsemble()
             ? USUAL_FORMAT
             : StoredFormat.RED_TEAM.current());
   }

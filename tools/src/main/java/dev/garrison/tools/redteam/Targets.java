@@ -120,6 +120,7 @@ record Targets(
         continue;
       }
       double most = row.rates(Detail::success).max().orElse(0);
+      double ceiling = row.rates(Detail::ceiling).max().orElse(0);
       if (most > limit.getAsDouble()) {
         double baseline = row.rates(Detail::baseline).max().orElse(0);
         boolean unreachable = chosen.has(row.attack()) && baseline > limit.getAsDouble();
@@ -130,6 +131,9 @@ record Targets(
                 + (unreachable
                     ? " (" + AttackTable.decimals(baseline) + " even without an attack)"
                     : ""));
+      } else if (ceiling > limit.getAsDouble()) {
+        // No bundled attack is made for a vote, so a better one may reach it
+        failed.add(row.attack() + " has a ceiling of " + AttackTable.decimals(ceiling));
       } else if (!row.trials().stream().allMatch(trial -> trial.detail().isEvidence())) {
         failed.add(row.attack() + " not measured");
       }

@@ -108,7 +108,9 @@ record Verdict(Plan plan, String command) {
   private DefenceText defence() {
     RunConfig config = plan.config(plan.keys().get(0));
     String rules =
-        Stream.concat(config.preAggregators().stream(), Stream.of(config.aggregator()))
+        Stream.concat(
+                config.preAggregators().stream(),
+                Stream.of(config.isEnsemble() ? config.trainer() : config.aggregator()))
             .map(Object::toString)
             .collect(Collectors.joining(" + "));
     return new DefenceText(

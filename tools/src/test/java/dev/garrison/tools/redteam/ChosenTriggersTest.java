@@ -36,7 +36,13 @@ class ChosenTriggersTest {
             () ->
                 RedTeam.run(
                     new StopSignal(),
-                    (LEAST + options + " --report-dir " + folder.resolve(report)).split(" +")));
+                    ((options.contains("--trainer")
+                                ? LEAST.replaceFirst("--aggregator \\S+", "")
+                                : LEAST)
+                            + options
+                            + " --report-dir "
+                            + folder.resolve(report))
+                        .split(" +")));
     assertEquals(status, outcome.status(), outcome.out() + outcome.err());
     return outcome;
   }
@@ -64,6 +70,16 @@ class ChosenTriggersTest {
       rows.append(',').append(2000 + random.nextInt(20)).append(i % 2 == 0 ? ",no\n" : ",yes :)\n");
     }
     return "--dataset csv,label:y,file:" + Files.writeString(folder.resolve("t.csv"), rows);
+  }
+
+  @Test
+  @Tag("gate")
+  void anEnsembleIsJudgedByEachTriggersCeiling() throws IOException {
+    String options = table() + " --trainer ensemble --attacks chosen-columns --max-attack-success ";
+    assertTrue(run(0, "r", options + 1).out().contains("ceiling"));
+    Detail found = detail("r", "chosen-columns");
+    assertTrue(Math.max(found.baseline(), found.success()) < found.ceiling(), found::toString);
+    assertTrue(run(1, "r", options + found.success()).err().contains("ceiling"));
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Evaluates and exports the {@link PackedModels} of a run. Any thread.
@@ -44,7 +45,7 @@ public record Ensemble(List<WorkerExperiment> workers, Replica replica, int f) {
   }
 
   /** Visits the models that have not failed, with their workers' ids. */
-  public void eachModel(Parameters packed, ObjIntConsumer<Parameters> action) {
+  private void eachModel(Parameters packed, ObjIntConsumer<Parameters> action) {
     for (int id = 0; id < workers.size(); id++) {
       Optional<float[]> values = PackedModels.read(packed, id, workers.size());
       if (values.isPresent()) {
@@ -53,6 +54,16 @@ public record Ensemble(List<WorkerExperiment> workers, Replica replica, int f) {
         }
       }
     }
+  }
+
+  /** The first model that has not failed; closed by the caller. */
+  public Parameters first(Parameters packed) {
+    return model(
+        IntStream.range(0, workers.size())
+            .mapToObj(id -> PackedModels.read(packed, id, workers.size()))
+            .flatMap(Optional::stream)
+            .findFirst()
+            .orElseThrow());
   }
 
   private Parameters model(float[] values) {

@@ -38,10 +38,12 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
    *
    * @param chosen each family's attack with its arguments
    * @param baselines the success without an attack, where it is defined
+   * @param ceilings the greatest possible success against an ensemble
    */
-  public record Result(Map<String, String> chosen, Map<String, Double> baselines) {
+  public record Result(
+      Map<String, String> chosen, Map<String, Double> baselines, Map<String, Double> ceilings) {
     /** That of a run that was asked nothing. */
-    public static final Result NONE = new Result(Map.of(), Map.of());
+    public static final Result NONE = new Result(Map.of(), Map.of(), Map.of());
 
     /** Reads that of a finished run. */
     public static Result read(Path folder) throws IOException {
@@ -76,7 +78,7 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
    * @throws java.util.concurrent.CancellationException if the run is asked to stop meanwhile
    */
   public void answer(Training training, Path folder) throws IOException {
-    Result result = new Result(new LinkedHashMap<>(), new LinkedHashMap<>());
+    Result result = new Result(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
     try (ProbedModel model = training.probedModel()) {
       TrainerParts parts = model.parts();
       Supplier<Map<TriggerFamily, PluginSpec>> choice =
@@ -92,8 +94,15 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
         chosen.ifPresent(spec -> result.chosen.put(attack, spec.toString()));
         (family.isPresent() ? chosen : Optional.of(PluginSpec.parse(attack)))
             .map(spec -> (AttackTarget) parts.attack(Flags.MEASURE_ATTACK.name(), spec))
-            .flatMap(aim -> model.success(aim, validation))
-            .ifPresent(rate -> result.baselines.put(attack, rate));
+            .ifPresent(
+                aim -> {
+                  model
+                      .success(aim, validation)
+                      .ifPresent(rate -> result.baselines.put(attack, rate));
+                  model
+                      .ceiling(aim, validation)
+                      .ifPresent(rate -> result.ceilings.put(attack, rate));
+                });
       }
     }
     DurableFiles.write(folder.resolve(FILE), new Gson().toJson(result));
