@@ -126,6 +126,10 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
 
   /** What a program prints: the options, ready to paste, and then the notes. */
   public List<String> lines() {
+    if (chosen.given().isEmpty()) {
+      // An ensemble names no rule, so its completed options come here again
+      return List.of();
+    }
     return Stream.concat(
             Stream.of("chosen: " + ShellWords.join(chosen.words())),
             notes.stream().map(line -> "note: " + line))
