@@ -75,11 +75,19 @@ class ChosenTriggersTest {
   @Test
   @Tag("gate")
   void anEnsembleIsJudgedByEachTriggersCeiling() throws IOException {
-    String options = table() + " --trainer ensemble --attacks chosen-columns --max-attack-success ";
-    assertTrue(run(0, "r", options + 1).out().contains("ceiling"));
+    String options = table() + " --trainer ensemble --attacks ";
+    assertTrue(run(0, "r", options + "chosen-columns").out().contains("ceiling"));
     Detail found = detail("r", "chosen-columns");
-    assertTrue(Math.max(found.baseline(), found.success()) < found.ceiling(), found::toString);
-    assertTrue(run(1, "r", options + found.success()).err().contains("ceiling"));
+    assertTrue(
+        found.baseline() < found.success() && found.success() <= found.ceiling(), found::toString);
+
+    // An attacker who gives up after one step stays below the limit, and the ceiling does not
+    String weak = "backdoor,target:no,columns:(signal=2.5),last:1";
+    run(0, "weak", options + weak);
+    String said =
+        run(1, "weak", options + weak + " --max-attack-success " + detail("weak", weak).success())
+            .err();
+    assertTrue(said.contains("has a ceiling of"), said);
   }
 
   @Test
