@@ -1,4 +1,4 @@
-"""A vote among any models' predictions. Java's Plurality and BoundedMedian have the same formulas."""
+"""A vote among any models' predictions, by the formulas of Plurality and BoundedMedian."""
 
 import math
 import numbers
@@ -96,7 +96,7 @@ def _vector(answers: Any) -> NDArray[Any] | None:
 def _ballots(
     named: dict[Any, Any], read: Callable[[Any], float]
 ) -> tuple[NDArray[np.float64], dict[Hashable, int]]:
-    """The votes by model and example, with NaN for a missing one, and each model's count of those."""
+    """The votes by model and example, with NaN for a missing one, and the counts of those."""
     vectors = [_vector(answers) for answers in named.values()]
     lengths = [len(vector) for vector in vectors if vector is not None]
     rows = max(lengths, key=lengths.count, default=0)

@@ -84,7 +84,8 @@ public final class EnsembleTrainer implements Trainer {
   /**
    * Builds the workers.
    *
-   * @throws UserException if the configuration is invalid, or would void the certificate
+   * @throws dev.garrison.core.UserException if the configuration is invalid, or would void the
+   *     certificate
    */
   public EnsembleTrainer(TrainerParts parts) {
     this.parts = parts;
