@@ -2,12 +2,14 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
+import dev.garrison.experiments.internal.workbooks.MergedCells;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Sheet;
@@ -26,15 +28,22 @@ final class SheetRows implements RowSource {
   private final Iterator<Line> lines;
   private final int width;
   private final boolean ragged;
+  private final Optional<MergedCells> merged;
   private long number;
   private boolean warnedOfWidth;
 
   private SheetRows(
-      ReadableWorkbook workbook, Sheet sheet, int skipped, boolean ragged, Notes notes)
+      Path path,
+      ReadableWorkbook workbook,
+      Sheet sheet,
+      int skipped,
+      boolean privately,
+      Notes notes)
       throws IOException {
     this.workbook = workbook;
     this.notes = notes;
-    this.ragged = ragged;
+    ragged = privately;
+    merged = privately ? Optional.of(new MergedCells(path, sheet)) : Optional.empty();
     SheetCells cells = new SheetCells(notes);
     Iterator<Line> all =
         sheet
@@ -58,7 +67,7 @@ final class SheetRows implements RowSource {
           given.sheet().isPresent()
               ? SheetChoice.named(sheets, given.sheet().get(), notes)
               : SheetChoice.likeliest(sheets, expected, notes);
-      return new SheetRows(workbook, sheet, given.skipLines(), expected.privately(), notes);
+      return new SheetRows(path, workbook, sheet, given.skipLines(), expected.privately(), notes);
     } catch (IOException | RuntimeException e) {
       workbook.close();
       throw e;
@@ -73,7 +82,8 @@ final class SheetRows implements RowSource {
       notes.warn(
           "has hidden or filtered rows, which are read too; delete those that should not count");
     }
-    return new Line(number, Arrays.asList(values));
+    return new Line(
+        number, Arrays.asList(merged.map(ranges -> ranges.fill(number, values)).orElse(values)));
   }
 
   @Override
