@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,13 +78,21 @@ final class FolderImages implements EncodedImages {
 
   /** Lists them as they are stored, or as {@code FolderOptions.displayed} says. */
   static FolderImages list(Path root, ImmutableList<String> classes, boolean displayed) {
+    return list(root, classes, displayed, one -> images(one, displayed));
+  }
+
+  private static FolderImages list(
+      Path root,
+      ImmutableList<String> classes,
+      boolean displayed,
+      Function<Path, ImageListing> listing) {
     ImmutableMap<String, Integer> numbers =
         IntStream.range(0, classes.size())
             .boxed()
             .collect(ImmutableMap.toImmutableMap(classes::get, k -> k));
     ImmutableList<Path> folders =
         folders(root).stream().map(root::resolve).collect(ImmutableList.toImmutableList());
-    List<ImageListing> listings = AllFiles.map(folders, one -> images(one, displayed));
+    List<ImageListing> listings = AllFiles.map(folders, listing::apply);
     List<List<String>> perFolder = Lists.transform(listings, ImageListing::images);
     warnOfSkipped(root, folders, listings, displayed);
     int size = perFolder.stream().mapToInt(List::size).reduce(0, Math::addExact);
@@ -118,7 +127,12 @@ final class FolderImages implements EncodedImages {
         list(
             root,
             ImmutableSet.<String>builder().addAll(classes).addAll(folders(root)).build().asList(),
-            displayed);
+            displayed,
+            // Refusing an empty folder would reveal whether a rare class has its one image
+            one -> ImageListing.of(one, displayed));
+    if (all.size() == 0) {
+      throw noImages(root);
+    }
     IntStream.range(0, all.size())
         .filter(i -> all.labels[i] >= classes.size())
         .forEach(unknown::set);
@@ -178,9 +192,13 @@ final class FolderImages implements EncodedImages {
   private static ImageListing images(Path folder, boolean displayed) {
     ImageListing listing = ImageListing.of(folder, displayed);
     if (listing.images().isEmpty()) {
-      throw new UserException(folder + ": no images (files ending in .JPEG, .JPG or .PNG)");
+      throw noImages(folder);
     }
     return listing;
+  }
+
+  private static UserException noImages(Path folder) {
+    return new UserException(folder + ": no images (files ending in .JPEG, .JPG or .PNG)");
   }
 
   private static void warnOfSkipped(

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -91,7 +92,12 @@ public record NpzData(Split split, ImmutableList<String> classes) {
 
   /** Reads a file whose targets a schema describes. It may lack classes. */
   public static NpzData load(Path file, Label label) {
-    return described(file, label, NpzLabels::among, parts -> {});
+    return described(
+        file,
+        label,
+        NpzLabels::among,
+        y -> NpzLabels.read(y, CsvChoices.Task.REGRESSION, OptionalInt.empty()),
+        parts -> {});
   }
 
   /** The same, but it marks the examples with a non-finite value or an unknown class. */
@@ -101,6 +107,7 @@ public record NpzData(Split split, ImmutableList<String> classes) {
         file,
         label,
         PrivateLabels::among,
+        PrivateLabels::values,
         parts -> {
           parts.train().markUnusableIn(train);
           parts.test().ifPresent(array -> array.markUnusableIn(test));
@@ -111,6 +118,7 @@ public record NpzData(Split split, ImmutableList<String> classes) {
       Path file,
       Label label,
       BiFunction<ImmutableList<String>, NpzParts, NpzLabels> among,
+      Function<NpzParts, NpzLabels> values,
       Consumer<NpzParts> prepare) {
     if (label instanceof Label.Value value && !value.scaling().equals(Scaling.NONE)) {
       throw new UserException(
@@ -128,7 +136,7 @@ public record NpzData(Split split, ImmutableList<String> classes) {
               y,
               label instanceof Label.Classes classes
                   ? among.apply(classes.names(), y)
-                  : NpzLabels.read(y, CsvChoices.Task.REGRESSION, OptionalInt.empty()));
+                  : values.apply(y));
         },
         false);
   }

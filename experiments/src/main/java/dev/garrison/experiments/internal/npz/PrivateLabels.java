@@ -1,14 +1,15 @@
 package dev.garrison.experiments.internal.npz;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Floats;
 import dev.garrison.core.internal.Escape;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * Reads classes under a privacy budget: each by its own value, since one example can change the
- * whole array's type. An example of no class is marked.
+ * Reads labels under a privacy budget: each by its own value, since one example can change the
+ * whole array's type. An example without a valid label is marked.
  */
 final class PrivateLabels {
   private PrivateLabels() {}
@@ -55,6 +56,28 @@ final class PrivateLabels {
       }
     }
     return new NpzLabels(values, 1, classes);
+  }
+
+  /** Reads real values, also from an array that one word has made text. */
+  static NpzLabels values(NpzParts parts) {
+    if (parts.train().rowSize() > 1) {
+      throw parts.train().error("expected one target per example, got " + parts.train().rowShape());
+    }
+    float[] values = new float[parts.rows()];
+    for (int row = 0; row < values.length; row++) {
+      NpyArray array = parts.of(row);
+      if (!array.type().isText()) {
+        array.read(values, row);
+        continue;
+      }
+      Float value = Floats.tryParse(key(array.readText()));
+      if (value == null || !Float.isFinite(value)) {
+        array.reject(array.error("has a target that is no number"));
+      } else {
+        values[row] = value;
+      }
+    }
+    return new NpzLabels(values, 1, ImmutableList.of());
   }
 
   private static String key(String name) {

@@ -55,7 +55,8 @@ final class PrivateRecords implements RowSource {
     boolean mayHaveHeader =
         !supplied && format.header().orElse(usual.filter(finder::beginsWithExample).isEmpty());
     boolean hasHeader = mayHaveHeader && format.header().orElse(named);
-    PrivateLayout layout = hasHeader ? finder.withHeader() : finder.withoutHeader();
+    // The schema has no say here, since finding a layout can end in a refusal
+    PrivateLayout layout = mayHaveHeader ? finder.withHeader() : finder.withoutHeader();
     Row top = layout.top();
     int skipped = hasHeader ? Math.toIntExact(top.line() - 1) : format.skipLines();
     if (skipped > format.skipLines()) {
@@ -64,13 +65,11 @@ final class PrivateRecords implements RowSource {
     Optional<Row> names =
         supplied ? Optional.of(mapping.header(top.width(), notes)) : Optional.empty();
     // A schema that goes by positions must not get past the names that a file seems to have
-    Optional<PrivateLayout> headed =
-        mayHaveHeader ? Optional.of(finder.withHeader()) : Optional.empty();
     Row apparent =
         new Row(
             0,
-            IntStream.range(0, top.width())
-                .mapToObj(k -> headed.map(some -> some.name(k)).orElse(Integer.toString(k)))
+            IntStream.range(0, top.width() + (layout.numbered() ? 1 : 0))
+                .mapToObj(k -> mayHaveHeader ? layout.name(k) : Integer.toString(k))
                 .toList());
     PrivateRecords rows =
         new PrivateRecords(

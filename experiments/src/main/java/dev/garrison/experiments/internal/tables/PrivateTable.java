@@ -139,6 +139,9 @@ public final class PrivateTable {
           new PrivateColumns(request, file).checkNames(fields);
         }
       }
+      if (terms.ownSchema()) {
+        fields.all().forEach(field -> file.checkFlat(field.position()));
+      }
       file.checkConversions(fields);
       PrivateRows read = new PrivateRows(file, schema, fields, options.splitBy(), unit);
       Rows usable = read.usable(read.all());

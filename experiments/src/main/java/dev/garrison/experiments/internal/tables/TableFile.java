@@ -203,7 +203,12 @@ final class TableFile implements AutoCloseable {
   /** Refuses a nested column, and a conversion that would not act. */
   void checkConversions(Fields fields) {
     for (Field field : fields.all()) {
-      checkFlat(field.position());
+      // One row's list makes an otherwise empty column nested, and a refusal would reveal it
+      if (isPrivate() && isNested(field.position())) {
+        notes.warn(field + " is nested, so its cells count as missing; flatten it");
+      } else {
+        checkFlat(field.position());
+      }
       if (field.kind() != Kind.NUMBER && conversion(field.name()).isPresent()) {
         throw notes.refusal(
             field

@@ -187,7 +187,7 @@ class PrivateExamplesTest extends SiteTables {
   }
 
   @Test
-  void aDamagedImageAndOneOfAnUnknownClassAreLeftOut() throws IOException {
+  void aDamagedImageAnUnknownClassAndAnEmptyFolderAreLeftOut() throws IOException {
     for (String folder : List.of("train/a", "train/b", "val/a", "val/b")) {
       ImageIO.write(
           new BufferedImage(40, 40, BufferedImage.TYPE_INT_RGB),
@@ -199,6 +199,7 @@ class PrivateExamplesTest extends SiteTables {
             "images.json",
             ImagenetFiles.ofClasses(dir, ImmutableList.of("a", "b"), 32).test().schema().toJson());
     write("train/a/0.png", "damaged");
+    Files.createDirectory(dir.resolve("train/empty"));
     Files.copy(
         dir.resolve("train/a/1.png"),
         Files.createDirectory(dir.resolve("train/rare")).resolve("1.png"));
