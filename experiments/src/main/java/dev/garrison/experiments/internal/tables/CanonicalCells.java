@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
  */
 final class CanonicalCells {
   private static final ImmutableSet<String> NULLS = ImmutableSet.of("nan", "NaN", "NaT", "<NA>");
+  private static final Pattern INFINITE = Pattern.compile("[-+]?(?i:inf|infinity)");
+  private static final Pattern MINUTE = Pattern.compile("\\d\\d:\\d\\d");
   private static final Pattern SPARE_TIME =
       Pattern.compile(
           "(?<= days) \\+?00:00:00(\\.0+)?$|(?<=:\\d\\d)\\.0+$|(?<=:\\d\\d\\.\\d{1,8})0+$");
@@ -67,11 +69,15 @@ final class CanonicalCells {
   private Object value(String cell) {
     Readings readings = Numbers.read(cell);
     // In a column with one word, pandas writes points whatever decimal mark it was given
-    double number = decimal == Convention.FIRST ? readings.first() : either(decimal, readings);
+    double number = either(decimal, readings);
     if (!Double.isNaN(number) && readings.unit().isEmpty()) {
       return rounded(number);
     } else if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) {
       return cell.equalsIgnoreCase("true") ? 1.0 : 0.0;
+    } else if (INFINITE.matcher(cell).matches()) {
+      return cell.startsWith("-") ? "-inf" : "inf";
+    } else if (MINUTE.matcher(cell).matches()) {
+      return cell + ":00";
     }
     return NULLS.contains(cell)
         ? ""

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** Keeps a schema from the columns whose values could all change with one row. One thread. */
 final class PrivateColumns {
   private static final String INDEX =
-      "(?i)|unnamed: \\d+.*|index|idx|level_\\d|__index_level_\\d+__|_?row[ _.]?(id|no|nr|num|number|index|names?)|rn|#|\\.\\.\\.1";
+      "(?i)|unnamed:[ _]\\d+.*|index(\\.\\d+|_[xy])?|idx|level_\\d|__index_level_\\d+__|_?row[ _.]?(id|no|nr|num|number|index|names?)|rn|#|\\.\\.\\.1";
   private static final String INDEX_OR_KEY = INDEX + "|id|nr\\.?|no\\.|seq";
   private static final int FEWEST_ROWS = 10;
 
@@ -116,9 +116,40 @@ final class PrivateColumns {
         }
       }
     }
+    if (file.format().decimal() != Notation.Decimal.COMMA) {
+      checkCommas(
+          columns.stream().filter(column -> mayBeNumber(column.position, own)).toList(),
+          own.isPresent(),
+          warnings);
+    }
     for (Survey column : columns) {
-      column.checkDecimalMark();
+      column.checkDecimalMark(warnings);
       column.checkCounting(rows, own.isPresent(), warnings);
+    }
+  }
+
+  private static boolean mayBeNumber(int position, Optional<Fields> own) {
+    return own.isEmpty()
+        || own.get().all().stream()
+            .anyMatch(field -> field.position() == position && field.kind() == Kind.NUMBER);
+  }
+
+  /** A cell like 1,5 has only one value, but a column of them puts any 1,234 in doubt. */
+  private void checkCommas(List<Survey> columns, boolean used, Notes warnings) {
+    for (Survey column : columns) {
+      if (column.commas > Math.max(1, column.points + column.unclearCommas)) {
+        String name = file.names().get(column.position);
+        String problem =
+            "column %s: has decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else"
+                .formatted(name, Notes.argument("drop", name));
+        // Between commas, a quoted 1,2 is more likely a list
+        boolean doubt =
+            file.separator() != ',' && columns.stream().anyMatch(other -> other.unclearCommas > 0);
+        if (doubt || column.unclearCommas > 0 || (used && column.commas == column.numbers)) {
+          throw file.notes().refusal(problem);
+        }
+        warnings.warn(problem);
+      }
     }
   }
 
@@ -129,8 +160,11 @@ final class PrivateColumns {
     private final int position;
     private final BitSet wholeNumbers = new BitSet();
     private boolean hasWord;
-    private boolean hasPoint;
-    private boolean hasThousands;
+    private int numbers;
+    private int points;
+    private int commas;
+    private int unclearPoints;
+    private int unclearCommas;
 
     Survey(int position) {
       this.position = position;
@@ -143,20 +177,25 @@ final class PrivateColumns {
         wholeNumbers.set((int) cell.any());
       }
       hasWord |= !cell.isValid();
-      hasPoint |= Convention.of(cell) == Convention.FIRST;
-      hasThousands |= cell.isAmbiguous() && row.cell(position).contains(".");
+      numbers += cell.isValid() ? 1 : 0;
+      points += Convention.of(cell) == Convention.FIRST ? 1 : 0;
+      commas += Convention.of(cell) == Convention.SECOND ? 1 : 0;
+      unclearPoints += cell.isAmbiguous() && row.cell(position).contains(".") ? 1 : 0;
+      unclearCommas += cell.isAmbiguous() && row.cell(position).contains(",") ? 1 : 0;
     }
 
-    void checkDecimalMark() {
-      if (file.format().decimal() == Notation.Decimal.COMMA
-          && hasWord
-          && hasPoint
-          && hasThousands) {
-        String name = file.names().get(position);
+    void checkDecimalMark(Notes warnings) {
+      boolean comma = file.format().decimal() == Notation.Decimal.COMMA;
+      String name = file.names().get(position);
+      if (comma && unclearPoints > 0 && points > (hasWord ? 0 : Math.max(1, commas))) {
         throw file.notes()
             .refusal(
                 "column %s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s"
                     .formatted(name, Notes.argument("drop", name)));
+      } else if (comma ? unclearPoints > commas : unclearCommas > points) {
+        warnings.warn(
+            "column %s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names"
+                .formatted(name, comma ? "1.234" : "1,234"));
       }
     }
 
