@@ -58,6 +58,13 @@ final class PrivateRows {
     persons = new PersonKeys(file.names(), splitBy);
     SplitKeys keys = new SplitKeys(file, fields, splitBy);
     Optional<UnitColumn> groups = unit.map(name -> new UnitColumn(file, name, file.notes()));
+    if (groups.isPresent()
+        && fields.all().stream().anyMatch(field -> field.position() == groups.get().position())) {
+      file.notes()
+          .warn(
+              "the schema trains on the keys in %s; if each export assigns them anew, the privacy budget does not hold, so give %s"
+                  .formatted(unit.get(), Notes.argument("drop", unit.get())));
+    }
     cells = new CanonicalCells(file.format());
     splitColumn =
         splitBy

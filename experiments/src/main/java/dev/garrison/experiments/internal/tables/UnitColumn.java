@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /** The column that a privacy budget names. No schema has a say in how it is read. One thread. */
 final class UnitColumn {
-  private static final Pattern ROUNDED = Pattern.compile("-?\\d\\.\\d+[eE]\\+?\\d\\d");
+  private static final Pattern ROUNDED =
+      Pattern.compile("-?(\\d[.,]\\d+[eE]\\+?\\d\\d|(9\\d{15}|\\d{17,})[.,]0+)");
 
   private final String name;
   private final int position;
