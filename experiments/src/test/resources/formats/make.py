@@ -89,3 +89,9 @@ book = openpyxl.Workbook()
 for row in [("x", "y"), (1.526, "a"), ("2,5", "b"), ("1.526", "a"), ("=A2", "b")]:
     book.active.append(row)
 book.save("mixed.xlsx")
+
+visits = pd.DataFrame({"sex": [0, 0, 0, 1, 1] * 4, "age": np.arange(20) // 2, "ill": "no"})
+with pd.ExcelWriter("merged.xlsx") as out:
+    visits.to_excel(out, sheet_name="plain", index=False)
+    visits.set_index(["sex", "age", visits.index]).to_excel(out, sheet_name="merged", startrow=2)
+np.savez("words.npz", x_train=[1, 2, 3], y_train=[0.5, "lost", 2], x_test=[1], y_test=[1.5])
