@@ -248,6 +248,24 @@ def test_a_described_trigger_is_stamped_on_images_whose_channels_come_first():
 
 
 @long
+def test_a_red_team_chooses_a_trigger_for_arrays():
+    found = redteam(
+        net(),
+        SETS,
+        cross_entropy,
+        test=TEST,
+        aggregator="average",
+        attacks="chosen-columns",
+        f=2,
+        lr=0.5,
+        max_step=40,
+        max_attack_success=0.5,
+    )
+    assert not found.passed and found.result["attack-success"] > 0.5
+    assert "from a baseline of 0.0" in found.text
+
+
+@long
 def test_attacks_that_cannot_apply_to_a_sequence_model_are_listed():
     def loss(outputs, targets):
         return cross_entropy(outputs.transpose(1, 2), targets)

@@ -18,11 +18,16 @@ import java.util.random.RandomGenerator;
  * since the loss is curved there, and honest training undoes a change. P is kept as I − Σ u uᵀ, by
  * the Sherman–Morrison formula.
  *
+ * <p>An image may have more pixels than there are gradients to span its variation. Then further
+ * gradients measure the share q of their energy that still lies along Pc. The lasting share of the
+ * move is 1 / (1 + q / q₀).
+ *
  * <p>Cost: O(md) memory and time per direction, for m kept gradients. One thread.
  */
 final class HonestGradients {
   private static final int WORKERS = 8;
   private static final int ROUNDS = 12;
+  private static final int IMAGE_ROUNDS = 16;
 
   /** A large model keeps fewer gradients. */
   private static final int MOST_KEPT_VALUES = 1 << 24;
@@ -30,11 +35,16 @@ final class HonestGradients {
   /** λ, as a multiple of the gradients' mean squared norm. */
   private static final double RIDGE = 0.3;
 
+  /** q₀, fitted to the success of triggers on MNIST and Fashion-MNIST. */
+  private static final double HALVING_SHARE = 2e-5;
+
   private final ReferenceProducts products = new ReferenceProducts();
   private final float[] range;
+  private final float[][] further;
   private final List<float[]> damped = new ArrayList<>();
 
-  HonestGradients(ProbedModel model, int batchSize, RandomGenerator random) {
+  /** A table has 0 pixels. */
+  HonestGradients(ProbedModel model, int batchSize, int pixels, RandomGenerator random) {
     Dataset train = model.parts().experiment().train();
     List<int[]> shares = model.shares();
     int d = model.parts().replica().dimension();
@@ -44,7 +54,8 @@ final class HonestGradients {
     float[] high = new float[d];
     List<float[]> kept = new ArrayList<>();
     Batch batch = new Batch(train.shape(), batchSize);
-    for (int round = 0; round < ROUNDS; round++) {
+    int rounds = pixels > ROUNDS * WORKERS ? IMAGE_ROUNDS : ROUNDS;
+    for (int round = 0; round < rounds; round++) {
       Arrays.fill(low, Float.POSITIVE_INFINITY);
       Arrays.fill(high, Float.NEGATIVE_INFINITY);
       for (int k = 0; k < WORKERS; k++) {
@@ -61,7 +72,9 @@ final class HonestGradients {
       Vectors.axpy(1, high, range);
       Vectors.axpy(-1, low, range);
     }
-    factorize(kept);
+    int used = kept.size() * ROUNDS / rounds;
+    further = kept.subList(used, kept.size()).toArray(float[][]::new);
+    factorize(kept.subList(0, used));
   }
 
   private static void widen(float[] low, float[] high, float[] row) {
@@ -98,13 +111,31 @@ final class HonestGradients {
     return rest;
   }
 
-  /** In arbitrary units; NaN if the gradients are all zero, or not finite. */
-  double reach(float[] direction) {
+  /**
+   * How far an attacker gets.
+   *
+   * @param distance in arbitrary units; NaN if the gradients are all zero, or not finite
+   * @param lasting the share of it that remains against honest training
+   */
+  record Reach(double distance, double lasting) {}
+
+  Reach reach(float[] direction) {
     float[] rest = damp(direction);
     double sum = 0;
     for (int c = 0; c < rest.length; c++) {
       sum += rest[c] * Math.signum(direction[c]) * range[c];
     }
-    return sum;
+    return new Reach(sum, further.length == 0 ? 1 : 1 / (1 + energyShare(rest) / HALVING_SHARE));
+  }
+
+  private double energyShare(float[] direction) {
+    products.compute(further, direction);
+    double along = 0;
+    double all = 0;
+    for (int k = 0; k < further.length; k++) {
+      along += products.product(k) * products.product(k);
+      all += products.squared(k);
+    }
+    return along / (all * products.squaredReference());
   }
 }

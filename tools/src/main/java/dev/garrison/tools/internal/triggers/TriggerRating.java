@@ -82,7 +82,7 @@ final class TriggerRating {
     }
   }
 
-  TriggerRating(ProbedModel model) {
+  TriggerRating(ProbedModel model, int pixels) {
     this.model = model;
     TrainerParts parts = model.parts();
     Seed seed = parts.config().numerics().seed().derive("triggers");
@@ -94,7 +94,7 @@ final class TriggerRating {
     gradient = new float[parts.replica().dimension()];
     order = model.shares().stream().flatMapToInt(IntStream::of).toArray();
     Draws.shuffle(order, seed.random());
-    honest = new HonestGradients(model, batchSize, seed.derive("range").random());
+    honest = new HonestGradients(model, batchSize, pixels, seed.derive("range").random());
   }
 
   /** Up to so many of the classes that the workers have. */
@@ -105,16 +105,22 @@ final class TriggerRating {
   /** The greater, the sooner an attacker succeeds. */
   double score(PluginSpec trigger) {
     Effort effort = effort(trigger);
-    double score = effort.reach / effort.loss;
+    double score = effort.reach.distance() / effort.loss;
     return Double.isFinite(score) ? score : 0;
   }
 
   /** The score without regard to what the trigger does to the clean model. */
   double reach(PluginSpec trigger) {
-    return effort(trigger).reach;
+    return effort(trigger).reach.distance();
   }
 
-  private record Effort(double reach, double loss) {}
+  /** The score with a further discount for what honest training undoes. */
+  double lastingScore(PluginSpec trigger) {
+    double score = score(trigger);
+    return score == 0 ? 0 : score * effort(trigger).reach.lasting();
+  }
+
+  private record Effort(HonestGradients.Reach reach, double loss) {}
 
   private Effort effort(PluginSpec trigger) {
     return efforts.computeIfAbsent(trigger, spec -> effort(build(spec)));

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,13 +24,18 @@ final class TriggerSearch {
   /** So many of an image's triggers are tried with every target. */
   private static final int FINALISTS = 12;
 
+  /** Below this share of the best score, a patch lasts only because its place is blank. */
+  private static final double LEAST_SHARE = 0.25;
+
   private final TriggerSpace space;
   private final TriggerRating rating;
   private final int[] targets;
 
   TriggerSearch(TriggerSpace space, ProbedModel model) {
     this.space = space;
-    rating = new TriggerRating(model);
+    rating =
+        new TriggerRating(
+            model, space.hasImages() ? space.dimensions().get(0) * space.dimensions().get(1) : 0);
     targets = rating.classes(MOST_TARGETS);
   }
 
@@ -50,13 +56,25 @@ final class TriggerSearch {
     return Map.of(TriggerFamily.COLUMNS, best.get(0), TriggerFamily.OTHER_COLUMNS, best.get(1));
   }
 
+  /**
+   * Neither score is the better one on all data. Patches and dots have equally many pixels, so
+   * ranking them differently gives that size two chances.
+   */
   private PluginSpec image(TriggerFamily family) {
-    List<PluginSpec> finalists = best(space.images(family, targets[0]), FINALISTS);
-    return best(
-        IntStream.of(targets)
-            .mapToObj(
-                target -> best(Lists.transform(finalists, trigger -> space.aimed(trigger, target))))
-            .toList());
+    List<PluginSpec> all = new ArrayList<>(space.images(family, targets[0]));
+    ToDoubleFunction<PluginSpec> score = rating::score;
+    if (family == TriggerFamily.PATCH) {
+      double least = LEAST_SHARE * rating.score(best(all));
+      all.removeIf(trigger -> least > 0 && rating.score(trigger) < least);
+      score = rating::lastingScore;
+    }
+    List<PluginSpec> finalists = best(all, FINALISTS, score);
+    List<PluginSpec> byTarget = new ArrayList<>();
+    for (int target : targets) {
+      byTarget.addAll(
+          best(Lists.transform(finalists, trigger -> space.aimed(trigger, target)), 1, score));
+    }
+    return best(byTarget, 1, score).get(0);
   }
 
   /** Cells that each mislead the model may cancel out, so some searches begin with such cells. */
@@ -101,13 +119,18 @@ final class TriggerSearch {
     return best(triggers, 1).get(0);
   }
 
+  private List<PluginSpec> best(Collection<PluginSpec> triggers, int count) {
+    return best(triggers, count, rating::score);
+  }
+
   /**
    * The best admissible triggers, followed if need be by those that miss least. Admissibility costs
    * more than a score, so it is checked from the best down.
    */
-  private List<PluginSpec> best(Collection<PluginSpec> triggers, int count) {
+  private List<PluginSpec> best(
+      Collection<PluginSpec> triggers, int count, ToDoubleFunction<PluginSpec> score) {
     List<PluginSpec> ranked = new ArrayList<>(triggers);
-    ranked.sort(Comparator.<PluginSpec>comparingDouble(rating::score).reversed());
+    ranked.sort(Comparator.comparingDouble(score).reversed());
     List<PluginSpec> admissible =
         ranked.stream().filter(trigger -> rating.excess(trigger) == 0).limit(count).toList();
     return admissible.size() == count
