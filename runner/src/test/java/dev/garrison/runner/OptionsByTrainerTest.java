@@ -190,7 +190,7 @@ class OptionsByTrainerTest {
   private OptionValues least(String trainer) {
     OptionValues run = with(OptionValues.none(), LEAST + " --trainer " + trainer);
     if (RunConfig.isEnsemble(run)) {
-      return with(run, "--lr fixed,initial-rate:0.2 --worker-clip 0");
+      return with(run, "--lr fixed,initial-rate:0.2 --worker-clip 0 --class-weights none");
     }
     return with(
         run,
