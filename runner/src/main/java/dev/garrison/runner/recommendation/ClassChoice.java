@@ -64,7 +64,7 @@ final class ClassChoice {
       allowForMissingClasses(run);
       run.notes.add(
           "the workers' data may differ, so their classes are balanced: predicted probabilities are those of equally common classes; --class-weights none turns that off");
-      if (experiment instanceof Federated) {
+      if (experiment instanceof Federated && run.config.isServed()) {
         run.notes.add(
             "the joint model can serve a site with an unusual mix of classes badly; such a site should use --personal");
       }
