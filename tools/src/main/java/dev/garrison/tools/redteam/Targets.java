@@ -133,7 +133,7 @@ record Targets(
                     : ""));
       } else if (ceiling > limit.getAsDouble()) {
         // No bundled attack is made for a vote, so a better one may reach it
-        failed.add(row.attack() + " has a ceiling of " + AttackTable.decimals(ceiling));
+        failed.add(row.attack() + " with a ceiling of " + AttackTable.decimals(ceiling));
       } else if (!row.trials().stream().allMatch(trial -> trial.detail().isEvidence())) {
         failed.add(row.attack() + " not measured");
       }

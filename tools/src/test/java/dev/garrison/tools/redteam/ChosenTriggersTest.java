@@ -87,7 +87,7 @@ class ChosenTriggersTest {
     String said =
         run(1, "weak", options + weak + " --max-attack-success " + detail("weak", weak).success())
             .err();
-    assertTrue(said.contains("has a ceiling of"), said);
+    assertTrue(said.contains("with a ceiling of"), said);
   }
 
   @Test
