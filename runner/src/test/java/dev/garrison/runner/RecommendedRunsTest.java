@@ -65,7 +65,7 @@ class RecommendedRunsTest {
       delimiter = '|',
       textBlock =
           """
-      --seed 1 | --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --worker-clip 1 --learning-rate polynomial,initial-rate:1,end-rate:0,decay-step:60 | class-weights
+      --seed 1 | --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --worker-clip 1 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
       --partition dirichlet,alpha:5 | --class-weights balanced | offset
       --partition dirichlet,alpha:0.2 | --logit-offset | warn
       --partition dirichlet,alpha:5 --class-weights none | caf | balanced
@@ -110,7 +110,7 @@ class RecommendedRunsTest {
   void anExtendedRunStillLearnsAndCanBeRepeatedInOnePiece() throws IOException {
     Outcome first = train(DIGITS + "--max-step 10", "run");
     Outcome second = train(DIGITS + "--max-step 30", "run");
-    assertTrue(chosen(second).endsWith("warm-restarts,initial-rate:1,steps:10-40"), second.out());
+    assertTrue(chosen(second).endsWith("warm-restarts,initial-rate:3,steps:10-40"), second.out());
     assertTrue(second.result("loss") < 0.8 * first.result("loss"), second.out());
     String inOnePiece = checksum(DIGITS + "--max-step 40" + chosen(second), "whole");
     assertEquals(inOnePiece, checksum("run"));
@@ -136,7 +136,7 @@ class RecommendedRunsTest {
     String err =
         train(BLOBS + "--max-step 6" + chosen(train(BLOBS + "--max-step 3", "-")), "-").err();
     assertTrue(
-        err.contains("learn nothing; give --lr warm-restarts,initial-rate:1,steps:3-6"), err);
+        err.contains("learn nothing; give --lr warm-restarts,initial-rate:3,steps:3-6"), err);
   }
 
   @ParameterizedTest

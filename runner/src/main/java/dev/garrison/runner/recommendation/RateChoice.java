@@ -1,14 +1,10 @@
 package dev.garrison.runner.recommendation;
 
-import com.google.common.math.Quantiles;
 import com.google.common.primitives.Doubles;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
-import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.internal.PluginTree;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
@@ -19,13 +15,12 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Chooses the momentum and the learning rate, without a trial and without reading a training
  * example, so that no worker can steer them.
  *
- * <p>Workers clip their gradients to norm 1, and the rate starts at 1. A flat loss then gets that
+ * <p>Workers clip their gradients to norm 1, and the rate starts near 1. A flat loss then gets that
  * high rate, and a steep one gets steps of a bounded length, whatever the scale of its gradients.
  * After a change here, run examples/recommendation/default.json.
  */
@@ -134,7 +129,7 @@ final class RateChoice {
     } else if (run.isPrivate()) {
       return peak < 1 ? Math.min(peak, privateRate(steps)) : privateRate(steps);
     }
-    peak *= againstOverfitting(steps);
+    peak *= DataScale.rateFactor(run, steps, peak == 1 && isUsualUpdate());
     if (run.isOpen(Flags.WORKER_CLIP)) {
       run.choose(Flags.WORKER_CLIP, FallingRate.text(clip()));
       return peak;
@@ -143,19 +138,13 @@ final class RateChoice {
     return peak * (own > 0 ? Doubles.constrainToRange(clip() / own, CAUTIOUS, 1) : CAUTIOUS);
   }
 
-  /**
-   * A run of over 300 steps and 100 passes gets no farther than that, or a net would memorize its
-   * rows.
-   */
-  private double againstOverfitting(long steps) {
-    if (steps <= 0 || !run.mayReadData()) {
-      return 1;
-    }
-    double stepsPerPass =
-        (double) run.experiment().train().size()
-            / run.experiment().batchSize()
-            / run.config.rounds().participants();
-    return Doubles.constrainToRange(Math.max(300, 100 * stepsPerPass) / steps, CAUTIOUS, 1);
+  /** Whether nothing adds delay or noise to the recommended update. */
+  private boolean isUsualUpdate() {
+    return run.isOpen(Flags.WORKER_CLIP)
+        && Flags.WORKER_MOMENTUM.get(run.given.with(run.chosen())) == MOMENTUM
+        && run.config.hasOneServer()
+        && run.config.arrivals().isEmpty()
+        && !(run.codec() instanceof SparseCodec);
   }
 
   /** The rate at which the optimizer's steps are about as long as plain SGD's at rate 1. */
@@ -202,26 +191,8 @@ final class RateChoice {
     return Math.min(1, MOST_NOISE / noise) / privacy.clip();
   }
 
-  /**
-   * Steps of length 1 would not reach the large weights that an unscaled regression needs. A net
-   * shares that growth among its layers. The scale comes from the server's own test examples.
-   */
   private double clip() {
-    Experiment experiment = run.experiment();
-    DataShape shape = experiment.train().shape();
-    if (shape.isClassification() || !run.mayReadData() || experiment.test().size() == 0) {
-      return 1;
-    }
-    Dataset test = experiment.test();
-    double scale =
-        Quantiles.quartiles()
-            .index(3)
-            .computeInPlace(
-                IntStream.range(0, test.size())
-                    .mapToDouble(row -> Math.abs(test.target(row)))
-                    .toArray());
-    boolean linear = experiment.model().weights(shape).size() <= 2;
-    return Double.isFinite(scale) && scale > 2 ? rounded(linear ? scale : Math.sqrt(scale)) : 1;
+    return rounded(DataScale.clip(run));
   }
 
   private static double rounded(double value) {
