@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import com.google.common.collect.MoreCollectors;
 import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -50,7 +51,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -117,7 +117,14 @@ class BadSuppliersTest {
                 options.contains("--checkpoint-dir") ? "" : " --checkpoint-dir -");
     Outcome run = Outcome.of(() -> Main.run(new StopSignal(), words(all)));
     assertEquals(0, run.status(), run.err());
-    return run;
+    // Sites in this process may print after the server's result
+    return new Outcome(
+        0,
+        run.out()
+            .lines()
+            .filter(line -> line.startsWith("result: "))
+            .collect(MoreCollectors.onlyElement()),
+        run.err());
   }
 
   private static double accuracy(Outcome run) {
@@ -305,38 +312,36 @@ class BadSuppliersTest {
     }
     Set<String> spoiled = Set.of(words(fields));
     ExecutorService threads = Executors.newCachedThreadPool();
-    try (FalseSite one = new FalseSite(federation, address, 1, spoiled);
-        FalseSite other = new FalseSite(federation, address, 2, spoiled)) {
+    try (Closer closer = Closer.create()) {
+      for (int seed = HONEST; seed < ALL; seed++) {
+        closer.register(new FalseSite(federation, address, seed, spoiled)::close);
+      }
       List<Future<Integer>> honest =
           IntStream.range(0, HONEST)
               .mapToObj(
                   k ->
                       threads.submit(
-                          () -> {
-                            CompletableFuture.allOf(one.settled, other.settled).join();
-                            return Site.run(
-                                stop,
-                                words(
-                                    "join %s%s.invite --home %1$s%2$s --data csv,file:@%2$s.csv --proxy none"
-                                        .formatted(own, k)));
-                          }))
+                          () ->
+                              Site.run(
+                                  stop,
+                                  words(
+                                      "join %s%s.invite --home %1$s%2$s --data csv,file:@%2$s.csv --proxy none"
+                                          .formatted(own, k)))))
               .toList();
-      boolean seated =
-          !fields.matches(
-              "Hello.(protocols|stages|codecs|required_features)|(Refused|Leaving|Pending).*|Joined.spent|Answered.sent");
+      boolean propose = !fields.matches("Joined.spent|Answered.(sent|step)");
 
       Outcome run =
           train(
               SITES
                   + "@schema.json --sites %sfed --listen %s --min-sites %s --max-wait 2m --checkpoint-dir %1$srun"
-                      .formatted(own, address, seated ? ALL : HONEST)
+                      .formatted(own, address, propose ? ALL : HONEST)
                   + (fields.contains("examples")
                       ? WEIGHTED + " --weight-cap 1000000000"
                       : DEFENDED),
               ALL);
 
       assertLike(sitesControl, run);
-      assertFalse((run.out() + run.err()).contains("\nresult: false"));
+      assertFalse(run.err().contains("\nresult: false"));
       for (Future<Integer> site : honest) {
         assertEquals(0, site.get());
       }

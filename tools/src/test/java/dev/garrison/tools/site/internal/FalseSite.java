@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A site on loopback that proposes noise, and puts false values into some fields of its messages.
@@ -49,13 +48,10 @@ final class FalseSite extends ClientCall.Listener<Frame<ToNode>>
     implements Outbox.Line<ToServer>, AutoCloseable {
   private static final int UNASKED_AT = 3;
 
-  /** Completes once it has joined or been refused. */
-  final CompletableFuture<Void> settled = new CompletableFuture<>();
-
-  private final Set<String> spoiled;
   private final Random random;
   private final ManagedChannel channel;
-  private final ClientCall<Frame<ToServer>, Frame<ToNode>> call;
+  private volatile Set<String> spoiled;
+  private volatile ClientCall<Frame<ToServer>, Frame<ToNode>> call;
   private final Outbox<ToServer> outbox = new Outbox<>(this);
   private Task task;
 
@@ -78,6 +74,10 @@ final class FalseSite extends ClientCall.Listener<Frame<ToNode>>
                     TlsContexts.trusting(
                         TlsContexts.certificate(invitation.authority()), Optional.of(own)))
                 .channel());
+    dial();
+  }
+
+  private void dial() {
     call = channel.newCall(SiteMethods.JOIN, CallOptions.DEFAULT.withWaitForReady());
     call.start(this, new Metadata());
     call.request(Integer.MAX_VALUE);
@@ -107,7 +107,7 @@ final class FalseSite extends ClientCall.Listener<Frame<ToNode>>
     if (asked.hasTask()) {
       task = asked.getTask();
       outbox.send(spoil(reply.setJoined(Joined.newBuilder().setExamples(100))));
-      settled.complete(null);
+
     } else if (asked.hasStep()) {
       propose(asked.getStep().getStep());
     } else if (asked.hasEvaluationAsked()) {
@@ -125,6 +125,7 @@ final class FalseSite extends ClientCall.Listener<Frame<ToNode>>
       say(
           reply.setFinalModelReceived(
               FinalModelReceived.newBuilder().setStep(asked.getFinalModel().getStep())));
+      spoiled = Set.of();
     }
   }
 
@@ -205,7 +206,11 @@ final class FalseSite extends ClientCall.Listener<Frame<ToNode>>
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    settled.complete(null);
+    // The run waits for every site, so one that was cut off returns, and then only proposes noise
+    if (!spoiled.isEmpty()) {
+      spoiled = Set.of();
+      dial();
+    }
   }
 
   @Override
