@@ -137,7 +137,8 @@ final class PrivateColumns {
   /** A cell like 1,5 has only one value, but a column of them puts any 1,234 in doubt. */
   private void checkCommas(List<Survey> columns, boolean used, Notes warnings) {
     for (Survey column : columns) {
-      if (column.commas > Math.max(1, column.points + column.unclearCommas)) {
+      // Of numbers with three decimals, a tenth end in a zero that is not written
+      if (column.commas > Math.max(1, column.points + column.unclearCommas / 20)) {
         String name = file.names().get(column.position);
         String problem =
             "column %s: has decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else"

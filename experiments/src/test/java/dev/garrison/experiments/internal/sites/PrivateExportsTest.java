@@ -58,6 +58,9 @@ class PrivateExportsTest extends SiteTables {
     Path commas = table("commas.csv", "age;dose;ill", 20, k -> k + ",5;1,125;no");
     assertRefused(
         "give decimal:comma", () -> PrivateExamples.checkContents(data(commas), Optional.empty()));
+    Path fees = table("fees.csv", "fee;ill", 30, k -> k % 10 == 0 ? "1,52;no" : "1,526;no");
+    assertRefused(
+        "give decimal:comma", () -> PrivateExamples.checkContents(data(fees), Optional.empty()));
     Path points = table("points.csv", "age;ill\n1,5;no", 20, k -> k / 8.0 + ";no");
     assertRefused(
         "has decimal points",
