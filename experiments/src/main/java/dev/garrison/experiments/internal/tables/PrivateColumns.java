@@ -49,7 +49,8 @@ final class PrivateColumns {
   }
 
   /**
-   * Judges a server's schema by the header alone, so that the refusal tells nothing about a row.
+   * Judges a server's schema by the header, so that it cannot aim the refusal at a row. It may use
+   * up the file's rows, to clear a measurement that is merely named like row numbers.
    */
   void checkNames(Fields fields) {
     for (Field field : fields.all()) {
@@ -59,12 +60,27 @@ final class PrivateColumns {
                 field
                     + ": drop contradicts the schema; leave the argument out, or edit the schema");
       }
-      checkName(field.position());
+    }
+    List<Survey> suspects =
+        fields.all().stream()
+            .map(Field::position)
+            .filter(this::isSuspect)
+            .map(Survey::new)
+            .toList();
+    int rows = suspects.isEmpty() ? 0 : read(suspects);
+    for (Survey column : suspects) {
+      if (column.fractions <= Math.max(1, rows / 10)) {
+        checkName(column.position);
+      }
     }
   }
 
+  private boolean isSuspect(int position) {
+    return !declared.contains(position) && file.apparentName(position).matches(INDEX_OR_KEY);
+  }
+
   private void checkName(int position) {
-    if (!declared.contains(position) && file.apparentName(position).matches(INDEX_OR_KEY)) {
+    if (isSuspect(position)) {
       String name = file.names().get(position);
       throw file.notes()
           .refusal(
@@ -107,15 +123,7 @@ final class PrivateColumns {
           "line %d is taken for the header; if it is an example, say header:false, or a server's schema could test what it holds"
               .formatted(file.headerLine()));
     }
-    int rows = 0;
-    for (Row row = file.next(); row != null; row = file.next()) {
-      if (row.width() == file.names().size()) {
-        rows++;
-        for (Survey column : columns) {
-          column.add(row);
-        }
-      }
-    }
+    int rows = read(columns);
     if (file.format().decimal() != Notation.Decimal.COMMA) {
       checkCommas(
           columns.stream().filter(column -> mayBeNumber(column.position, own)).toList(),
@@ -126,6 +134,20 @@ final class PrivateColumns {
       column.checkDecimalMark(warnings);
       column.checkCounting(rows, own.isPresent(), warnings);
     }
+  }
+
+  /** Returns the number of rows. */
+  private int read(List<Survey> columns) {
+    int rows = 0;
+    for (Row row = file.next(); row != null; row = file.next()) {
+      if (row.width() == file.names().size()) {
+        rows++;
+        for (Survey column : columns) {
+          column.add(row);
+        }
+      }
+    }
+    return rows;
   }
 
   private static boolean mayBeNumber(int position, Optional<Fields> own) {
@@ -162,6 +184,7 @@ final class PrivateColumns {
     private final BitSet wholeNumbers = new BitSet();
     private boolean hasWord;
     private int numbers;
+    private int fractions;
     private int points;
     private int commas;
     private int unclearPoints;
@@ -179,6 +202,12 @@ final class PrivateColumns {
       }
       hasWord |= !cell.isValid();
       numbers += cell.isValid() ? 1 : 0;
+      // 1.234 may be a row's number with a mark for thousands
+      double value =
+          cell.isAmbiguous() && file.format().decimal() == Notation.Decimal.COMMA
+              ? cell.second()
+              : cell.any();
+      fractions += value > Math.floor(value) ? 1 : 0;
       points += Convention.of(cell) == Convention.FIRST ? 1 : 0;
       commas += Convention.of(cell) == Convention.SECOND ? 1 : 0;
       unclearPoints += cell.isAmbiguous() && row.cell(position).contains(".") ? 1 : 0;

@@ -18,7 +18,7 @@ import org.apache.logging.log4j.LogManager;
 
 /**
  * A site's table under a privacy budget. A server sees whether the site joins, so a server's schema
- * is refused only for what the header says, never for a cell. One thread.
+ * is refused only for what the header says, never for a cell of its choice. One thread.
  */
 @Internal
 public final class PrivateTable {
@@ -136,7 +136,10 @@ public final class PrivateTable {
       if (path.equals(request.file())) {
         ImposedSchema.checkColumns(request, file, fields);
         if (!terms.ownSchema()) {
-          new PrivateColumns(request, file).checkNames(fields);
+          try (TableFile again =
+              open(path, request, options, terms, new Notes(path, unlogged -> {}))) {
+            new PrivateColumns(request, again).checkNames(fields);
+          }
         }
       }
       if (terms.ownSchema()) {

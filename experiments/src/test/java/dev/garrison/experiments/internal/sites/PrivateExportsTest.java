@@ -91,6 +91,15 @@ class PrivateExportsTest extends SiteTables {
   }
 
   @Test
+  void aMeasurementWithFractionsMayBeNamedIndex() throws IOException {
+    Path schema =
+        write("index.json", Files.readString(schema()).replace("name: age", "name: index"));
+    assertEquals(
+        read(patients(30), schema()),
+        read(table("index.csv", "index,sex,ill", 30, SiteTables::patient), schema));
+  }
+
+  @Test
   void onlyTheMembersOwnSchemaIsRefusedForANestedColumn() throws IOException {
     Path file = FILES.resolve("codes.parquet");
     Path schema =
