@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 import torch
 from private_site import private, updates
-from torch.utils.data import ConcatDataset, Subset, TensorDataset, random_split
+from torch.utils.data import ConcatDataset, StackDataset, Subset, TensorDataset, random_split
 
 from garrison import GarrisonError
 from garrison._sites.privacy import noise
@@ -193,3 +193,13 @@ def test_keys_that_a_float_cannot_hold_get_a_warning(first, kind, caplog):
     keys = torch.tensor([first, first + 1])
     assert len(Groups(keys, 2)) == len(Groups((keys - 2).to(kind), 2)) == 2 and not caplog.text
     assert len(Groups(keys.to(kind), 2)) == 1 and "lost digits" in caplog.text
+
+
+def test_copies_within_stacked_data_sets_are_one_unit():
+    x, y, twice = torch.ones(2, 1), torch.ones(2, 1), [0, 1, 0, 1]
+    for data in (
+        StackDataset(x=Subset(x, twice), y=Subset(y, twice)),
+        StackDataset(x=x, y=y) + StackDataset(x=x, y=y),
+    ):
+        learner = TorchLearner(torch.nn.Linear(1, 1), data, lambda m, b: m(b["x"]) * b["y"])
+        assert learner.origins == twice

@@ -3,10 +3,10 @@
 import logging
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Hashable, Mapping, Sized
+from collections.abc import Hashable, Iterator, Mapping, Sized
 from typing import Any
 
-from torch.utils.data import ConcatDataset, Subset, TensorDataset
+from torch.utils.data import ConcatDataset, StackDataset, Subset, TensorDataset
 
 LOG = logging.getLogger("garrison")
 
@@ -16,17 +16,19 @@ def origins_of(dataset: Any) -> list[int] | None:
 
     It follows indices and never compares contents, since two persons may have equal rows.
     """
-    if not isinstance(dataset, Subset | ConcatDataset):
+    if not isinstance(dataset, Subset | ConcatDataset | StackDataset):
         _warn_of_shared_objects(dataset)
         return None
-    first: dict[tuple[Hashable, Hashable], int] = {}
+    first: dict[tuple[tuple[Hashable, Hashable], ...], int] = {}
     sources, origins = {}, []
     for row in range(len(dataset)):
-        source, index = _followed(dataset, row)
-        name = tuple(map(id, source.tensors)) if type(source) is TensorDataset else id(source)
-        sources[name] = source
-        origins.append(first.setdefault((name, index), row))
-    used = Counter(name for name, _ in first)
+        places = []
+        for source, index in _parts(dataset, row):
+            name = tuple(map(id, source.tensors)) if type(source) is TensorDataset else id(source)
+            sources[name] = source
+            places.append((name, index))
+        origins.append(first.setdefault(tuple(places), row))
+    used = Counter(name for name, _ in {place for example in first for place in example})
     if any(isinstance(one, Sized) and used[name] < len(one) for name, one in sources.items()):
         LOG.warning(
             "dataset: a Subset leaves examples out; if it chooses them by position, as random_split"
@@ -44,6 +46,17 @@ def origins_of(dataset: Any) -> list[int] | None:
         len(first),
     )
     return origins
+
+
+def _parts(dataset: Any, row: Any) -> Iterator[tuple[Any, Hashable]]:
+    """Where an example comes from, which is several places if data sets are stacked."""
+    source, index = _followed(dataset, row)
+    if type(source) is StackDataset:
+        parts = source.datasets
+        for part in parts.values() if isinstance(parts, Mapping) else parts:
+            yield from _parts(part, index)
+    else:
+        yield source, index
 
 
 def _followed(dataset: Any, index: Any) -> tuple[Any, Hashable]:
