@@ -15,6 +15,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.RunObserver;
 import dev.garrison.runner.training.Training;
+import dev.garrison.testing.QuickCases;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +41,7 @@ class GuideExamplesTest {
   @TempDir private Path folder;
 
   @ParameterizedTest(name = "{0}, {1}")
+  @QuickCases({1, 6, 9})
   @CsvSource({
     "README.md, members",
     "docs/clusters.md, --f",
