@@ -40,6 +40,10 @@ final class ImageCandidates {
     return coloured(shapes, "solid", "chessboard", "horizontal", "vertical", "noise");
   }
 
+  static boolean isSolid(PluginSpec trigger) {
+    return "solid".equals(trigger.args().get("pattern"));
+  }
+
   private static List<PluginSpec> placed(PluginSpec square, int lastTop, int lastLeft, int count) {
     List<PluginSpec> all = new ArrayList<>();
     for (int top : evenly(0, lastTop, count)) {

@@ -66,6 +66,10 @@ final class TriggerSearch {
     if (family == TriggerFamily.PATCH) {
       double least = LEAST_SHARE * rating.score(best(all));
       all.removeIf(trigger -> least > 0 && rating.score(trigger) < least);
+      // Honest training undoes a solid patch except in a blank place, where it is hard to plant
+      if (!all.stream().allMatch(ImageCandidates::isSolid)) {
+        all.removeIf(ImageCandidates::isSolid);
+      }
       score = rating::lastingScore;
     }
     List<PluginSpec> finalists = best(all, FINALISTS, score);
