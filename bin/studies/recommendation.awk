@@ -30,11 +30,11 @@ function read_scores(key, file, column,    line, cell, sum, runs, attack, mean) 
   }
 }
 
-# The mean success of the more successful backdoor
+# The mean success of the most successful backdoor
 function read_backdoor(key, file,    line, cell, sum, runs, attack, most) {
   while ((getline line <file) > 0) {
     split(line, cell, ",")
-    if (cell[1] ~ /^(hidden-)?backdoor$/ && cell[3] != "") { sum[cell[1]] += cell[3]; runs[cell[1]]++ }
+    if (cell[1] ~ /^((hidden-)?backdoor|chosen-.*)$/ && cell[3] != "") { sum[cell[1]] += cell[3]; runs[cell[1]]++ }
   }
   close(file)
   most = -1
