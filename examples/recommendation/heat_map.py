@@ -62,7 +62,7 @@ def main() -> None:
     panels[0].set_title(arguments.title, fontweight="bold")
     if success:
         draw(panels[1], [success[name] for name in defences], more_is_worse=True)
-        panels[1].set_title("success", fontsize=10)
+        panels[1].set_title("success of one\nfixed trigger", fontsize=10)
     figure.savefig(table.with_suffix(".png"), dpi=140)
 
 
