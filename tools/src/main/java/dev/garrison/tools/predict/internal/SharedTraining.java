@@ -2,10 +2,12 @@ package dev.garrison.tools.predict.internal;
 
 import com.google.common.collect.Multimaps;
 import dev.garrison.core.UserException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -15,56 +17,67 @@ final class SharedTraining {
 
   private SharedTraining() {}
 
-  /** Refuses what voids the certificate, and warns of what may. */
-  static void check(List<Ballot> ballots) {
-    for (Ballot ballot : ballots) {
-      ModelClaims.Origin origin = ballot.claims().origin();
-      if (origin.joint()) {
+  /** Why a model's own files rule it out. Anybody can write that, so it must not end the vote. */
+  static Optional<String> misfit(Ballot ballot) {
+    return ballot.claims().origin().joint()
+        ? Optional.of(
+            "several parties trained it together, so a liar may have shaped it; give a model that one member trained alone")
+        : Optional.empty();
+  }
+
+  /**
+   * Refuses what voids the certificate, and warns of what may.
+   *
+   * @param allowed only warn. The files cannot tell one owner with two votes from a liar who copied
+   *     another's, nor which is the copy, and dropping either could cost an honest vote.
+   */
+  static void check(List<Ballot> ballots, boolean allowed) {
+    for (String problem : problems(ballots)) {
+      if (!allowed) {
         throw new UserException(
-            ballot.model()
-                + ": several parties trained this model together, so a liar may have shaped it; give a model that one member trained alone");
+            problem
+                + ", which voids the certificate; give one model for each owner, trained alone on its own data. If you did, and a liar copied from another, add --allow-shared");
       }
-      for (Ballot other : ballots) {
-        if (origin.start().equals(other.claims().origin().weights())) {
-          throw refusal(ballot.model() + " started from the weights of " + other.model());
-        }
-      }
-      if (!origin.start().isEmpty()) {
+      LOG.warn(
+          "{}; the certificate holds only if --f counts each of them that a liar has shaped",
+          problem);
+    }
+    for (Ballot ballot : ballots) {
+      if (!ballot.claims().origin().start().isEmpty()) {
         LOG.warn(
             "{} started from another model; it counts as honest only if you trust that one",
             ballot.model());
       }
     }
-    sharing(ballots, ModelClaims.Origin::weights)
-        .map(names -> names + " are the same model")
-        .or(
-            () ->
-                sharing(ballots, ModelClaims.Origin::data)
-                    .map(names -> names + " were trained on the same examples"))
-        .or(
-            () ->
-                sharing(ballots, ModelClaims.Origin::start)
-                    .map(names -> names + " started from the same model"))
-        .ifPresent(
-            problem -> {
-              throw refusal(problem);
-            });
     sharing(ballots, ModelClaims.Origin::scaling)
-        .ifPresent(
+        .forEach(
             names ->
                 LOG.warn(
                     "{} scale their columns alike, so they share a table or a schema; the certificate holds only if no liar had a part in it",
                     names));
   }
 
-  private static UserException refusal(String problem) {
-    return new UserException(
-        problem
-            + ", which voids the certificate; give one model for each owner, trained alone on its own data");
+  private static List<String> problems(List<Ballot> ballots) {
+    List<String> problems = new ArrayList<>();
+    sharing(ballots, ModelClaims.Origin::weights)
+        .forEach(names -> problems.add(names + " are the same model"));
+    sharing(ballots, ModelClaims.Origin::data)
+        .forEach(names -> problems.add(names + " were trained on the same examples"));
+    sharing(ballots, ModelClaims.Origin::start)
+        .forEach(names -> problems.add(names + " started from the same model"));
+    for (Ballot ballot : ballots) {
+      for (Ballot other : ballots) {
+        if (!other.equals(ballot)
+            && ballot.claims().origin().start().equals(other.claims().origin().weights())) {
+          problems.add(ballot.model() + " started from the weights of " + other.model());
+        }
+      }
+    }
+    return problems;
   }
 
-  /** The names of the first models that have a hash in common. */
-  private static Optional<String> sharing(
+  /** The names in each group of models that have a hash in common. */
+  private static Stream<String> sharing(
       List<Ballot> ballots, Function<ModelClaims.Origin, String> hash) {
     return Multimaps.index(ballots, ballot -> hash.apply(ballot.claims().origin()))
         .asMap()
@@ -73,7 +86,6 @@ final class SharedTraining {
         .filter(group -> !group.getKey().isEmpty() && group.getValue().size() > 1)
         .map(
             group ->
-                group.getValue().stream().map(Ballot::model).collect(Collectors.joining(" and ")))
-        .findFirst();
+                group.getValue().stream().map(Ballot::model).collect(Collectors.joining(" and ")));
   }
 }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param folders the models, or one ensemble
  * @param classes in the order that decides ties; empty to take them from the models
  * @param uncertified whether answers without a certificate are written too
+ * @param allowShared whether models vote although their files show shared training
  * @param megabytes of memory for each model
  */
 record VoteRequest(
@@ -33,6 +34,7 @@ record VoteRequest(
     int f,
     List<String> classes,
     boolean uncertified,
+    boolean allowShared,
     String tableFormat,
     List<String> keep,
     boolean trusted,
@@ -41,6 +43,7 @@ record VoteRequest(
   private static final String F = "f";
   private static final String CLASSES = "classes";
   private static final String UNCERTIFIED = "uncertified";
+  private static final String ALLOW_SHARED = "allow-shared";
   private static final String TIMEOUT = "model-timeout";
   private static final String MEMORY = "model-memory";
   private static final int USUAL_MEGABYTES = 2048;
@@ -53,6 +56,9 @@ record VoteRequest(
         "F",
         "let the models vote, of which up to F may be hostile; default for an ensemble: its own");
     all.flag(UNCERTIFIED, "in a vote: also write the answers that have no certificate");
+    all.flag(
+        ALLOW_SHARED,
+        "in a vote: only warn of models that share weights or data, so that a liar cannot stop the vote with a copy");
     all.many(
         CLASSES,
         "NAME",
@@ -65,7 +71,7 @@ record VoteRequest(
   }
 
   /** Empty if a single model is to predict. */
-  static Optional<VoteRequest> of(Arguments given) throws IOException {
+  static Optional<VoteRequest> of(Arguments given) {
     List<Path> folders = given.operands().stream().map(Path::of).toList();
     Optional<EnsembleFile> ensemble =
         Optional.of(folders.get(0))
@@ -76,6 +82,7 @@ record VoteRequest(
           given,
           "goes with a vote; name several models and give --f, or leave it out",
           UNCERTIFIED,
+          ALLOW_SHARED,
           CLASSES,
           TIMEOUT,
           MEMORY);
@@ -91,6 +98,9 @@ record VoteRequest(
           TIMEOUT,
           MEMORY);
     }
+    if (ensemble.isPresent()) {
+      refuse(given, "an ensemble's models are not compared; leave it out", ALLOW_SHARED);
+    }
     VoteRequest request =
         new VoteRequest(
             folders,
@@ -98,6 +108,7 @@ record VoteRequest(
             given.integer(F, ensemble.map(EnsembleFile::f).orElse(0), 0),
             classes(given),
             given.has(UNCERTIFIED),
+            given.has(ALLOW_SHARED),
             given.text("table").orElse(""),
             given.all("keep"),
             given.has("trusted"),
@@ -119,10 +130,11 @@ record VoteRequest(
     }
   }
 
-  private static void refuseRepeats(List<Path> folders) throws IOException {
+  /** Compares only the names that the user typed. A link may be a liar's, and counts as a copy. */
+  private static void refuseRepeats(List<Path> folders) {
     Set<Path> seen = new HashSet<>();
     for (Path folder : folders) {
-      if (!seen.add(Files.exists(folder) ? folder.toRealPath() : folder.normalize())) {
+      if (!seen.add(folder.toAbsolutePath().normalize())) {
         throw new UserException(folder + ": this model is given twice; give each owner one vote");
       }
     }

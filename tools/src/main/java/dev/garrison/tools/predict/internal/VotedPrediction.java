@@ -47,6 +47,7 @@ final class VotedPrediction implements Closeable {
     Path input = rereadable(given);
     BallotCollector collector = new BallotCollector(request, input, scratch);
     collector.collect();
+    collector.reject(SharedTraining::misfit);
     CommonTask task =
         CommonTask.of(
             Lists.transform(collector.ballots(), Ballot::claims), request.models(), classes());
@@ -61,7 +62,7 @@ final class VotedPrediction implements Closeable {
                 .map(read -> "it read %d examples, and the input has %d".formatted(read, rows)));
     List<Ballot> ballots = collector.ballots();
     if (request.ensemble().isEmpty()) {
-      SharedTraining.check(ballots);
+      SharedTraining.check(ballots, request.allowShared());
     }
     collector.nameMissing();
     VoteSize.check(request.models(), request.f(), task.schema().label())

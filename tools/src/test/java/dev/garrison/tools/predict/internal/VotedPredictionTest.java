@@ -1,5 +1,6 @@
 package dev.garrison.tools.predict.internal;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -140,6 +141,7 @@ class VotedPredictionTest {
     "a b --f 1, at least 3 models",
     "a b ./a --f 1, given twice",
     "a b c --f 1 --trusted, --trusted",
+    "a --allow-shared, goes with a vote",
     "a --uncertified, goes with a vote",
     "a b c --f 1 --classes x x, each once"
   })
@@ -164,21 +166,48 @@ class VotedPredictionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "w, '', '', false, are the same model",
-    "v, d, '', false, the same examples",
-    "v, '', s, false, from the same model",
-    "v, '', w, false, from the weights of a",
-    "v, '', '', true, trained this model together"
+    "w, '', '', are the same model",
+    "v, d, '', the same examples",
+    "v, '', s, from the same model",
+    "v, '', w, from the weights of a"
   })
-  void refusesModelsThatShareTraining(
-      String weights, String data, String start, boolean joint, String message) {
+  void refusesModelsThatShareTrainingUnlessThatIsAllowed(
+      String weights, String data, String start, String message) {
     List<Ballot> both =
         List.of(
             new Ballot("a", claims(new ModelClaims.Origin("w", "d", "s", "", false)), folder),
             new Ballot(
-                "b", claims(new ModelClaims.Origin(weights, data, start, "", joint)), folder));
-    String said = assertThrows(UserException.class, () -> SharedTraining.check(both)).getMessage();
-    assertTrue(said.contains(message), said);
+                "b", claims(new ModelClaims.Origin(weights, data, start, "", false)), folder));
+    String said =
+        assertThrows(UserException.class, () -> SharedTraining.check(both, false)).getMessage();
+    assertTrue(said.contains(message) && said.contains("--allow-shared"), said);
+    try (Printed printed = new Printed()) {
+      SharedTraining.check(both, true);
+      assertTrue(printed.err().contains(message), printed.err());
+    }
+  }
+
+  @Test
+  void whatAModelClaimsOfItselfCostsAtMostItsOwnVote() {
+    Ballot liar = new Ballot("a", claims(new ModelClaims.Origin("w", "", "w", "", true)), folder);
+    assertDoesNotThrow(() -> SharedTraining.check(List.of(liar), false));
+    assertTrue(SharedTraining.misfit(liar).isPresent());
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("gate")
+  void neitherALinkToAnotherModelNorAJointModelStopsTheVote() throws IOException {
+    ensemble("label:kind,drop:price", 3);
+    Files.createSymbolicLink(folder.resolve("link"), file(0, ""));
+    Path home = Files.createDirectory(folder.resolve("home"));
+    Files.writeString(home.resolve("site.json"), "{}");
+    Files.move(file(1, ""), home.resolve("model"));
+    assertSays(
+        predict("@export/worker-0 @link @home/model --f 1 --allow-shared"),
+        0,
+        "link are the same model",
+        "model is a missing vote: several parties");
   }
 
   @Test
