@@ -5,7 +5,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
@@ -27,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What the models vote on. Each part comes from the user, or from more than half of all models, so
+ * What the models vote on. Each part comes from the user, or from more models than may lie, so
  * liars cannot change a part on which the honest models agree.
  *
  * @param schema the label, and enough of a table's columns to find its header; it scales nothing
@@ -43,9 +42,9 @@ record CommonTask(Schema schema) {
    * Finds the task.
    *
    * @param models their number, including those without claims
-   * @param classes empty to take those of most models
+   * @param classes empty to take those that more than f models list
    */
-  static CommonTask of(List<ModelClaims> claims, int models, List<String> classes) {
+  static CommonTask of(List<ModelClaims> claims, int models, int f, List<String> classes) {
     String name =
         ofMost(claims, models, one -> List.of(one.label()))
             .findAny()
@@ -53,22 +52,31 @@ record CommonTask(Schema schema) {
                 () ->
                     new UserException(
                         "most models must predict the same column, and these do not; train them with the same --label"));
-    List<String> names =
-        classes.isEmpty()
-            ? ofMost(claims, models, one -> List.of(ImmutableSortedSet.copyOf(one.classes())))
-                .findAny()
-                .map(set -> ImmutableList.sortedCopyOf(SORTED, set))
-                .orElseThrow(
-                    () ->
-                        UserException.option(
-                            "classes",
-                            "missing; list all classes, since the models disagree about them"))
-            : classes;
+    List<String> names = classes.isEmpty() ? sharedClasses(claims, models, f) : classes;
     Label label =
         names.isEmpty()
             ? new Label.Value(name, Scaling.NONE)
             : new Label.Classes(name, ImmutableList.copyOf(names));
     return new CommonTask(new Schema(inputs(claims, models), label));
+  }
+
+  /**
+   * Empty for a regression. Each class is counted separately: among whole lists, a liar would
+   * decide between honest models that have a rare class and those that lack it.
+   */
+  private static List<String> sharedClasses(List<ModelClaims> claims, int models, int f) {
+    if (2 * claims.stream().filter(one -> one.classes().isEmpty()).count() > models) {
+      return List.of();
+    }
+    Multiset<String> counts = HashMultiset.create();
+    claims.forEach(one -> counts.addAll(new HashSet<>(one.classes())));
+    List<String> names =
+        counts.elementSet().stream().filter(name -> counts.count(name) > f).sorted(SORTED).toList();
+    if (names.size() < 2) {
+      throw UserException.option(
+          "classes", "missing; list all classes, since the models disagree about them");
+    }
+    return names;
   }
 
   private static Inputs inputs(List<ModelClaims> claims, int models) {

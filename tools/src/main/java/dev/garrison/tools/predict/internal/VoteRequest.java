@@ -62,7 +62,7 @@ record VoteRequest(
     all.many(
         CLASSES,
         "NAME",
-        "in a vote: the classes, of which the first wins a tie; default: those of most models, sorted");
+        "in a vote: the classes, of which the first wins a tie; default: those of more than F models, sorted");
     all.one(
         TIMEOUT,
         "TIME",

@@ -50,7 +50,10 @@ final class VotedPrediction implements Closeable {
     collector.reject(SharedTraining::misfit);
     CommonTask task =
         CommonTask.of(
-            Lists.transform(collector.ballots(), Ballot::claims), request.models(), classes());
+            Lists.transform(collector.ballots(), Ballot::claims),
+            request.models(),
+            request.f(),
+            classes());
     collector.reject(ballot -> task.misfit(ballot.claims()));
     List<String> kept =
         InputLabels.read(

@@ -154,11 +154,27 @@ class VotedPredictionTest {
   }
 
   @Test
+  void aLiarCannotRemoveAClassThatHalfOfTheHonestModelsLack() {
+    ModelClaims all = claims(ModelClaims.Origin.UNKNOWN, "a", "b", "rare");
+    ModelClaims some = claims(ModelClaims.Origin.UNKNOWN, "a", "b");
+    for (ModelClaims liar :
+        List.of(
+            all,
+            some,
+            claims(ModelClaims.Origin.UNKNOWN, "z", "z"),
+            claims(ModelClaims.Origin.UNKNOWN))) {
+      assertEquals(
+          all.classes(),
+          CommonTask.of(List.of(liar, some, some, all, all), 5, 1, List.of()).classes());
+    }
+  }
+
+  @Test
   void aLiarChangesNeitherTheClassesNorTheirOrder() {
     ModelClaims honest = claims(ModelClaims.Origin.UNKNOWN, "a", "10", "9");
     for (String listed : List.of("10 9 a", "9 a", "0 9 10 a")) {
       ModelClaims liar = claims(ModelClaims.Origin.UNKNOWN, listed.split(" "));
-      CommonTask task = CommonTask.of(List.of(liar, honest, honest), 3, List.of());
+      CommonTask task = CommonTask.of(List.of(liar, honest, honest), 3, 1, List.of());
       assertEquals(List.of("9", "10", "a"), task.classes());
       assertEquals(listed.startsWith("0"), task.misfit(liar).isPresent());
     }
