@@ -60,7 +60,8 @@ def test_the_vectors_shared_with_java_hold():
 
 @pytest.mark.parametrize(
     "hostile",
-    [None, 7, "ab", [0], [0, 1, 1], [[0, 1], [1, 0]], [[0], {}], [np.nan, 10**400], ["0", "1"]],
+    [None, 7, "ab", [0], [0, 1, 1], [[0, 1], [1, 0]], [[0], {}], [np.nan, 10**400], ["0", "1"]]
+    + [[np.timedelta64(1, "D"), np.timedelta64("NaT")], np.full(2, 2**32 - 1, "u4").view("U1")],
 )
 @pytest.mark.parametrize("classes", [[0, 1], None])
 def test_a_malformed_model_is_a_named_missing_vote(hostile, classes):
@@ -70,12 +71,19 @@ def test_a_malformed_model_is_a_named_missing_vote(hostile, classes):
     assert result.prediction.tolist() == [0, 1]
 
 
+def test_the_columns_of_a_data_frame_are_models():
+    frame = pytest.importorskip("pandas").DataFrame({**dict.fromkeys("abcd", [0, 1]), "e": [0, 7]})
+    result = vote(frame, f=1, classes=[0, 1])
+    assert (result.prediction.tolist(), result.missing) == ([0, 1], {"e": 1})
+
+
 @pytest.mark.parametrize(
     ("predictions", "f", "classes", "message"),
     [
         ([[0], [0]], 1, [0, 1], "needs at least 3 models"),
         ([[0]], -1, [0, 1], "whole number"),
         ([[0]], 0, [0, 0, 1], "two different classes"),
+        ([[0]], 0, 2, "expected a list"),
         ([[0]], 0, {0, 1}, "expected a list"),
         ([[0], [0, 1], None], 1, [0, 1], "same length"),
         ([["yes"]], 0, [0, 1], "no answer is valid"),

@@ -3,6 +3,7 @@
 import math
 import numbers
 from collections.abc import Callable, Hashable, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -39,19 +40,19 @@ def vote(
 ) -> Vote:
     """Lets separately trained models vote, of which up to `f` may be hostile. It needs no Java.
 
-    `predictions` has a vector for each model, in a list or by name, with one answer per example.
-    `classes` lists the possible answers, and a tie goes to the first. With `classes=None`, the
-    answers are numbers, and the result is their median.
+    `predictions` has a vector for each model, with one answer per example: in a list, by name, or
+    as the columns of a DataFrame. `classes` lists the possible answers, and a tie goes to the
+    first. With `classes=None`, the answers are numbers, and the result is their median.
 
     An unknown class and a number that is not finite are missing votes. So are all votes of a model
     that gives None, or a vector of another length than most models. Give None for a model that
     failed: leaving it out would overstate the certificate.
     """
-    named = dict(predictions) if isinstance(predictions, Mapping) else dict(enumerate(predictions))
+    named = dict(predictions.items() if hasattr(predictions, "items") else enumerate(predictions))
     _check_models(named, f)
     if classes is None:
         return _median(*_ballots(named, _number), f)
-    listed = [] if isinstance(classes, (str, set, frozenset)) else list(classes)
+    listed = [] if isinstance(classes, (int, str, set, frozenset)) else list(classes)
     positions = {name: k for k, name in enumerate(listed)}
     if len(positions) < max(2, len(listed)):
         raise GarrisonError(
@@ -72,7 +73,7 @@ def _check_models(named: dict[Any, Any], f: int) -> None:
 def _position(answer: Any, positions: dict[Hashable, int]) -> float:
     try:
         return positions.get(answer, math.nan)
-    except TypeError:
+    except (TypeError, ValueError):
         # It cannot be hashed or compared, so it is no class
         return math.nan
 
@@ -80,7 +81,7 @@ def _position(answer: Any, positions: dict[Hashable, int]) -> float:
 def _number(answer: Any) -> float:
     try:
         return float(answer) if isinstance(answer, numbers.Real) else math.nan
-    except OverflowError:
+    except (OverflowError, TypeError):
         return math.nan
 
 
@@ -108,7 +109,9 @@ def _ballots(
     votes = np.full((len(vectors), rows), np.nan)
     for own, vector in zip(votes, vectors, strict=True):
         if vector is not None and len(vector) == rows:
-            own[:] = [read(answer) for answer in vector.tolist()]
+            # NumPy raises these for text that is not Unicode; the votes are reported as missing
+            with suppress(SystemError, ValueError):
+                own[:] = [read(answer) for answer in vector.tolist()]
     absent = ~np.isfinite(votes)
     if rows and absent.all():
         raise GarrisonError(
