@@ -130,6 +130,8 @@ class DownloadTest {
           exchange.sendResponseHeaders(range == null ? 200 : 206, gzip.length - from);
           int sent = Math.min(gzip.length - from, gzip.length / 2);
           exchange.getResponseBody().write(gzip, from, sent);
+          // The server of JDK 25 drops its buffer when a response ends too soon
+          exchange.getResponseBody().flush();
           exchange.close();
         });
     download.fetch(source(), target, CHECKSUM);
