@@ -66,6 +66,15 @@ def test_a_repeated_example_is_sampled_as_rarely_as_any(sent):
     assert sent(Subset(AXES, [0, 1, 2, *[3] * 30]), 0.2, 30) == pytest.approx([0.2] * 4, abs=0.22)
 
 
+@pytest.mark.parametrize("copies", [0, 3])
+@pytest.mark.parametrize("joined", [False, True])
+def test_copies_within_tensors_get_a_warning(sent, copies, joined, caplog):
+    inputs = torch.arange(48.0).reshape(12, 4)[[*range(12), *[0] * copies]]
+    whole = TensorDataset(inputs, torch.zeros(len(inputs), dtype=torch.bfloat16))
+    sent(TensorDataset(*whole[:9]) + TensorDataset(*whole[9:]) if joined else whole)
+    assert (f"{copies} of the {len(inputs)} rows of its tensors" in caplog.text) == bool(copies)
+
+
 def test_copies_must_be_in_one_group(sent, server):
     data = Subset(AXES, [0, 1, 2, 3, -1])
     with pytest.raises(GarrisonError, match=r"rows 3 and 4 .* different keys"):

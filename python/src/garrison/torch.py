@@ -252,6 +252,7 @@ def train_privately(
     with extra("privacy"):
         from garrison._sites.privacy.class_weights import ClassWeights
         from garrison._sites.privacy.private_loop import PrivateLoop
+        from garrison._sites.privacy.torch_copies import warn_of_copies
         from garrison._sites.privacy.torch_learner import TorchLearner
     given = site._offer.tensors
     if given is None or given.module is not model:
@@ -261,5 +262,7 @@ def train_privately(
     weights = None if class_weights is None else ClassWeights(class_weights, class_of)
     with refusing_offsets():
         learner = TorchLearner(model, dataset, loss, collate, batched, weights)
+        if groups is None:
+            warn_of_copies(dataset)
         site._results.around_evaluate = learner.undoing_changes
         PrivateLoop(learner, groups, learner.origins).train(site)
