@@ -144,6 +144,15 @@ final class ParquetFile implements Closeable {
 
   /** Parquet has no type for categories that are numbers, so pandas notes them in the footer. */
   private Set<String> categoriesOfPandas() {
+    return columnsOfPandas("pandas_type", "categorical");
+  }
+
+  /** Durations are stored as whole numbers, in a unit that pandas chose. */
+  Set<String> durationsOfPandas() {
+    return columnsOfPandas("numpy_type", "(timedelta64|duration).*");
+  }
+
+  private Set<String> columnsOfPandas(String key, String pattern) {
     return Stream.ofNullable(footer.getKey_value_metadata())
         .flatMap(List::stream)
         .filter(entry -> entry.getKey().equals("pandas"))
@@ -156,7 +165,8 @@ final class ParquetFile implements Closeable {
         .map(JsonElement::getAsJsonObject)
         .filter(
             column ->
-                new JsonPrimitive("categorical").equals(column.get("pandas_type"))
+                column.get(key) instanceof JsonPrimitive type
+                    && type.getAsString().matches(pattern)
                     && column.get("name") instanceof JsonPrimitive)
         .map(column -> column.get("name").getAsString())
         .collect(Collectors.toSet());

@@ -12,10 +12,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * One pass over the rows of a Parquet file, or of the files in a folder. Every failure is a {@link
@@ -30,6 +32,7 @@ public final class ParquetTable implements AutoCloseable {
 
   private final Iterator<Path> parts;
   private final Map<String, ColumnType> columns = new LinkedHashMap<>();
+  private final Set<String> durations = new HashSet<>();
   private long rows;
   private Path part;
   private ParquetFile file;
@@ -58,6 +61,7 @@ public final class ParquetTable implements AutoCloseable {
         Map<String, ColumnType> own = new LinkedHashMap<>(one.columns());
         partition().keySet().forEach(name -> own.putIfAbsent(name, ColumnType.UNKNOWN));
         merge(own);
+        durations.addAll(one.durationsOfPandas());
         rows += one.rows();
       } catch (IOException | RuntimeException e) {
         throw refusal(e);
@@ -98,6 +102,11 @@ public final class ParquetTable implements AutoCloseable {
   /** The first file's columns, and then those of the partitions. */
   public ImmutableMap<String, ColumnType> columns() {
     return ImmutableMap.copyOf(columns);
+  }
+
+  /** Whether pandas notes that a column's numbers are durations. */
+  public boolean isDuration(String column) {
+    return durations.contains(column);
   }
 
   /** The number of rows that the footers state. */

@@ -58,6 +58,10 @@ final class ParquetRows implements RowSource {
     return types.get(position) == ColumnType.NESTED;
   }
 
+  boolean isDuration(int position) {
+    return table.isDuration(table.columns().keySet().asList().get(position));
+  }
+
   @Override
   public long statedRows() {
     return table.rows();

@@ -186,6 +186,10 @@ final class TableFile implements AutoCloseable {
     return records instanceof Records;
   }
 
+  boolean isDuration(int position) {
+    return records instanceof ParquetRows parquet && parquet.isDuration(position);
+  }
+
   boolean isNested(int position) {
     return records.isNested(position);
   }
