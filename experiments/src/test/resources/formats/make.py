@@ -95,3 +95,7 @@ with pd.ExcelWriter("merged.xlsx") as out:
     visits.to_excel(out, sheet_name="plain", index=False)
     visits.set_index(["sex", "age", visits.index]).to_excel(out, sheet_name="merged", startrow=2)
 np.savez("words.npz", x_train=[1, 2, 3], y_train=[0.5, "lost", 2], x_test=[1], y_test=[1.5])
+
+pd.DataFrame({"stay": pd.to_timedelta([1, 2], "D"), "y": [0, 1]}).to_parquet("durations.parquet")
+short = pd.DataFrame([[k + 0.5, k + 100, k + 200 if k % 2 else None] for k in range(12)])
+short.to_excel("short.xlsx", header=False, index=False)

@@ -76,12 +76,16 @@ final class LayoutFinder {
     return rows;
   }
 
-  /** The first line of several cells that the rows below it fit. */
-  PrivateLayout withHeader() {
+  /**
+   * The first line of several cells that the rows below it fit.
+   *
+   * @param unit a name in the header, which settles the separator before one person's rows can
+   */
+  PrivateLayout withHeader(Optional<String> unit) {
     boolean belowTitle = false;
     for (int k = 0; k < readings.values().iterator().next().size(); k++) {
       boolean wide = false;
-      for (char sign : readings.keySet()) {
+      for (char sign : separators(k, unit)) {
         List<Row> rows = readings.get(sign);
         Row top = rows.get(k);
         if (top.filled() < 2 || hasOtherSeparator(top, sign)) {
@@ -108,6 +112,19 @@ final class LayoutFinder {
       belowTitle |= wide;
     }
     throw unclear();
+  }
+
+  /** Those that make a name one of a line's cells, or else all. */
+  private Iterable<Character> separators(int line, Optional<String> name) {
+    List<Character> naming =
+        readings.keySet().stream()
+            .filter(sign -> sign != ' ')
+            .filter(
+                sign ->
+                    readings.get(sign).get(line).cells().stream()
+                        .anyMatch(cell -> name.filter(cell::equalsIgnoreCase).isPresent()))
+            .toList();
+    return naming.isEmpty() ? readings.keySet() : naming;
   }
 
   private boolean hasOtherSeparator(Row row, char sign) {
@@ -141,17 +158,29 @@ final class LayoutFinder {
   PrivateLayout withoutHeader() {
     for (char sign : readings.keySet()) {
       List<Row> rows = readings.get(sign);
+      boolean sheet = sign == PrivateLayout.SHEET;
       int width =
-          Separators.commonest(rows.stream().map(Row::width).filter(cells -> cells > 1).toList());
-      if (width > 1 && !most(rows, row -> row.width() != width)) {
+          sheet
+              ? sheetWidth()
+              : Separators.commonest(
+                  rows.stream().map(Row::width).filter(cells -> cells > 1).toList());
+      if (width > 1 && (sheet || !most(rows, row -> row.width() != width))) {
         return new PrivateLayout(sign, Iterables.find(rows, row -> row.width() == width), false);
       }
     }
     throw unclear();
   }
 
+  /** The width that two rows reach. It moves no cell, since a sheet's cells have fixed places. */
+  private int sheetWidth() {
+    int[] widths =
+        readings.get(PrivateLayout.SHEET).stream().mapToInt(Row::width).sorted().toArray();
+    return widths[Math.max(0, widths.length - 2)];
+  }
+
   /**
-   * Whether a first row has numbers or dates, a cell that recurs below, and none that is a name.
+   * Whether a first row has numbers or dates and no name, and either has a cell that recurs below
+   * or is too short for a sheet's header.
    */
   boolean beginsWithExample(PrivateLayout layout) {
     if (layout.looksLikeNames()) {
@@ -179,7 +208,9 @@ final class LayoutFinder {
       }
       recurs |= column.count(cell) >= FEWEST_VOTES;
     }
-    return recurs;
+    return recurs
+        || (layout.separator() == PrivateLayout.SHEET
+            && readings.get(PrivateLayout.SHEET).get(0).width() < sheetWidth());
   }
 
   /** True from two thirds of the rows on, and false up to one third. */

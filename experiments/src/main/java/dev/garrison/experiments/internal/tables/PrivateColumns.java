@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Keeps a schema from the columns whose values could all change with one row. One thread. */
@@ -14,6 +15,7 @@ final class PrivateColumns {
   private static final String INDEX =
       "(?i)|unnamed:[ _]\\d+.*|index(\\.\\d+|_[xy])?|idx|level_\\d|__index_level_\\d+__|_?row[ _.]?(id|no|nr|num|number|index|names?)|rn|#|\\.\\.\\.1";
   private static final String INDEX_OR_KEY = INDEX + "|id|nr\\.?|no\\.|seq";
+  private static final String INDEX_OR_SCORE = "(?i)index|idx";
   private static final int FEWEST_ROWS = 10;
 
   private final TableFile file;
@@ -49,10 +51,10 @@ final class PrivateColumns {
   }
 
   /**
-   * Judges a server's schema by the header, so that it cannot aim the refusal at a row. It may use
-   * up the file's rows, to clear a measurement that is merely named like row numbers.
+   * Refuses a server's schema that uses a column which the budget does not cover. The schema has no
+   * say in which those are. This uses up the file's rows.
    */
-  void checkNames(Fields fields) {
+  void checkUse(Fields fields) {
     for (Field field : fields.all()) {
       if (dropped.contains(field.position())) {
         throw file.notes()
@@ -61,18 +63,28 @@ final class PrivateColumns {
                     + ": drop contradicts the schema; leave the argument out, or edit the schema");
       }
     }
-    List<Survey> suspects =
-        fields.all().stream()
-            .map(Field::position)
-            .filter(this::isSuspect)
-            .map(Survey::new)
-            .toList();
-    int rows = suspects.isEmpty() ? 0 : read(suspects);
-    for (Survey column : suspects) {
-      if (column.fractions <= Math.max(1, rows / 10)) {
-        checkName(column.position);
+    List<Survey> columns = surveys(Optional.empty());
+    int rows = read(columns, row -> {});
+    findUnclearMarks(columns, Optional.empty());
+    for (Survey column : columns) {
+      if (uses(fields, column.position)) {
+        column.refuseUnclearMarks();
+        if (!column.isMeasurement(rows)) {
+          checkName(column.position);
+        }
       }
     }
+  }
+
+  private static boolean uses(Fields fields, int position) {
+    return fields.all().stream().anyMatch(field -> field.position() == position);
+  }
+
+  private List<Survey> surveys(Optional<Fields> own) {
+    return IntStream.range(0, file.names().size())
+        .filter(k -> !dropped.contains(k) && (own.isEmpty() || uses(own.get(), k)))
+        .mapToObj(Survey::new)
+        .toList();
   }
 
   private boolean isSuspect(int position) {
@@ -105,15 +117,7 @@ final class PrivateColumns {
    * @param own the fields of the member's own schema; never those of a server's
    */
   void survey(Optional<Fields> own, Notes warnings) {
-    List<Survey> columns =
-        IntStream.range(0, file.names().size())
-            .filter(k -> !dropped.contains(k))
-            .filter(
-                k ->
-                    own.isEmpty()
-                        || own.get().all().stream().anyMatch(field -> field.position() == k))
-            .mapToObj(Survey::new)
-            .toList();
+    List<Survey> columns = surveys(own);
     ColumnNames names = file.names();
     if (own.isEmpty()
         && file.format().header().isEmpty()
@@ -123,25 +127,27 @@ final class PrivateColumns {
           "line %d is taken for the header; if it is an example, say header:false, or a server's schema could test what it holds"
               .formatted(file.headerLine()));
     }
-    int rows = read(columns);
-    if (file.format().decimal() != Notation.Decimal.COMMA) {
-      checkCommas(
-          columns.stream().filter(column -> mayBeNumber(column.position, own)).toList(),
-          own.isPresent(),
-          warnings);
-    }
+    ExportWarnings export =
+        new ExportWarnings(file, columns.stream().map(column -> column.position).toList());
+    int rows = read(columns, export::add);
+    export.tell(warnings);
+    findUnclearMarks(columns, own);
     for (Survey column : columns) {
-      column.checkDecimalMark(warnings);
+      if (own.isPresent()) {
+        column.refuseUnclearMarks();
+      }
+      column.warnOfMarks(mayBeNumber(column.position, own), warnings);
       column.checkCounting(rows, own.isPresent(), warnings);
     }
   }
 
   /** Returns the number of rows. */
-  private int read(List<Survey> columns) {
+  private int read(List<Survey> columns, Consumer<Row> observer) {
     int rows = 0;
     for (Row row = file.next(); row != null; row = file.next()) {
       if (row.width() == file.names().size()) {
         rows++;
+        observer.accept(row);
         for (Survey column : columns) {
           column.add(row);
         }
@@ -157,22 +163,16 @@ final class PrivateColumns {
   }
 
   /** A cell like 1,5 has only one value, but a column of them puts any 1,234 in doubt. */
-  private void checkCommas(List<Survey> columns, boolean used, Notes warnings) {
-    for (Survey column : columns) {
-      // Of numbers with three decimals, a tenth end in a zero that is not written
-      if (column.commas > Math.max(1, column.points + column.unclearCommas / 20)) {
-        String name = file.names().get(column.position);
-        String problem =
-            "column %s: has decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else"
-                .formatted(name, Notes.argument("drop", name));
-        // Between commas, a quoted 1,2 is more likely a list
-        boolean doubt =
-            file.separator() != ',' && columns.stream().anyMatch(other -> other.unclearCommas > 0);
-        if (doubt || column.unclearCommas > 0 || (used && column.commas == column.numbers)) {
-          throw file.notes().refusal(problem);
-        }
-        warnings.warn(problem);
-      }
+  private void findUnclearMarks(List<Survey> columns, Optional<Fields> own) {
+    List<Survey> numeric =
+        columns.stream().filter(column -> mayBeNumber(column.position, own)).toList();
+    // Between commas, a quoted 1,2 is more likely a list
+    boolean elsewhere = file.separator() != ',' && numeric.stream().anyMatch(Survey::hasCommas);
+    for (Survey column : numeric) {
+      column.misread =
+          column.unclearCommas > 0
+              ? elsewhere || column.hasCommas()
+              : own.isPresent() && column.hasCommas() && column.commas == column.numbers;
     }
   }
 
@@ -183,6 +183,10 @@ final class PrivateColumns {
     private final int position;
     private final BitSet wholeNumbers = new BitSet();
     private boolean hasWord;
+    private boolean misread;
+    private double previous = Double.NaN;
+    private int rises;
+    private int repeats;
     private int numbers;
     private int fractions;
     private int points;
@@ -198,8 +202,11 @@ final class PrivateColumns {
       double stored = row.stored(position);
       Readings cell = Double.isNaN(stored) ? Numbers.read(row.cell(position)) : Readings.of(stored);
       if (cell.any() >= 0 && cell.any() < LARGEST_NUMBER && cell.any() == Math.rint(cell.any())) {
+        repeats += wholeNumbers.get((int) cell.any()) ? 1 : 0;
         wholeNumbers.set((int) cell.any());
       }
+      rises += cell.any() > previous ? 1 : 0;
+      previous = cell.any();
       hasWord |= !cell.isValid();
       numbers += cell.isValid() ? 1 : 0;
       // 1.234 may be a row's number with a mark for thousands
@@ -214,14 +221,57 @@ final class PrivateColumns {
       unclearCommas += cell.isAmbiguous() && row.cell(position).contains(",") ? 1 : 0;
     }
 
-    void checkDecimalMark(Notes warnings) {
+    /** Row numbers also repeat where tables were joined end to end, but then mostly rise. */
+    boolean isMeasurement(int rows) {
+      return fractions > Math.max(1, rows / 10)
+          || (file.apparentName(position).matches(INDEX_OR_SCORE)
+              && 2 * repeats >= rows
+              && !mostlyRises(rows));
+    }
+
+    private boolean mostlyRises(int rows) {
+      return rises > 0.75 * rows;
+    }
+
+    boolean hasCommas() {
+      // Of numbers with three decimals, a tenth end in a zero that is not written
+      return file.format().decimal() != Notation.Decimal.COMMA
+          && commas > Math.max(1, points + unclearCommas / 20);
+    }
+
+    private String aboutCommas() {
+      String name = file.names().get(position);
+      return "column %s: seems to have decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else"
+          .formatted(name, Notes.argument("drop", name));
+    }
+
+    private Optional<String> unclearMarks() {
+      String name = file.names().get(position);
+      if (file.format().decimal() == Notation.Decimal.COMMA
+          && unclearPoints > 0
+          && points > (hasWord ? 0 : Math.max(1, commas))) {
+        return Optional.of(
+            "column %s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s"
+                .formatted(name, Notes.argument("drop", name)));
+      }
+      return misread ? Optional.of(aboutCommas()) : Optional.empty();
+    }
+
+    void refuseUnclearMarks() {
+      if (unclearMarks().isPresent()) {
+        throw file.notes().refusal(unclearMarks().get());
+      }
+    }
+
+    void warnOfMarks(boolean mayBeNumber, Notes warnings) {
       boolean comma = file.format().decimal() == Notation.Decimal.COMMA;
       String name = file.names().get(position);
-      if (comma && unclearPoints > 0 && points > (hasWord ? 0 : Math.max(1, commas))) {
-        throw file.notes()
-            .refusal(
-                "column %s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s"
-                    .formatted(name, Notes.argument("drop", name)));
+      if (unclearMarks().isPresent()) {
+        warnings.warn(
+            unclearMarks().get()
+                + " (until then, a schema that uses it is refused, which the server sees)");
+      } else if (mayBeNumber && hasCommas()) {
+        warnings.warn(aboutCommas());
       } else if (comma ? unclearPoints > commas : unclearCommas > points) {
         warnings.warn(
             "column %s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names"
@@ -237,12 +287,15 @@ final class PrivateColumns {
       boolean counts =
           distinct >= Math.max(FEWEST_ROWS, 0.9 * rows)
               && wholeNumbers.length() - wholeNumbers.nextSetBit(0) <= 1.1 * rows;
-      if (counts
-          && !declared.contains(position)
-          && !file.apparentName(position).matches(INDEX_OR_KEY)) {
+      // A filter leaves gaps, and joined tables start again
+      counts |= distinct >= FEWEST_ROWS && fractions == 0 && mostlyRises(rows);
+      boolean admitted = used || isMeasurement(rows);
+      if (isSuspect(position)
+          ? admitted && fractions <= rows / 10
+          : counts && !declared.contains(position)) {
         String name = file.names().get(position);
         warnings.warn(
-            "column %s: seems to number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out"
+            "column %s: may number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out"
                 .formatted(name, Notes.argument("drop", name)));
       }
     }

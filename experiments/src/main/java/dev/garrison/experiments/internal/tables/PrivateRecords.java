@@ -32,12 +32,14 @@ final class PrivateRecords implements RowSource {
    * Opens a table of any format.
    *
    * @param named whether a header is expected, if the format leaves that open
+   * @param unit the unit's column, unless a mapping may have given it that name
    * @param lineBreaks whether the member vouches for the quotes around cells of several lines
    */
   static TableFile open(
       Path path,
       TableFormat format,
       boolean named,
+      Optional<String> unit,
       boolean lineBreaks,
       Mapping mapping,
       Notes notes) {
@@ -56,7 +58,7 @@ final class PrivateRecords implements RowSource {
         !supplied && format.header().orElse(usual.filter(finder::beginsWithExample).isEmpty());
     boolean hasHeader = mayHaveHeader && format.header().orElse(named);
     // The schema has no say here, since finding a layout can end in a refusal
-    PrivateLayout layout = mayHaveHeader ? finder.withHeader() : finder.withoutHeader();
+    PrivateLayout layout = mayHaveHeader ? finder.withHeader(unit) : finder.withoutHeader();
     Row top = layout.top();
     int skipped = hasHeader ? Math.toIntExact(top.line() - 1) : format.skipLines();
     if (skipped > format.skipLines()) {

@@ -18,7 +18,8 @@ import org.apache.logging.log4j.LogManager;
 
 /**
  * A site's table under a privacy budget. A server sees whether the site joins, so a server's schema
- * is refused only for what the header says, never for a cell of its choice. One thread.
+ * is refused only for the header or for a whole column's form, never for a value of its choice. One
+ * thread.
  */
 @Internal
 public final class PrivateTable {
@@ -124,6 +125,7 @@ public final class PrivateTable {
         path,
         keyed || terms.ownSchema() ? request.format().orHeader(named) : request.format(),
         named,
+        terms.unit().filter(name -> options.mapping().isEmpty()),
         terms.lineBreaks(),
         Mapping.of(options.mapping()),
         notes);
@@ -135,10 +137,14 @@ public final class PrivateTable {
       Fields fields = new Matching(file, schema, annotations).fields(true);
       if (path.equals(request.file())) {
         ImposedSchema.checkColumns(request, file, fields);
+        if (!Matching.table(schema, own).notation().header() && !file.apparentName(0).equals("0")) {
+          own.warn(
+              "the schema takes the columns by position, so the privacy budget holds only if every export has them in the same order");
+        }
         if (!terms.ownSchema()) {
           try (TableFile again =
               open(path, request, options, terms, new Notes(path, unlogged -> {}))) {
-            new PrivateColumns(request, again).checkNames(fields);
+            new PrivateColumns(request, again).checkUse(fields);
           }
         }
       }

@@ -25,6 +25,7 @@ public final class UnitWarnings {
             request.file(),
             unit.isPresent() ? request.format().orHeader(true) : request.format(),
             true,
+            unit.filter(name -> options.mapping().isEmpty()),
             true,
             Mapping.of(options.mapping()),
             new Notes(request.file(), unlogged -> {}))) {

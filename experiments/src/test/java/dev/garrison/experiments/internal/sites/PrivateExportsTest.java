@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.tables.PrivateTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,18 +54,131 @@ class PrivateExportsTest extends SiteTables {
         read(table("other.csv", "age;sex;ill", 20, k -> row.replace("#", other)), schema));
   }
 
+  /** What the member hears before the site dials. */
+  private static String warnings(Path file, String... arguments) {
+    SiteTableArguments given =
+        PrivateExamples.checked(data(file, arguments), Optional.empty())
+            .spec()
+            .bind(SiteTableArguments.class);
+    StringBuilder lines = new StringBuilder();
+    PrivateTable.check(
+        given.request(),
+        given.further(),
+        new PrivateTable.Terms(Optional.empty(), false, false),
+        lines::append);
+    return lines.toString();
+  }
+
+  private Path schemaWith(String column) throws IOException {
+    return write("with.json", Files.readString(schema()).replace("name: age", "name: " + column));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '!',
+      value = {
+        "50,5!1,125!1,125!decimal:point!give decimal:comma",
+        "50!1,52!1,526!decimal:point!give decimal:comma",
+        "50!1.5!1.125!decimal:comma!has decimal points"
+      })
+  void unclearMarksAreRefusedOnlyInAColumnThatIsUsed(
+      String age, String rare, String usual, String mark, String problem) throws IOException {
+    Path file =
+        table(
+            "fees.csv", "age;sex;ill;fee", 30, k -> age + ";0;no;" + (k % 10 == 0 ? rare : usual));
+    assertTrue(warnings(file, mark).contains("a schema that uses it is refused"));
+    assertEquals(read(file, schema(), mark, "drop:fee"), read(file, schema(), mark));
+    Path used = schemaWith("fee");
+    assertRefused(problem, () -> read(file, used, mark));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.12345, ?, words stand",
+    "2024-03-01, unknown, words stand",
+    "0.0999755859375, 0.1, widened",
+    "0.099975586, 0.1, widened",
+    "123456792.0, 0.1, widened",
+    "0.12345, NA, ''",
+    "3, many, ''",
+    "30.0625, 1, ''",
+    "123456789, 1, ''"
+  })
+  void aTypeThatOneRowMayHaveChangedGetsAWarning(String usual, String odd, String warning)
+      throws IOException {
+    Path file = table("types.csv", "dose,ill", 20, k -> (k == 9 ? odd : usual) + ",no");
+    String said = warnings(file);
+    assertTrue(warning.isEmpty() ? said.isEmpty() : said.contains(warning), said);
+    assertEquals("", warnings(file, "drop:dose"));
+  }
+
   @Test
-  void thousandsBesideTheOtherDecimalMarkAreRefusedWithoutASchema() throws IOException {
-    Path commas = table("commas.csv", "age;dose;ill", 20, k -> k + ",5;1,125;no");
-    assertRefused(
-        "give decimal:comma", () -> PrivateExamples.checkContents(data(commas), Optional.empty()));
-    Path fees = table("fees.csv", "fee;ill", 30, k -> k % 10 == 0 ? "1,52;no" : "1,526;no");
-    assertRefused(
-        "give decimal:comma", () -> PrivateExamples.checkContents(data(fees), Optional.empty()));
-    Path points = table("points.csv", "age;ill\n1,5;no", 20, k -> k / 8.0 + ";no");
-    assertRefused(
-        "has decimal points",
-        () -> PrivateExamples.checkContents(data(points, "decimal:comma"), Optional.empty()));
+  void binsLoneCellsAndRowNumbersWithGapsGetAWarning() throws IOException {
+    String said =
+        warnings(
+            table(
+                "derived.csv",
+                "Obs;band;rare;ill",
+                20,
+                k -> 3 * k + ";(0.25, 1.5];" + (k == 9 ? "x" : "") + ";no"));
+    for (String part :
+        List.of("Obs: may number", "band: these look like the bins", "rare: only one row")) {
+      assertTrue(said.contains(part), said);
+    }
+  }
+
+  @Test
+  void durationsAndIndicatorsGetAWarning() throws IOException {
+    assertTrue(warnings(FILES.resolve("durations.parquet")).contains("column stay: durations"));
+    Path file =
+        table(
+            "wards.csv",
+            "ward_a,ward_b,has_x,has_y",
+            20,
+            k -> k == 9 ? "False,True,1,1" : "True,False,0,1");
+    assertTrue(warnings(file).contains("columns ward_a, ward_b: these"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 30, 300})
+  void noPersonDecidesTheSeparator(int visits) throws IOException {
+    Path file =
+        table(
+            "visits.csv",
+            "patient,age,sex,ill,a;b",
+            visits + 30,
+            k -> k < visits ? "x,50,0,no,u;v" : k + "," + patient(k) + ",w");
+    assertEquals(
+        31,
+        PrivateExamples.read(
+                data(file, "test-file:" + patients(9)), Optional.of("patient"), schema())
+            .units()
+            .count());
+  }
+
+  @Test
+  void aSheetWithoutAHeaderMayHaveShortRows() throws IOException {
+    Path schema =
+        write(
+            "short.json",
+            "{format: 1, inputs: table, header: false, missing: mean, columns: [{name: '1', kind: number}, {name: '2', kind: number}], label: {name: '0', kind: number}}");
+    Path text =
+        table(
+            "short.csv",
+            "0.5,100,",
+            11,
+            k -> (k + 1.5) + "," + (k + 101) + "," + (k % 2 == 0 ? k + 201 : ""));
+    assertEquals(read(text, schema, "header:false"), read(FILES.resolve("short.xlsx"), schema));
+  }
+
+  @Test
+  void aScoreMayBeNamedIndexUnlessItCountsUp() throws IOException {
+    Path schema = schemaWith("index");
+    Path scores = table("scores.csv", "index,sex,ill", 30, k -> k * 3 % 7 + ",0,no");
+    assertEquals(read(scores, schema, "number:index"), read(scores, schema));
+    assertTrue(warnings(scores).contains("may number the rows"));
+    Path joined = table("joined.csv", "index,sex,ill", 30, k -> k % 7 + ",0,no");
+    assertRefused("row numbers", () -> read(joined, schema));
   }
 
   @Test

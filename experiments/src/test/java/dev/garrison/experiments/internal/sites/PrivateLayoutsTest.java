@@ -120,7 +120,7 @@ class PrivateLayoutsTest extends SiteTables {
         read(table("commas.csv", header, 30, k -> k + ",5;0;no"), schema(), "decimal:comma"),
         read(table("points.csv", header, 30, k -> k + ".5;0;no"), schema(), "decimal:comma"));
     Path unclear = table("unclear.csv", header, 30, k -> k / 8.0 + ";0;no");
-    assertRefused("has decimal points", () -> check(unclear, "decimal:comma"));
+    assertRefused("has decimal points", () -> read(unclear, schema(), "decimal:comma"));
   }
 
   @Test
