@@ -6,13 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.runner.trainers.internal.DatagramLoss;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -154,6 +161,19 @@ class RecommendedRunsTest {
                 + stage
                 + " would see mostly zeros"),
         err);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--udp 5, --udp-fill zero", "--udp 5 --udp-fill nan, --aggregator trimmed-mean"})
+  void aLostDatagramCostsNoWholeProposal(String udp, String chosen) {
+    String cluster = " --server {\"ps\":[\"127.0.0.1:1\"],\"workers\":[\"127.0.0.1:2\"]}";
+    OptionValues options = Request.arguments((BLOBS + udp + cluster).split(" ", -1));
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      Recommendation found = Recommendation.of(registry, options);
+      assertTrue(found.lines().get(0).contains(chosen), found.toString());
+      assertEquals(
+          Optional.empty(), DatagramLoss.warning(registry, found.applyTo(RunConfig.of(options))));
+    }
   }
 
   @Test
