@@ -17,10 +17,12 @@ public final class VoteSize {
    */
   public static Optional<String> check(int models, int f, Label label) {
     require(models, f);
-    return label instanceof Label.Classes && models <= 3L * f
+    // A median's bounds lie f places from the middle, and one further for each missing value
+    long enough = (label instanceof Label.Classes ? 3L : 4L) * f + 1;
+    return models < enough
         ? Optional.of(
             "with %d models and f = %d, liars can withhold certificates even where all honest models agree; %d models prevent that"
-                .formatted(models, f, 3 * f + 1))
+                .formatted(models, f, enough))
         : Optional.empty();
   }
 

@@ -11,7 +11,10 @@ import com.google.common.primitives.Doubles;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Scaling;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -131,5 +134,18 @@ class CertificateTest {
     return vector.getAsJsonObject().getAsJsonArray("votes").asList().stream()
         .mapToDouble(vote -> vote.isJsonNull() ? MISSING : vote.getAsDouble())
         .toArray();
+  }
+
+  @Test
+  void aRegressionIsWarnedOfExactlyWhereSilentLiarsRemoveItsBounds() {
+    for (int f = 1; f <= 3; f++) {
+      for (int models = 2 * f + 1; models <= 5 * f + 1; models++) {
+        double[] votes = new double[models];
+        Arrays.fill(votes, 0, f, Double.NaN);
+        assertEquals(
+            BoundedMedian.of(votes, f).isCertified(),
+            VoteSize.check(models, f, new Label.Value("y", Scaling.NONE)).isEmpty());
+      }
+    }
   }
 }
