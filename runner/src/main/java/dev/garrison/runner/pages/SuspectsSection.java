@@ -3,6 +3,7 @@ package dev.garrison.runner.pages;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
+import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.records.internal.ProposalStatsFile;
 import dev.garrison.runner.suspects.Concern;
@@ -26,12 +27,14 @@ final class SuspectsSection {
   private final Suspects suspects;
   private final WorkersSection workers;
   private final boolean measured;
+  private final boolean ensemble;
 
   SuspectsSection(Suspects suspects, Path dir, JsonObject identity) {
     this.suspects = suspects;
     roster = suspects.roster();
     workers = new WorkersSection(roster, identity);
     measured = Files.exists(dir.resolve(ProposalStatsFile.NAME));
+    ensemble = EnsembleFile.isIn(dir);
   }
 
   /** Sentences that name the suspects; none if there are none. */
@@ -41,6 +44,12 @@ final class SuspectsSection {
 
   /** Adds who stands out and why, and what the run cannot tell. */
   void findings(Html page) {
+    if (ensemble && suspects.all().isEmpty()) {
+      page.note(
+          "An ensemble does not look for liars. Its certified scores hold whichever f workers lie. "
+              + workers.simulated());
+      return;
+    }
     page.lead(suspects.headline());
     lines().forEach(line -> page.paragraph(Html.text(line)));
     List<String> influence = suspects.influenceLines();
