@@ -130,7 +130,7 @@ public final class Predict {
     Optional<Path> output = arguments.path(OUTPUT);
     if (output.isPresent()) {
       for (Path dir : models) {
-        check(output.get(), input, dir);
+        check(output.get(), input, dir, models.size() > 1);
       }
     }
     return input;
@@ -155,7 +155,7 @@ public final class Predict {
     }
   }
 
-  private static void check(Path output, Path input, Path dir) throws IOException {
+  private static void check(Path output, Path input, Path dir, boolean mayLie) throws IOException {
     OutputPlace.checkFile(OUTPUT, output);
     RunFileNames.refuse(OUTPUT, output);
     for (Path needed :
@@ -164,6 +164,10 @@ public final class Predict {
             dir.resolve(Schema.FILE_NAME),
             dir.resolve("saved_model.pb"),
             dir.resolve(EnsembleFile.NAME))) {
+      if (mayLie && !needed.equals(input) && Files.isSymbolicLink(needed)) {
+        // A liar's link to the output must not stop a vote
+        continue;
+      }
       if (Files.exists(output) && Files.exists(needed) && Files.isSameFile(output, needed)) {
         throw UserException.option(
             OUTPUT, output, "this command reads that file; name another one");

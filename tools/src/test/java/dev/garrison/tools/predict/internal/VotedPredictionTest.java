@@ -127,6 +127,8 @@ class VotedPredictionTest {
   @Test
   void aRegressionHasBoundsInTheLabelsUnits() throws IOException {
     Map<String, Double> scores = ensemble("label:price,drop:kind", 5);
+    String report = Files.readString(folder.resolve("run/report.html"));
+    assertTrue(report.contains("does not look for liars") && !report.contains("No faulty"));
     Outcome vote = predict("@run");
     assertTrue(vote.out().startsWith("prediction,low,high\n2"), vote.out());
     for (String key : List.of("rmse", VoteScores.RMSE)) {
@@ -219,11 +221,13 @@ class VotedPredictionTest {
     Path home = Files.createDirectory(folder.resolve("home"));
     Files.writeString(home.resolve("site.json"), "{}");
     Files.move(file(1, ""), home.resolve("model"));
+    Files.createSymbolicLink(
+        home.resolve(Schema.FILE_NAME), Files.createFile(folder.resolve("votes.csv")));
     assertSays(
-        predict("@export/worker-0 @link @home/model --f 1 --allow-shared"),
+        predict("@export/worker-0 @link @home --f 1 --allow-shared --output @votes.csv"),
         0,
         "link are the same model",
-        "model is a missing vote: several parties");
+        "home is a missing vote: several parties");
   }
 
   @Test
