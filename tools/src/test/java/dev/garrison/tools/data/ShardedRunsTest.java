@@ -145,5 +145,9 @@ class ShardedRunsTest {
     assertTrue(train(2, on + "test.csv").err().contains("repeats test examples"));
     assertTrue(train(2, on + "part-of-test.csv").err().contains("repeats test examples"));
     assertTrue(train(2, on + "d/0.csv").err().contains("is also a shard"));
+    assertTrue(
+        train(2, "--keep-best --validation-data csv,file:@test.csv")
+            .err()
+            .contains("validation-file:FILE"));
   }
 }

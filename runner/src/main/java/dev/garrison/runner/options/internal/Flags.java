@@ -290,7 +290,9 @@ public final class Flags {
               "SPEC",
               "with --schema: the server's own validation examples, like csv,file:validation.csv")
           .in(Scope.RESOLVED)
-          .goesWith(SCHEMA);
+          .goesWith(
+              SCHEMA,
+              "shards take the argument validation-file:FILE, and other data --validation-share");
 
   public static final RunOption<Integer> EARLY_STOPPING =
       COURSE

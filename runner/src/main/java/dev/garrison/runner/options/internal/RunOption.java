@@ -54,6 +54,7 @@ public final class RunOption<T> {
   private Optional<String> alias = Optional.empty();
   private Optional<Feature> feature = Optional.empty();
   private Optional<RunOption<?>> companion = Optional.empty();
+  private String withoutCompanion = "";
   private List<RunOption<?>> alternatives = List.of();
   private Optional<StageMaker<T>> maker = Optional.empty();
   private Optional<Recorded> recorded = Optional.empty();
@@ -97,6 +98,12 @@ public final class RunOption<T> {
     companion = Optional.of(other);
     feature = other.feature;
     return this;
+  }
+
+  /** The same, with a remedy for those who have no use for the other option. */
+  RunOption<T> goesWith(RunOption<?> other, String otherwise) {
+    withoutCompanion = "; " + otherwise;
+    return goesWith(other);
   }
 
   /** Has it refused beside options that say the same in another way. */
@@ -298,7 +305,8 @@ public final class RunOption<T> {
         && !needed.isGiven(options)
         && (companion.isPresent() || fallback.isEmpty())) {
       throw UserException.option(
-          used.get(), ("goes with " + needed + " " + needed.placeholder).strip());
+          used.get(),
+          ("goes with " + needed + " " + needed.placeholder).strip() + withoutCompanion);
     }
   }
 
