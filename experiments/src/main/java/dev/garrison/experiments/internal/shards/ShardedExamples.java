@@ -80,7 +80,7 @@ public final class ShardedExamples implements ShardedDataset {
       for (Path file : format.testFiles(path)) {
         if (Files.isRegularFile(file) && shards.contains(LocalShard.sha256(file))) {
           throw new UserException(
-              "shards: the %s file %s is also a shard; move it out of their folder, and write the manifest again"
+              "shards: the %s file %s is also a shard; move it out of their folder, and write a new manifest"
                   .formatted(role, file));
         }
       }
@@ -149,7 +149,7 @@ public final class ShardedExamples implements ShardedDataset {
     List<String> lines = new ArrayList<>(Skew.misfits(manifest));
     if (!manifest.leftOut().isEmpty()) {
       lines.add(
-          "the manifest leaves out %s for labels that do not fit, and a worker without a shard repeats another's; correct the labels, and write the manifest again"
+          "the manifest leaves out %s for labels that do not fit, and a worker without a shard repeats another's; correct the labels, and write a new manifest"
               .formatted(
                   Escape.oneLine(
                       Ascii.truncate(String.join(", ", manifest.leftOut()), 300, "..."))));

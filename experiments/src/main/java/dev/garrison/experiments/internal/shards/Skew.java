@@ -56,7 +56,7 @@ final class Skew {
                         names(manifest, far),
                         2 * far.size() > manifest.size()
                             ? "start a new run with a schema that is made from these shards"
-                            : "correct or remove them, and write the manifest again")));
+                            : "correct or remove them, and write a new manifest")));
     return lines;
   }
 
