@@ -87,6 +87,12 @@ class NewDataTest {
       refusal = train(2, data + ",schema:@own.json", options).err();
       assertTrue(refusal.matches("(?s).*another order.*km is scaled.*run/schema.json.*"), refusal);
     }
+    writeDay(2, "");
+    Files.writeString(
+        folder.resolve("own.json"), Manifest.read(folder.resolve("m.json")).schemaJson());
+    assertTrue(train(0, data + ",schema:@own.json", start).err().contains("km is scaled"));
+    assertTrue(train(2, data + ",schema:@own.json", changed).err().contains("km is scaled"));
+
     writeDay(0, "4,east,maybe\n");
     assertTrue(train(2, data, changed).err().contains("the classes now include maybe"));
     assertEquals(stored, Schema.read(folder.resolve("run/schema.json")));

@@ -6,10 +6,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
-import dev.garrison.experiments.bundled.Csv;
-import dev.garrison.experiments.bundled.Shards;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
-import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.NamedTensors;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -102,20 +99,18 @@ public final class InitialWeights {
     boolean tables =
         before.inputs() instanceof TableInputs
             && experiment.schema().inputs() instanceof TableInputs;
-    // Other experiments take no schema, so their users could not avoid another scaling
-    boolean takesSchema =
-        experiment instanceof Csv
-            || experiment instanceof Shards
-            || experiment instanceof Federated;
-    if (tables
-        && changes.reach(
-            takesSchema ? SchemaChanges.Harm.INPUT_SCALE : SchemaChanges.Harm.LAYOUT)) {
+    // Training can adapt to another scaling, and released commands rely on that
+    if (tables && changes.reach(SchemaChanges.Harm.LAYOUT)) {
       throw UserException.option(OPTION, dir, "its model has another schema (" + all + ")")
           .withRemedy(
               "read the data with schema:%s, or leave the option out"
                   .formatted(dir.resolve(Schema.FILE_NAME)));
     }
-    LOG.warn("--init-from: {} was trained with another schema: {}", dir, all);
+    LOG.warn(
+        "--init-from: {} was trained with another schema: {}{}",
+        dir,
+        all,
+        tables ? "; to scale the data alike, add schema:" + dir.resolve(Schema.FILE_NAME) : "");
   }
 
   private UserException misfit(String there, String here) {
