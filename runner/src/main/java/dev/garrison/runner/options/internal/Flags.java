@@ -159,7 +159,7 @@ public final class Flags {
       METHOD
           .plugin(
               "aggregator",
-              "gradient aggregation rule (GAR); default with --f: the recommended defence, with its momentum, class weights and learning rate")
+              "gradient aggregation rule (GAR); default with --f: the recommended defence")
           .needs(Feature.SERVER_RULE)
           .recorded(Recorded.WITH_A_SERVER);
   public static final RunOption<PluginSpec> ASSIGNMENT =
