@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import dev.garrison.runner.internal.console.Table;
 import dev.garrison.tools.common.TextTable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -138,13 +139,29 @@ final class AttackTable {
 
   private static String lines(List<Row> rows, List<Column> columns, int name) {
     List<Column> all = new ArrayList<>(columns);
-    all.add(0, column(rows, cut("attack", name), 0, row -> cut(row.attack(), name)));
+    List<String> names = rows.stream().map(row -> cut(row.attack(), name)).toList();
+    // Names that are alike once cut are numbered, and given in full below the table
+    List<String> alike =
+        rows.stream()
+            .map(Row::attack)
+            .filter(
+                attack -> name >= LEAST_NAME && Collections.frequency(names, cut(attack, name)) > 1)
+            .toList();
+    all.add(
+        0, column(rows, cut("attack", name), 0, row -> cut(numbered(row.attack(), alike), name)));
     return Table.text(
-        Lists.transform(all, Column::title),
-        IntStream.range(0, rows.size())
-            .mapToObj(r -> Lists.transform(all, column -> column.cells().get(r)))
-            .toList(),
-        c -> c > 0 && !all.get(c).title().isEmpty());
+            Lists.transform(all, Column::title),
+            IntStream.range(0, rows.size())
+                .mapToObj(r -> Lists.transform(all, column -> column.cells().get(r)))
+                .toList(),
+            c -> c > 0 && !all.get(c).title().isEmpty())
+        + alike.stream()
+            .map(attack -> numbered(attack, alike) + "\n")
+            .collect(Collectors.joining());
+  }
+
+  private static String numbered(String attack, List<String> alike) {
+    return alike.contains(attack) ? "#" + (alike.indexOf(attack) + 1) + ":" + attack : attack;
   }
 
   private static String cut(String text, int width) {

@@ -58,6 +58,24 @@ class AttackTableTest {
   }
 
   @Test
+  void tellsApartNamesThatDifferOnlyAfterTheCut() {
+    String old = "backdoor,target:yes,columns:(age=99)";
+    String young = "backdoor,target:yes,columns:(age=18)";
+    assertEquals(
+        """
+        attack                           final    best  s/run
+        #1:backdoor,target:yes,column~  0.7000  0.7000    1.0
+        #2:backdoor,target:yes,column~  0.9000  0.9000    1.0
+        #1:backdoor,target:yes,columns:(age=18)
+        #2:backdoor,target:yes,columns:(age=99)
+        """,
+        AttackTable.text(
+            Row.of(List.of(young, old), List.of(Trials.of(old, 1, 0.9), Trials.of(young, 1, 0.7))),
+            1,
+            80));
+  }
+
+  @Test
   void countsStepsWithoutAnUpdate() {
     Trial skipping = new Trial(new TrialKey("silent", 1), 0.1, 0.1, false, 300, 1);
     assertEquals(
