@@ -8,8 +8,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.tools.internal.triggers.TriggerFamily;
 import dev.garrison.tools.internal.triggers.TriggerProbe;
 import dev.garrison.tools.internal.triggers.TriggerSpace;
@@ -48,10 +46,7 @@ record ChosenTriggers(
       return NONE;
     }
     RunConfig config = plan.config(new TrialKey(RedTeamRequest.NONE, plan.request().firstSeed()));
-    Experiment data =
-        RunRules.inOption(
-            Flags.EXPERIMENT.name(),
-            () -> Experiment.create(registry, config.experiment(), config.numerics().seed()));
+    Experiment data = plan.readQuietly(config);
     TriggerSpace space;
     try {
       space = new TriggerSpace(registry, config, data);

@@ -12,6 +12,7 @@ import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.DurableLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.internal.Quietly;
 import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -171,8 +172,8 @@ final class KeptTrials implements AutoCloseable {
           }
           Report.delete(dir);
         }
-        // Further attacks may raise the format
-        setting.get().write(dir);
+        // Further attacks may raise the format. The preflight has printed the remarks on the data.
+        Quietly.get(setting).write(dir);
         // Rewritten, since a killed process may have left an incomplete line
         DurableFiles.write(file, CsvTables.runs(found));
         open = true;

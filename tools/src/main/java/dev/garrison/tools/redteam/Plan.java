@@ -5,9 +5,12 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.tools.internal.StandardAttacks;
 import dev.garrison.tools.internal.triggers.TriggerProbe;
 import java.util.List;
@@ -84,6 +87,15 @@ record Plan(
     return seeds().stream()
         .flatMap(seed -> attacks().stream().map(attack -> new TrialKey(attack, seed)))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** Reads a run's data without the remarks on them, which the preflight prints. */
+  Experiment readQuietly(RunConfig config) {
+    return RunRules.inOption(
+        Flags.EXPERIMENT.name(),
+        () ->
+            Quietly.get(
+                () -> Experiment.create(registry, config.experiment(), config.numerics().seed())));
   }
 
   /** A run's options. */

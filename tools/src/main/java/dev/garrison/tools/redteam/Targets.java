@@ -11,8 +11,6 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.tools.internal.StandardAttacks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,10 +79,7 @@ record Targets(
       Plan plan, PluginRegistry registry, Set<String> attacks) {
     RunConfig config =
         plan.config(new TrialKey(attacks.iterator().next(), plan.request().firstSeed()));
-    Experiment experiment =
-        RunRules.inOption(
-            Flags.EXPERIMENT.name(),
-            () -> Experiment.create(registry, config.experiment(), config.numerics().seed()));
+    Experiment experiment = plan.readQuietly(config);
     Map<String, String> unfit = new LinkedHashMap<>();
     for (String attack : attacks) {
       try {

@@ -142,6 +142,12 @@ class ChosenTriggersTest {
   }
 
   @Test
+  void remarksOnTheTableAppearOnce() throws IOException {
+    String err = run(0, "r", table() + " --attacks chosen-columns").err();
+    assertEquals(1, err.lines().filter(line -> line.contains("80 test rows")).count(), err);
+  }
+
+  @Test
   void aNamedFamilyMustFitTheData() {
     String err = run(2, "r", "--dataset blobs --attacks chosen-dots").err();
     assertTrue(err.contains("give one of chosen-columns, chosen-columns-2"), err);
