@@ -180,7 +180,7 @@ final class LayoutFinder {
 
   /**
    * Whether a first row has numbers or dates and no name, and either has a cell that recurs below
-   * or is too short for a sheet's header.
+   * or is unlike a sheet's header.
    */
   boolean beginsWithExample(PrivateLayout layout) {
     if (layout.looksLikeNames()) {
@@ -208,9 +208,14 @@ final class LayoutFinder {
       }
       recurs |= column.count(cell) >= FEWEST_VOTES;
     }
-    return recurs
-        || (layout.separator() == PrivateLayout.SHEET
-            && readings.get(PrivateLayout.SHEET).get(0).width() < sheetWidth());
+    return recurs || (layout.separator() == PrivateLayout.SHEET && isUnlikeSheetHeader(top));
+  }
+
+  private boolean isUnlikeSheetHeader(Row top) {
+    return readings.get(PrivateLayout.SHEET).get(0).width() < sheetWidth()
+        || top.cells().stream()
+            .mapToDouble(Numbers::plain)
+            .anyMatch(value -> value > Math.floor(value));
   }
 
   /** True from two thirds of the rows on, and false up to one third. */

@@ -169,6 +169,8 @@ class PrivateExportsTest extends SiteTables {
             11,
             k -> (k + 1.5) + "," + (k + 101) + "," + (k % 2 == 0 ? k + 201 : ""));
     assertEquals(read(text, schema, "header:false"), read(FILES.resolve("short.xlsx"), schema));
+    // From its second row on, the sheet begins with a full row
+    assertEquals("", warnings(FILES.resolve("short.xlsx"), "skip-lines:1", "drop:1"));
   }
 
   @Test
