@@ -67,12 +67,13 @@ def test_a_repeated_example_is_sampled_as_rarely_as_any(sent):
 
 
 @pytest.mark.parametrize("copies", [0, 3])
-@pytest.mark.parametrize("joined", [False, True])
-def test_copies_within_tensors_get_a_warning(sent, copies, joined, caplog):
+@pytest.mark.parametrize("form", ["whole", "joined", "list"])
+def test_copies_within_tensors_get_a_warning(sent, copies, form, caplog):
     inputs = torch.arange(48.0).reshape(12, 4)[[*range(12), *[0] * copies]]
     whole = TensorDataset(inputs, torch.zeros(len(inputs), dtype=torch.bfloat16))
-    sent(TensorDataset(*whole[:9]) + TensorDataset(*whole[9:]) if joined else whole)
-    assert (f"{copies} of the {len(inputs)} rows of its tensors" in caplog.text) == bool(copies)
+    joined = TensorDataset(*whole[:9]) + TensorDataset(*whole[9:])
+    sent({"whole": whole, "joined": joined, "list": [(row, 0) for row in inputs]}[form])
+    assert (f"{copies} of its {len(inputs)} stored rows" in caplog.text) == bool(copies)
 
 
 def test_copies_must_be_in_one_group(sent, server):

@@ -1,9 +1,10 @@
-"""Warns of examples that were copied within tensors, where no index shows it."""
+"""Warns of examples that were copied by value, where no index shows it."""
 
 import logging
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from typing import Any
 
+import numpy as np
 import torch
 from torch.utils.data import ConcatDataset, Subset, TensorDataset
 
@@ -15,16 +16,16 @@ FEWEST_ROWS = 10
 
 def warn_of_copies(dataset: Any) -> None:
     """Equal rows are not merged, since they may belong to different persons."""
-    tables = {tuple(map(id, tensors)): tensors for tensors in _tables(dataset)}
     rows = [
-        hash(tuple(_contents(tensor[row]) for tensor in tensors))
-        for tensors in tables.values()
-        if all(map(_is_plain, tensors))
-        for row in range(len(tensors[0]))
+        hash(contents)
+        for columns in {tuple(map(id, table)): table for table in _tables(dataset)}.values()
+        if all(type(one) in (list, tuple, np.ndarray) or _is_plain(one) for one in columns)
+        for row in zip(*columns, strict=False)
+        if (contents := _contents(row)) is not None
     ]
     if FEWEST_ROWS <= (different := len(set(rows))) < len(rows):
         LOG.warning(
-            "dataset: %d of the %d rows of its tensors equal an earlier one; if they are copies, as"
+            "dataset: %d of its %d stored rows equal an earlier one; if they are copies, as"
             " after oversampling, each is a unit of the privacy budget and the example is protected"
             " far less, so keep one and give class_weights",
             len(rows) - different,
@@ -32,7 +33,7 @@ def warn_of_copies(dataset: Any) -> None:
         )
 
 
-def _tables(dataset: Any) -> Iterator[tuple[torch.Tensor, ...]]:
+def _tables(dataset: Any) -> Iterator[tuple[Any, ...]]:
     if isinstance(dataset, Subset):
         yield from _tables(dataset.dataset)
     elif isinstance(dataset, ConcatDataset):
@@ -40,11 +41,11 @@ def _tables(dataset: Any) -> Iterator[tuple[torch.Tensor, ...]]:
             yield from _tables(part)
     elif type(dataset) is TensorDataset:
         yield dataset.tensors
-    elif isinstance(dataset, torch.Tensor):
+    else:
         yield (dataset,)
 
 
-def _is_plain(tensor: torch.Tensor) -> bool:
+def _is_plain(tensor: Any) -> bool:
     return (
         type(tensor) is torch.Tensor
         and tensor.layout == torch.strided
@@ -52,7 +53,16 @@ def _is_plain(tensor: torch.Tensor) -> bool:
     )
 
 
-def _contents(row: torch.Tensor) -> bytes:
-    # NumPy lacks the short types of floats
-    short = row.is_floating_point() and row.element_size() < 4
-    return (row.float() if short else row).numpy(force=True).tobytes()
+def _contents(value: Any) -> Hashable:
+    """None if it cannot be compared without running the member's code."""
+    if type(value) in (list, tuple, dict):
+        parts = tuple(map(_contents, value.values() if type(value) is dict else value))
+        return None if None in parts else parts
+    if _is_plain(value):
+        # NumPy lacks the short types of floats
+        short = value.is_floating_point() and value.element_size() < 4
+        value = (value.float() if short else value).numpy(force=True)
+    if isinstance(value, np.ndarray | np.generic):
+        return value.tobytes()
+    # The numbers -1 and -2 have the same hash
+    return repr(value) if type(value) in (bool, int, float, str) else None
