@@ -6,7 +6,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -55,14 +54,8 @@ public final class Rules {
    * @throws UserException also if a part lacks a value, or would ignore unequal weights
    */
   public static Aggregator of(String spec, RuleContext context) {
-    List<PluginSpec> parts = words(spec).stream().map(PluginSpec::parse).toList();
+    List<PluginSpec> parts = PluginSpec.splitChain(spec).stream().map(PluginSpec::parse).toList();
     return build(parts.subList(0, parts.size() - 1), parts.get(parts.size() - 1), context);
-  }
-
-  /** The words of a chain like {@code nnm median}; at least one. */
-  @Internal
-  public static List<String> words(String chain) {
-    return List.of(chain.strip().split("\\s+", -1));
   }
 
   private static Aggregator build(List<PluginSpec> specs, PluginSpec rule, RuleContext given) {

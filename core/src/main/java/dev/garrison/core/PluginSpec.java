@@ -2,6 +2,7 @@ package dev.garrison.core;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,5 +139,11 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
    */
   public <T> T bind(Class<T> type) {
     return type.cast(PluginConstructor.of(type).create(name, args, Bindings.none()));
+  }
+
+  /** The words of a chain like {@code nnm median}; at least one. */
+  @Internal
+  public static List<String> splitChain(String chain) {
+    return List.of(chain.strip().split("\\s+", -1));
   }
 }

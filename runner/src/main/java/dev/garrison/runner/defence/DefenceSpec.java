@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
-import dev.garrison.aggregators.Rules;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -72,7 +71,7 @@ public record DefenceSpec(OptionValues options) {
 
   /** The same, but a user's pre-aggregator keeps its name, even if that is one of the prefixes. */
   public static DefenceSpec parse(String text, Predicate<String> isPlugin) {
-    List<String> words = Rules.words(text);
+    List<String> words = PluginSpec.splitChain(text);
     int last = words.size() - 1;
     int first = 0;
     OptionValues prefixed = OptionValues.none();

@@ -3,9 +3,9 @@ package dev.garrison.tools.advise.internal;
 import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
-import dev.garrison.aggregators.Rules;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.internal.Flags;
@@ -49,7 +49,7 @@ record Candidate(DefenceSpec spec, boolean recommended) {
             "weighted trimmed-mean")
         .filter(
             name ->
-                Rules.words(name).stream()
+                PluginSpec.splitChain(name).stream()
                     .filter(DefenceSpec::isPrefix)
                     .allMatch(prefixes::contains))
         .map(Candidate::parse)
@@ -65,7 +65,7 @@ record Candidate(DefenceSpec spec, boolean recommended) {
     if (text.isBlank()) {
       throw UserException.expected("defences", "a rule, like median or 'nnm median'", text);
     }
-    String last = Iterables.getLast(Rules.words(text));
+    String last = Iterables.getLast(PluginSpec.splitChain(text));
     if ((DefenceSpec.isPrefix(last) || registry.knows(PreAggregator.KIND, last))
         && !registry.knows(Aggregator.KIND, last)) {
       throw UserException.option(
