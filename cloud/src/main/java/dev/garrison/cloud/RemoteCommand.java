@@ -98,9 +98,11 @@ record RemoteCommand(SshClient ssh, String command, String input) {
       return ended.get();
     } catch (ExecutionException e) {
       Throwables.throwIfUnchecked(e.getCause());
-      // Java names the program once more, and a number
+      // Java names the program once more, and a number; JDK 17 and 25 word that differently
       String reason =
-          Reason.of(e.getCause()).replaceFirst("^Cannot run program .*error=\\d+, ", "");
+          Reason.of(e.getCause())
+              .replaceFirst(
+                  "^Cannot run program .*error(?:=\\d+, (.*)|: \\d+ \\((.*)\\) *)$", "$1$2");
       throw UserException.option("ssh", ssh.program(), "cannot be run: " + reason)
           .withRemedy("install OpenSSH's client, or say where it is")
           .because(e);
