@@ -218,6 +218,11 @@ class ResumeAfterKillTest {
     List<String> other = new ArrayList<>(words(dir, "sgd", "reverse"));
     other.set(other.indexOf("logreg,batch-size:8"), "linreg");
 
+    Outcome task = Runs.run(with(other, "--max-step", "4", "--resume-with-changes"));
+    assertEquals(2, task.status(), task.err());
+    assertTrue(task.err().contains("the task is now a regression"), task.err());
+
+    other.set(other.indexOf("linreg"), "logreg,batch-size:8,model:mlp");
     Outcome outcome = Runs.run(with(other, "--max-step", "4", "--resume-with-changes"));
 
     assertEquals(2, outcome.status(), outcome.err());
