@@ -123,8 +123,9 @@ class ReferencePagesIT {
     train(
         0,
         "--trainer peer-to-peer --nb-real-byz-workers 1 --attack false-averages --checkpoint-dir @c");
+    train(0, "--trainer ensemble --f 1 --checkpoint-dir @d");
     Map<String, Path> files = new TreeMap<>();
-    for (String dir : List.of("c", "b", "a")) {
+    for (String dir : List.of("d", "c", "b", "a")) {
       MoreFiles.listFiles(folder.resolve(dir))
           .forEach(
               file ->
