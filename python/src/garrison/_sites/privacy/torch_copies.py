@@ -63,6 +63,7 @@ def _contents(value: Any) -> Hashable:
         short = value.is_floating_point() and value.element_size() < 4
         value = (value.float() if short else value).numpy(force=True)
     if isinstance(value, np.ndarray | np.generic):
-        return value.tobytes()
+        contents: Hashable = value.tobytes()
+        return contents
     # The numbers -1 and -2 have the same hash
     return repr(value) if type(value) in (bool, int, float, str) else None

@@ -13,6 +13,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.trainers.internal.DatagramLoss;
+import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.QuickCases;
 import java.io.IOException;
