@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class CanonicalCells {
   private static final ImmutableSet<String> NULLS = ImmutableSet.of("nan", "NaN", "NaT", "<NA>");
   private static final Pattern INFINITE = Pattern.compile("[-+]?(?i:inf|infinity)");
-  private static final Pattern MINUTE = Pattern.compile("\\d\\d:\\d\\d");
+  private static final Pattern TIME = Pattern.compile("\\d?\\d:\\d\\d(:\\d\\d)?");
   private static final Pattern SPARE_TIME =
       Pattern.compile(
           "(?<= days) \\+?00:00:00(\\.0+)?$|(?<=:\\d\\d)\\.0+$|(?<=:\\d\\d\\.\\d{1,8})0+$");
@@ -76,8 +76,9 @@ final class CanonicalCells {
       return cell.equalsIgnoreCase("true") ? 1.0 : 0.0;
     } else if (INFINITE.matcher(cell).matches()) {
       return cell.startsWith("-") ? "-inf" : "inf";
-    } else if (MINUTE.matcher(cell).matches()) {
-      return cell + ":00";
+    } else if (TIME.matcher(cell).matches()) {
+      String padded = cell.charAt(1) == ':' ? "0" + cell : cell;
+      return padded.length() == "00:00".length() ? padded + ":00" : padded;
     }
     return NULLS.contains(cell)
         ? ""

@@ -45,6 +45,15 @@ final class ExportWarnings {
         "empty those cells and set the type before you export");
     warn(
         warnings,
+        column ->
+            column.trues > 0
+                && column.falses > 0
+                && column.hasOtherWord
+                && column.trues + column.falses > rows / 2,
+        "other words stand among T and F, which R writes as TRUE and FALSE if there is none",
+        "empty those cells and set the type before you export");
+    warn(
+        warnings,
         column -> column.widened >= FEWEST_CELLS && column.widened > column.wide,
         "the numbers seem widened from a shorter type of float, and one row can thus change the last digits of all",
         "set the type before you export");
@@ -103,6 +112,9 @@ final class ExportWarnings {
     private final BitSet ones = new BitSet();
     private boolean binary = true;
     private boolean hasWord;
+    private boolean hasOtherWord;
+    private int trues;
+    private int falses;
     private int formatted;
     private int widened;
     private int wide;
@@ -124,9 +136,15 @@ final class ExportWarnings {
       binary &= one || value == 0 || cell.equalsIgnoreCase("false");
       ones.set(rows, binary && one);
       filled += cell.isEmpty() ? 0 : 1;
+      switch (cell) {
+        case "T" -> trues++;
+        case "F" -> falses++;
+        default -> hasOtherWord |= !NULLS.contains(cell);
+      }
       if (!Double.isNaN(value)) {
         boolean fraction = value != Math.rint(value);
-        formatted += fraction ? 1 : 0;
+        // A workbook keeps 15 digits of a number, and all of a text
+        formatted += fraction || Math.abs(value) >= 1e15 ? 1 : 0;
         float single = (float) value;
         if ((fraction || Math.abs(single - value) <= 1e-15 * Math.abs(value))
             && isWidened(single)) {

@@ -42,7 +42,7 @@ class PrivateExportsTest extends SiteTables {
   @ParameterizedTest
   @CsvSource(
       delimiter = '!',
-      value = {"3!3,0", "1.5!1,5", "Infinity!inf", "-Inf!-inf", "09:30!09:30:00"})
+      value = {"3!3,0", "1.5!1,5", "Infinity!inf", "-Inf!-inf", "09:30!09:30:00", "9:30!09:30:00"})
   void noSchemaTellsTwoSpellingsApart(String one, String other) throws IOException {
     Path schema =
         write(
@@ -99,6 +99,7 @@ class PrivateExportsTest extends SiteTables {
     "0.0999755859375, 0.1, widened",
     "0.099975586, 0.1, widened",
     "123456792.0, 0.1, widened",
+    "123456789012345678, none, words stand",
     "0.12345, NA, ''",
     "3, many, ''",
     "30.0625, 1, ''",
@@ -250,5 +251,14 @@ class PrivateExportsTest extends SiteTables {
           List.of("[1.0]0.5", "[3.0]2.0"),
           rows(PrivateExamples.read(arrays, Optional.empty(), schema).data().train()));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"T, unknown, true", "T, NA, false", "M, unknown, false"})
+  void aWordAmongTheLogicalsOfRGetsAWarning(String usual, String odd, boolean warns)
+      throws IOException {
+    Path file =
+        table("flags.csv", "flag,ill", 20, k -> (k == 9 ? odd : k % 2 == 0 ? usual : "F") + ",no");
+    assertEquals(warns, warnings(file).contains("among T and F"));
   }
 }
