@@ -170,11 +170,11 @@ def train_in_python(built, federation, start, tmp_path):
     [
         ("flower.py", "def aggregate_fit(", "def other(", "aggregate_fit"),
         ("torch.py", "def save(", "def other(", "save"),
-        ("_rule.py", "def __call__(", "def other(", "Rule.__call__"),
-        ("_rule.py", "seed: int", "other: int", "seed"),
-        ("_served.py", "def state_dict(", "def other(", "state_dict"),
-        ("_site.py", "def tensors(", "def other(", "Site.tensors"),
-        ("_round.py", "def send(", "def other(", "Round.send"),
+        ("_bridge/rule.py", "def __call__(", "def other(", "Rule.__call__"),
+        ("_bridge/rule.py", "seed: int", "other: int", "seed"),
+        ("_bridge/served.py", "def state_dict(", "def other(", "state_dict"),
+        ("_sites/site.py", "def tensors(", "def other(", "Site.tensors"),
+        ("_sites/round.py", "def send(", "def other(", "Round.send"),
         ("keras/__init__.py", "load_weights", "other", "load_weights"),
     ],
 )
