@@ -4,6 +4,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.state.internal.KeptSchema;
 import dev.garrison.runner.trainers.StopSignal;
@@ -20,12 +21,19 @@ final class PartsFactory {
   private final PluginRegistry registry;
   private final RunConfig asked;
   private Optional<Experiment> experiment;
+  private boolean watchesInput;
 
   /** Takes a Java program's own experiment, if there is one. */
   PartsFactory(PluginRegistry registry, RunConfig asked, Optional<Experiment> own) {
     this.registry = registry;
     this.asked = asked;
     experiment = own;
+  }
+
+  /** Lets the end of standard input stop the run, if its options ask for that. */
+  PartsFactory watchingInput() {
+    watchesInput = asked.behaviour().endWithInput();
+    return this;
   }
 
   TrainerParts parts(StopSignal stop, boolean quietly) {
@@ -37,6 +45,10 @@ final class PartsFactory {
     RunConfig complete = recommended.map(one -> one.applyTo(asked)).orElse(asked);
     RunConfig config = own ? complete : UpgradedRun.config(registry, complete);
     Transport transport = RunPlugins.transport(registry, config);
+    if (watchesInput) {
+      // Not before the transport is built, which may read its credentials from there
+      EndOfInput.watch(stop::ask);
+    }
     // Class weights change the experiment's partition, and then the data are read again
     TrainerParts asRead =
         experiment

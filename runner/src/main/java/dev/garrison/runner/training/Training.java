@@ -12,7 +12,6 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Degradation;
-import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationLine;
@@ -109,7 +108,7 @@ public final class Training implements AutoCloseable {
 
   /**
    * Builds everything and restores the latest checkpoint, if there is one. If the run is to end
-   * with standard input, starts to watch it first, since building may take long.
+   * with standard input, starts to watch it early, since building may take long.
    *
    * @param registry closed by the caller, after this
    * @param stop asks the run to end
@@ -118,14 +117,9 @@ public final class Training implements AutoCloseable {
    */
   public static Training prepare(
       PluginRegistry registry, RunConfig asked, StopSignal stop, int terminalWidth) {
-
-    if (asked.behaviour().endWithInput()) {
-      // Nothing else reads standard input from here on, and the run may begin much later
-      EndOfInput.watch(stop::ask);
-    }
     Training training =
         prepare(
-            new PartsFactory(registry, asked, Optional.empty()).parts(stop, false),
+            new PartsFactory(registry, asked, Optional.empty()).watchingInput().parts(stop, false),
             terminalWidth,
             Optional.empty());
     training.run.trainer.warnings().forEach(LOG::warn);
@@ -142,7 +136,6 @@ public final class Training implements AutoCloseable {
    */
   public static Training observed(
       PluginRegistry registry, RunConfig asked, StopSignal stop, RunObserver observer) {
-
     return prepare(
         new PartsFactory(registry, asked, Optional.empty()).parts(stop, true),
         0,
