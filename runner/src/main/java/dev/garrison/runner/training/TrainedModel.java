@@ -8,6 +8,7 @@ import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.inference.internal.InferenceSession;
 import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.experiments.internal.tables.TypedRows;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.internal.vote.Ballots;
@@ -99,6 +100,14 @@ public final class TrainedModel implements AutoCloseable {
    */
   public long predict(Path input, Consumer<Prediction> each) {
     try (Examples examples = encoder.open(input, "", mapping)) {
+      return stream(examples, each);
+    }
+  }
+
+  /** The same for a table that another program hands over. */
+  @Internal
+  public long predictRows(TypedRows rows, Consumer<Prediction> each) {
+    try (Examples examples = encoder.open(rows)) {
       return stream(examples, each);
     }
   }

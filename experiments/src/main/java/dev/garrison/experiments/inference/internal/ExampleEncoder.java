@@ -1,9 +1,11 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableReader;
+import dev.garrison.experiments.internal.tables.TypedRows;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -75,6 +77,12 @@ public final class ExampleEncoder implements AutoCloseable {
       throw UserException.option("table", input + " is not a table; leave the option out");
     }
     return arrays ? new ArrayExamples(input, this) : new ImageExamples(input, images.get());
+  }
+
+  /** Opens a table that another program hands over. */
+  @Internal
+  public Examples open(TypedRows rows) {
+    return new Rows(TableReader.open(rows, schema, annotations));
   }
 
   private String wanted() {

@@ -79,6 +79,13 @@ public final class TableReader implements AutoCloseable {
     return reading(file(path, schema, arguments, saved), schema, annotations);
   }
 
+  /** Reads rows that come from another program. */
+  @Internal
+  public static TableReader open(TypedRows rows, Schema schema, SchemaAnnotations annotations) {
+    Notes notes = new Notes(Path.of(rows.name()));
+    return reading(TableFile.of(rows.source(), TableFormat.AUTO, notes), schema, annotations);
+  }
+
   private static TableFile file(Path path, Schema schema, String arguments, Optional<Path> saved) {
     Map<String, String> given = TableFormat.arguments(arguments);
     Optional<String> named = Optional.ofNullable(given.remove("mapping"));
