@@ -1,5 +1,6 @@
 package dev.garrison.core;
 
+import dev.garrison.core.internal.Urls;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,7 +16,8 @@ public final class UserPath {
   /**
    * Reads a path; {@code ~} and {@code ~/…} are in this process's user's home folder.
    *
-   * @throws UserException if the text is no path, or begins with somebody else's {@code ~name}
+   * @throws UserException if the text is no path, is a URL, or begins with somebody else's {@code
+   *     ~name}
    */
   public static Path parse(String text) {
     return parse(text, System.getenv());
@@ -27,6 +29,7 @@ public final class UserPath {
    * @param environment variables of the process, of which {@code HOME} goes before what Java knows
    */
   static Path parse(String text, Map<String, String> environment) {
+    Urls.refuse(text);
     try {
       if (!text.startsWith("~")) {
         return Path.of(text);

@@ -1,9 +1,11 @@
 package dev.garrison.core.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Urls;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,6 +22,9 @@ import org.apache.commons.cli.UnrecognizedOptionException;
 
 /** One command line: options with their values, and words that stand for themselves. Immutable. */
 public final class Arguments extends OptionValues {
+  /** What the help calls an option's value if that is a path. */
+  private static final ImmutableSet<String> PATH_NAMES = ImmutableSet.of("DIR", "FILE", "PATH");
+
   private final ImmutableList<String> operands;
 
   private Arguments(CommandLine line) {
@@ -93,7 +98,21 @@ public final class Arguments extends OptionValues {
       throw new UserException(e.getMessage(), e);
     }
     refuseRepetition(line);
+    refuseUrls(line);
     return line;
+  }
+
+  /** Also covers paths that a program only passes on, to another process or machine. */
+  private static void refuseUrls(CommandLine line) {
+    for (Option option : line.getOptions()) {
+      if (PATH_NAMES.contains(option.getArgName())) {
+        try {
+          option.getValuesList().forEach(Urls::refuse);
+        } catch (UserException e) {
+          throw e.inOption(PlacedOption.meant(option));
+        }
+      }
+    }
   }
 
   /**

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.math.LongMath;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
@@ -76,7 +77,7 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
 
   private static PeerRequest of(Arguments arguments) {
     operand(arguments, 0);
-    Path output = Path.of(operand(arguments, 1));
+    Path output = UserPath.parse(operand(arguments, 1));
     Method method = Method.parse(operand(arguments, 2));
     Path dir = output.resolve(method.isAlone() ? method.label : operand(arguments, 3));
     Map<String, String> ignored = new LinkedHashMap<>();
@@ -156,8 +157,8 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
     } else {
       PeerFiles files =
           PeerFiles.read(
-              Path.of(operand(arguments, 4)),
-              Path.of(operand(arguments, 5)),
+              UserPath.parse(operand(arguments, 4)),
+              UserPath.parse(operand(arguments, 5)),
               operand(arguments, 3));
       among(arguments, run, rule, data, files);
       steps = LongMath.divide(steps, files.round(), RoundingMode.CEILING);

@@ -7,6 +7,7 @@ import dev.garrison.cluster.internal.site.ModelOrigin;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
@@ -87,7 +88,7 @@ public final class Predict {
   }
 
   private static void predict(Arguments arguments) throws IOException {
-    Path named = Path.of(arguments.operand(0, MODEL, "name a run's folder or an export"));
+    Path named = UserPath.parse(arguments.operand(0, MODEL, "name a run's folder or an export"));
     Optional<VoteRequest> vote = VoteRequest.of(arguments);
     if (vote.isPresent()) {
       vote(arguments, vote.get());

@@ -2,6 +2,7 @@ package dev.garrison.tools.predict.internal;
 
 import com.google.common.base.Splitter;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.internal.SavedRun;
@@ -72,7 +73,7 @@ record VoteRequest(
 
   /** Empty if a single model is to predict. */
   static Optional<VoteRequest> of(Arguments given) {
-    List<Path> folders = given.operands().stream().map(Path::of).toList();
+    List<Path> folders = given.operands().stream().map(UserPath::parse).toList();
     Optional<EnsembleFile> ensemble =
         Optional.of(folders.get(0))
             .filter(dir -> folders.size() == 1 && EnsembleFile.isIn(dir))
