@@ -1,11 +1,12 @@
 """Forked workers, and what the package says where it cannot work."""
 
 import sys
+from pathlib import Path
 
 import pytest
 from conftest import finish
 
-from garrison import GarrisonError
+from garrison import GarrisonError, Site
 from garrison._bridge import installation, java
 
 # Flower imports gRPC before the site does
@@ -32,3 +33,14 @@ def test_says_that_java_is_not_started_on_windows(use, monkeypatch):
     with monkeypatch.context() as patch, pytest.raises(GarrisonError, match="WSL"):
         patch.setattr(sys, "platform", "win32")
         use()
+
+
+@pytest.mark.parametrize("home", ["s3://key:secret@bucket/home", Path("s3://bucket/home")])
+def test_a_url_is_not_taken_for_a_local_folder(server, home, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with pytest.raises(GarrisonError, match='^home: "s3:/+…" is a URL, not a local path; mount'):
+        Site(server.invitation, home)
+    assert not Path("s3:").exists()
+    Path(home).mkdir(parents=True)
+    with pytest.raises(GarrisonError, match=r"put \./ before it"):
+        Site(server.invitation, home)

@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, extra
 from garrison._origins import remember
+from garrison._paths import local_path
 from garrison._sites.model.description import arrays_of, refuse_sharded, state_of
 from garrison._sites.model.labels import labels_of
 from garrison._sites.model.loading import load_into, note_shared
@@ -104,6 +105,7 @@ def save(
     Raises:
         GarrisonError: If a layer does not exist, or the server could not hold a value.
     """
+    file = local_path("file", file)
     refuse_sharded(model)
     tensors, marks = state_of(model)
 
@@ -132,7 +134,7 @@ def save(
     }
     texts = {f"garrison.{key}": json.dumps(value) for key, value in metadata.items()}
     save_file(arrays, os.fspath(file), {"format": "pt", **texts})
-    _sort_header(Path(file))
+    _sort_header(file)
     note_shared(arrays)
 
 
@@ -152,7 +154,7 @@ def export(
     Raises:
         GarrisonError: If the loader would not restore a tensor, or the folder cannot be written.
     """
-    write_export(model, Path(folder).expanduser(), labels_of(model, labels))
+    write_export(model, local_path("folder", folder).expanduser(), labels_of(model, labels))
 
 
 def _sort_header(file: Path) -> None:

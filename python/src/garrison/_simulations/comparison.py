@@ -8,6 +8,7 @@ from typing import Any
 from garrison._bridge.functions import Functions
 from garrison._bridge.program import Program
 from garrison._errors import GarrisonError
+from garrison._paths import local_path
 from garrison._simulations import options as cli
 from garrison._simulations.reports import RedTeam, csv_rows
 from garrison._simulations.simulation import new_folder, redteam
@@ -51,7 +52,8 @@ def compare(
     if options.get("aggregator") is not None:
         raise GarrisonError("aggregator: compare takes several; put it into defences")
     named = {name: _options(name, defence) for name, defence in _named(defences).items()}
-    folder = Path(options.pop("report_dir", None) or new_folder("comparison")).absolute()
+    given = options.pop("report_dir", None) or new_folder("comparison")
+    folder = local_path("report_dir", given).absolute()
     common: dict[str, Any] = {"attacks": "standard", "seeds": 3, "no_control": True} | options
     for own in named.values():
         cli.words(own, Functions())

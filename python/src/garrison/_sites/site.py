@@ -4,13 +4,13 @@ import math
 import os
 import time
 from collections.abc import Generator, Iterable, Iterator, Mapping
-from pathlib import Path
 from typing import Any
 
 import numpy as np
 from numpy.typing import DTypeLike
 
 from garrison._errors import GarrisonError
+from garrison._paths import local_path
 from garrison._sites import drill
 from garrison._sites.loop import Loop, check_home
 from garrison._sites.model.description import Module
@@ -109,14 +109,14 @@ class Site:
             # A mistake shows before the site dials
             drill.local_attack(local_attack)
         budget = None if privacy_budget is None else parse_budget(privacy_budget)
-        invited = Invitation(Path(invitation).expanduser())
+        invited = Invitation(local_path("invitation", invitation).expanduser())
         described = None if tensors is None else describe(tensors)
         scores = send_scores and evaluate is not None
         named = labels_of(tensors, labels)
         self._offer = Contribution(
             described, examples, scores, local_attack, max_wait, named, validates=bool(validate)
         )
-        self._home = Home(Path(home).expanduser().absolute(), invited.token_hash)
+        self._home = Home(local_path("home", home).expanduser().absolute(), invited.token_hash)
         of_budget = {"budget_per_run": budget_per_run, "answer_time": answer_time}
         for name, value in of_budget.items():
             if value and not (budget or self._home.has_budget()):

@@ -9,6 +9,7 @@ import keras
 import tensorflow as tf
 
 from garrison._errors import GarrisonError
+from garrison._paths import local_path
 from garrison.keras._checks import check_model, check_step, preserved, reference_step
 from garrison.keras._task import Inputs, Objective, Targets
 from garrison.keras._weights import Layout, join, size, split
@@ -35,7 +36,7 @@ def export(
     Raises:
         GarrisonError: Unless one step of the export equals Keras's own. Nothing is written then.
     """
-    _check_folder(Path(folder))
+    _check_folder(local_path("folder", folder))
     check_model(model)
     layout, inputs = Layout(model), Inputs(model, raw_inputs)
     with preserved(model):
