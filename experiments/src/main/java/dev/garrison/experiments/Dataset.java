@@ -8,6 +8,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /** Examples by index. Immutable, any thread. */
@@ -70,6 +71,12 @@ public interface Dataset {
   /** A hash that is equal for examples that no split may separate; empty if splits are random. */
   default OptionalLong splitKey(int index) {
     return OptionalLong.empty();
+  }
+
+  /** When an example arose, in any unit; empty unless splits hold out the latest examples. */
+  @Internal
+  default OptionalDouble time(int index) {
+    return OptionalDouble.empty();
   }
 
   /**

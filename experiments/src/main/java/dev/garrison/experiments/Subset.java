@@ -6,6 +6,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
@@ -64,6 +65,11 @@ record Subset(Dataset all, int[] indices) implements Dataset {
   @Override
   public OptionalLong splitKey(int index) {
     return all.splitKey(indices[index]);
+  }
+
+  @Override
+  public OptionalDouble time(int index) {
+    return all.time(indices[index]);
   }
 
   /** Translates a plan for the subset into one for the whole data set. */

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * Sites, less a random share of each one's training examples. Unlike a partition's leftovers, that
  * share is the same whichever sites an attack replaces. Examples with the same {@link
- * Dataset#splitKey} stay together.
+ * Dataset#splitKey} stay together, and among those with a time, the latest are held out.
  *
  * @param kept each site with the rest of its examples
  * @param heldOut each site's share, at least one example; no sets for a share of 0
@@ -49,7 +49,7 @@ public record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> held
           "sites: validation leaves site %s none of its %s training examples; add examples, or lower the share"
               .formatted(seat, count));
     }
-    if (site.train().splitKey(0).isPresent()) {
+    if (site.train().splitKey(0).isPresent() || site.train().time(0).isPresent()) {
       HeldOut division = byGroup(site.train(), seat, share, seed);
       order = Ints.concat(division.held(), division.kept());
       count = division.held().length;

@@ -85,7 +85,9 @@ public final class TableData implements SiteFormat {
     Map<String, String> given = data.spec().args();
     IndependentRows.require(
         given.getOrDefault("split", "hash").equals("hash"),
-        "a split by position lets one row move others; give split:hash, split-by or test-file");
+        given.getOrDefault("split", "").equals("inputs")
+            ? "a privacy budget has its own split by the inputs; leave split:inputs out"
+            : "a split by position lets one row move others; give split:hash, split-by or test-file");
     SiteData fixed = given.containsKey("test-file") ? data : data.with("split", "hash");
     for (Map.Entry<String, String> usual : NOTATION.entrySet()) {
       String value = given.getOrDefault(usual.getKey(), usual.getValue());

@@ -28,11 +28,15 @@ public final class HeldOut {
   }
 
   /**
-   * Divides by the examples' split keys if they have any, and otherwise at random within each
-   * class.
+   * Divides by the examples' times or split keys if they have any, and otherwise at random within
+   * each class.
    */
   public static HeldOut of(Dataset data, double share, Seed seed) {
-    if (data.splitKey(0).isPresent()) {
+    if (data.time(0).isPresent()) {
+      return latest(
+          IntStream.range(0, data.size()).mapToDouble(k -> data.time(k).orElseThrow()).toArray(),
+          share);
+    } else if (data.splitKey(0).isPresent()) {
       return byKey(data.size(), index -> data.splitKey(index).orElseThrow(), share, seed);
     }
     return data.shape().isClassification() && data.shape().targets() == 1
@@ -68,6 +72,25 @@ public final class HeldOut {
     Draws.shuffle(order, seed.random());
     int count = Ints.constrainToRange((int) Math.round(share * size), 1, size - 1);
     return new HeldOut(size, Arrays.stream(order, 0, count));
+  }
+
+  /**
+   * Holds out the latest examples. Those of one time stay together, so the share is the nearest
+   * that leaves neither part empty. Nothing is held out if all times are equal.
+   */
+  public static HeldOut latest(double[] times, double share) {
+    double[] sorted = times.clone();
+    Arrays.sort(sorted);
+    double wanted = (1 - share) * times.length;
+    Optional<Double> first =
+        IntStream.range(1, sorted.length)
+            .filter(kept -> sorted[kept] > sorted[kept - 1])
+            .boxed()
+            .min(Comparator.comparingDouble(kept -> Math.abs(kept - wanted)))
+            .map(kept -> sorted[kept]);
+    return new HeldOut(
+        times.length,
+        IntStream.range(0, times.length).filter(k -> first.isPresent() && times[k] >= first.get()));
   }
 
   /** Decides by each example's key alone, so the share is approximate and a part may be empty. */

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
@@ -107,6 +108,13 @@ final class EncodedRows implements Dataset {
     return examples.keys().isEmpty()
         ? OptionalLong.empty()
         : OptionalLong.of(examples.keys().get(index));
+  }
+
+  @Override
+  public OptionalDouble time(int index) {
+    return examples.times().isEmpty()
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(examples.times().get(index));
   }
 
   private double rawTarget(int index) {

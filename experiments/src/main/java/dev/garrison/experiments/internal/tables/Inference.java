@@ -144,7 +144,7 @@ final class Inference {
             .filter(key -> key.position() != label);
     if (summarizes) {
       keys.filter(key -> !declared.containsKey(key.position())).forEach(this::treatInSummary);
-    } else if (options.splitBy().isPresent()) {
+    } else if (options.groupedBy().isPresent()) {
       notes
           .findings()
           .leaveOut(
@@ -244,7 +244,7 @@ final class Inference {
     int label = names.resolve("label", request.label(), last);
     // No test row's group occurs in training, so a model can learn nothing from it
     options
-        .splitBy()
+        .groupedBy()
         .map(name -> names.resolve("split-by", name, last))
         .filter(group -> group != label)
         .ifPresent(group -> declared.putIfAbsent(group, Kind.DROP));

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.experiments.internal.leaks.Dependence;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

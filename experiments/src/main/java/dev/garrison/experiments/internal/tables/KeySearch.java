@@ -3,9 +3,9 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.base.Suppliers;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.leaks.Dependence;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -70,8 +70,14 @@ final class KeySearch {
                         : "",
                     Notes.argument("split-by", name),
                     key.hasBlanks() && !options.isThorough() ? " and revision:3" : "",
-                    options.split().equals(Optional.of(TableOptions.Method.RANDOM))
-                        ? ", in place of split:random"
-                        : ""));
+                    replaced(options)));
+  }
+
+  private static String replaced(TableOptions options) {
+    if (options.is(TableOptions.Method.LATEST)) {
+      return ", in place of split:latest"
+          + options.splitBy().map(name -> " and " + Notes.argument("split-by", name)).orElse("");
+    }
+    return options.is(TableOptions.Method.RANDOM) ? ", in place of split:random" : "";
   }
 }

@@ -1,9 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.ReaderArgument;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;
@@ -87,8 +87,7 @@ final class Notes {
 
   /** An argument as it has to be typed in a shell. */
   static String argument(String key, String value) {
-    return ShellWords.quoted(
-        key + ":" + (value.contains(",") || value.startsWith("(") ? "(" + value + ")" : value));
+    return ReaderArgument.of(key, value);
   }
 
   static String quoted(String cell) {

@@ -7,6 +7,7 @@ import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Reads the rows of a labelled table as raw values, NaN where one is missing, with the label last.
@@ -50,7 +51,17 @@ final class RawRows {
    */
   static Rows read(
       TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
-    return new RawRows(file, fields, missing, hashes).all();
+    return read(file, fields, missing, hashes, row -> {});
+  }
+
+  /** The same, and shows each row that becomes an example to a listener. */
+  static Rows read(
+      TableFile file,
+      Fields fields,
+      TableInputs.Missing missing,
+      Optional<SplitKeys> hashes,
+      Consumer<Row> examples) {
+    return new RawRows(file, fields, missing, hashes).all(examples);
   }
 
   /** Refuses a table before it fills the heap. */
@@ -66,13 +77,13 @@ final class RawRows {
     return notes.refusal("has no row that can be used; add some");
   }
 
-  private Rows all() {
+  private Rows all(Consumer<Row> examples) {
     if (missing != TableInputs.Missing.DROP) {
       checkRoom(file.statedRows(), lacking.length, notes);
     }
     for (Row row = file.next(); row != null; row = file.next()) {
       try {
-        add(row);
+        add(row, examples);
       } catch (Mistake e) {
         if (mistakes++ < TableLimits.NAMED_MISTAKES) {
           named.add(file.explain(row, e));
@@ -120,7 +131,7 @@ final class RawRows {
     return all;
   }
 
-  private void add(Row row) throws Mistake {
+  private void add(Row row, Consumer<Row> examples) throws Mistake {
     Optional<double[]> values = values(row);
     if (values.isEmpty()) {
       return;
@@ -131,6 +142,7 @@ final class RawRows {
     if (mistakes == 0) {
       rows.add(values.get());
       lines.add(row.line());
+      examples.accept(row);
       checkRoom(rows.size(), lacking.length, notes);
     }
   }

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -10,8 +11,17 @@ import java.util.stream.IntStream;
  * @param values each row's raw values, NaN where one is missing, with the label last
  * @param lines each row's line in its file
  * @param keys each row's split key; empty if the split is random
+ * @param times each row's time; empty unless the latest rows are held out
  */
-record Rows(List<double[]> values, ImmutableLongArray lines, ImmutableLongArray keys) {
+record Rows(
+    List<double[]> values,
+    ImmutableLongArray lines,
+    ImmutableLongArray keys,
+    ImmutableDoubleArray times) {
+  Rows(List<double[]> values, ImmutableLongArray lines, ImmutableLongArray keys) {
+    this(values, lines, keys, ImmutableDoubleArray.of());
+  }
+
   int size() {
     return values.size();
   }
@@ -31,6 +41,9 @@ record Rows(List<double[]> values, ImmutableLongArray lines, ImmutableLongArray 
         ImmutableLongArray.copyOf(IntStream.of(indices).mapToLong(lines::get)),
         keys.isEmpty()
             ? keys
-            : ImmutableLongArray.copyOf(IntStream.of(indices).mapToLong(keys::get)));
+            : ImmutableLongArray.copyOf(IntStream.of(indices).mapToLong(keys::get)),
+        times.isEmpty()
+            ? times
+            : ImmutableDoubleArray.copyOf(IntStream.of(indices).mapToDouble(times::get)));
   }
 }

@@ -95,15 +95,17 @@ public final class SampledSchema {
     } else if (accepted.size() < files.size()) {
       sample = sample(request, root, accepted, Optional.empty());
     }
+    Inference inference;
     Fields fields;
     try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
-      fields = new Inference(file, settled, options, Set.of()).fields();
+      inference = new Inference(file, settled, options, Set.of());
+      fields = inference.fields();
     }
     try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
       file.checkConversions(fields);
       Rows rows = readable(file, fields, request);
       Placeholders.check(fields, rows.values(), notes);
-      Leaks.check(fields, rows, notes);
+      new TableReview(options, fields, Optional.of(inference), notes).ofColumns(rows);
       Outliers.check(fields, rows, notes);
       return fit.of(file, fields, rows);
     }

@@ -13,10 +13,16 @@ final class SplitKeys {
   SplitKeys(TableFile file, Fields fields, Optional<String> column) {
     names = file.names();
     written = file.writtenNames();
-    group = column.map(name -> names.resolve("split-by", name, names.size() - 1));
-    if (group.equals(Optional.of(fields.label().position()))) {
+    group = column.map(name -> position(file, fields, name));
+  }
+
+  /** Of the column that {@code split-by} names. */
+  static int position(TableFile file, Fields fields, String column) {
+    int position = file.names().resolve("split-by", column, file.names().size() - 1);
+    if (position == fields.label().position()) {
       throw file.notes().refusal(fields.label() + " is the label; give split-by another column");
     }
+    return position;
   }
 
   /** Makes a row without a key a group of its own. */

@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.leaks.LeakReview;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class TableFindings {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> doubts = new LinkedHashSet<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
+  private final LeakReview review = new LeakReview();
   private Optional<Key> key = Optional.empty();
 
   TableFindings() {}
@@ -56,6 +58,17 @@ public final class TableFindings {
     return ImmutableMap.copyOf(leftOut);
   }
 
+  /** What the checks for leaks have found. */
+  public LeakReview review() {
+    return review;
+  }
+
+  /** Whether a column of numbers with this name, like {@code store_id}, may hold categories. */
+  public static boolean isNamedAsCode(String column) {
+    KeyName name = KeyName.of(column);
+    return name == KeyName.CATEGORY || name == KeyName.IDENTIFIER;
+  }
+
   /** A key that the split ignores. */
   public Optional<Key> key() {
     return key;
@@ -63,10 +76,6 @@ public final class TableFindings {
 
   void key(Key found) {
     key = Optional.of(found);
-  }
-
-  boolean isKey(String column) {
-    return key.filter(found -> found.column().equals(column)).isPresent();
   }
 
   void warn(String text) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -103,7 +104,7 @@ final class TableLoader {
 
   static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
     checkFile(request, notes);
-    if (request.testFile().isPresent() && (options.split().isPresent() || options.hashes())) {
+    if (request.testFile().isPresent() && options.choosesTestRows()) {
       throw notes.refusal("test-file has the test rows; leave split and split-by out");
     }
   }
@@ -125,7 +126,8 @@ final class TableLoader {
     }
     try (TableFile file = open()) {
       Rows rows = read(file, fields, request.missing());
-      review(file, fields, rows);
+      file.warnOfUnusedValues();
+      review(fields).ofColumns(rows);
       Outliers.check(fields, rows, notes);
       return Summarizer.of(file, fields, rows, request, minCount);
     }
@@ -136,14 +138,15 @@ final class TableLoader {
     try (TableFile file = Matching.open(request.file(), request.format(), schema, mapping, notes)) {
       Fields fields = new Matching(file, schema, annotations).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
-      Rows rows = read(file, fields, Matching.table(schema, notes).missing());
+      TableSplit split = new TableSplit(request, options, file, fields);
+      Rows rows = read(file, fields, Matching.table(schema, notes).missing(), split::add);
       fields.compareUnits(annotations);
-      review(file, fields, rows);
+      file.warnOfUnusedValues();
       Outliers.check(fields, rows, notes);
       misfits.putAll(ColumnMisfits.of(schema, fields, rows, notes));
       ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows, notes);
       // These rows, or those of other sites, may have other words to learn from
-      return table(schema, annotations.withConstantWords(Set.of()), split(rows));
+      return table(schema, annotations.withConstantWords(Set.of()), split(split, fields, rows));
     }
   }
 
@@ -155,7 +158,8 @@ final class TableLoader {
       guesses = Optional.of(new OtherReadings(request, file, inference, fields));
     }
     try (TableFile file = open()) {
-      Rows rows = read(file, fields, request.missing());
+      TableSplit split = new TableSplit(request, options, file, fields);
+      Rows rows = read(file, fields, request.missing(), split::add);
       guesses.orElseThrow().warnOfTask(rows);
       if (file.isText() && Fallbacks.isOfFirstVersion(request, options)) {
         guesses.orElseThrow().warnOfLiteral();
@@ -167,8 +171,8 @@ final class TableLoader {
                   notes.warn(
                       "to predict from a file like this one, give garrison predict --table "
                           + Notes.argument("mapping", path.toString())));
-      review(file, fields, rows);
-      Parts parts = withoutOutliers(fields, split(rows));
+      file.warnOfUnusedValues();
+      Parts parts = withoutOutliers(fields, split(split, fields, rows));
       boolean dropsConstants = options.revision() > 1 && !request.format().literal();
       SchemaFit fit =
           new SchemaFit(
@@ -178,9 +182,8 @@ final class TableLoader {
     }
   }
 
-  private void review(TableFile file, Fields fields, Rows rows) {
-    file.warnOfUnusedValues();
-    Leaks.check(fields, rows, notes);
+  private TableReview review(Fields fields) {
+    return new TableReview(options, fields, guesses.map(OtherReadings::inference), notes);
   }
 
   /** Test rows all stay, since new rows will have such cells too. */
@@ -206,6 +209,11 @@ final class TableLoader {
   }
 
   private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
+    return read(file, fields, missing, row -> {});
+  }
+
+  private Rows read(
+      TableFile file, Fields fields, TableInputs.Missing missing, Consumer<Row> examples) {
     file.checkConversions(fields);
     used.addAll(fields.all());
     Optional<SplitKeys> keys =
@@ -215,30 +223,22 @@ final class TableLoader {
     if (options.isThorough()) {
       keys.ifPresent(SplitKeys::allowBlanks);
     }
-    return RawRows.read(file, fields, missing, keys);
+    return RawRows.read(file, fields, missing, keys, examples);
   }
 
   /** Takes the test rows out; both parts keep the file's order. */
-  private Parts split(Rows rows) {
+  private Parts split(TableSplit split, Fields fields, Rows read) {
+    Rows rows = split.keyed(read);
     if (request.testFile().isPresent()) {
+      review(fields).ofColumns(rows);
       return new Parts(rows, rows.only(new int[0]));
     }
-    int size = rows.size();
-    if (size < 2) {
-      throw notes.refusal("has one row, at least 2 are needed: one is for tests; add some");
-    }
-    Seed seed = splitSeed(request);
-    HeldOut division =
-        options.hashes()
-            ? HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed)
-            : HeldOut.atRandom(size, request.testShare(), seed);
-    if (memory.isPresent()) {
-      HeldOut same = memory.get().divide(rows.keys(), division, seed, notes);
-      Rows plain = new Rows(rows.values(), rows.lines(), ImmutableLongArray.of());
-      return new Parts(plain.only(same.kept()), plain.only(same.held()));
-    }
-    checkParts(division, options.splitBy().isPresent(), notes);
-    return new Parts(rows.only(division.kept()), rows.only(division.held()));
+    HeldOut division = split.divide(rows, memory);
+    review(fields).ofSplit(rows, division, split.times(rows));
+    review(fields).ofColumns(rows);
+    Rows plain =
+        memory.isPresent() ? new Rows(rows.values(), rows.lines(), ImmutableLongArray.of()) : rows;
+    return new Parts(plain.only(division.kept()), plain.only(division.held()));
   }
 
   static Seed splitSeed(TableRequest request) {
@@ -264,6 +264,10 @@ final class TableLoader {
         Fields fields = new Matching(file, schema, annotations).fields(true);
         fields.allowAnyWord(annotations.constantWords());
         test = read(file, fields, inputs.missing());
+        // To score all of a table's rows, it is named as its own test file
+        if (!request.testFile().get().equals(request.file())) {
+          review(fields).ofTestFile(parts.train(), test);
+        }
         ColumnMisfits.of(schema, fields, test, testNotes).forEach(misfits::putIfAbsent);
         fields.compareUnits(annotations);
       }

@@ -21,12 +21,12 @@ public record TableOptions(
     @Arg(
             name = "split",
             help =
-                "how test rows are chosen; under hash, a row stays in its part when the table grows; unset: random, or hash with split-by")
+                "how test rows are chosen; under hash, a row stays in its part when the table grows; inputs also keeps rows with equal inputs together; latest holds out the latest rows; unset: random, or hash with split-by")
         Optional<Method> split,
     @Arg(
             name = "split-by",
             help =
-                "column, such as a patient's number, whose equal cells keep their rows in one part; unset: none")
+                "column, such as a patient's number, whose equal cells keep their rows in one part; under split:latest, the column with the time; unset: none")
         Optional<String> splitBy,
     @Arg(
             name = "calendar",
@@ -72,7 +72,9 @@ public record TableOptions(
   /** How test rows are chosen. */
   public enum Method {
     RANDOM,
-    HASH
+    HASH,
+    INPUTS,
+    LATEST
   }
 
   /** What becomes of columns that name their rows. */
@@ -114,7 +116,22 @@ public record TableOptions(
     return new TableOptions(split, splitBy, true, identifiers, mapping, revision, sheet);
   }
 
+  boolean is(Method method) {
+    return split.equals(Optional.of(method));
+  }
+
+  /** The column of {@code split-by}, unless it holds the time. */
+  Optional<String> groupedBy() {
+    return splitBy.filter(name -> !is(Method.LATEST));
+  }
+
+  /** Whether the split needs a hash of each row's cells, or of its group. */
   boolean hashes() {
-    return splitBy.isPresent() || split.equals(Optional.of(Method.HASH));
+    return groupedBy().isPresent() || is(Method.HASH);
+  }
+
+  /** Beside a test file, {@code split:inputs} still applies to validation. */
+  boolean choosesTestRows() {
+    return splitBy.isPresent() || (split.isPresent() && !is(Method.INPUTS));
   }
 }

@@ -1,6 +1,7 @@
-package dev.garrison.experiments.internal.tables;
+package dev.garrison.experiments.internal.leaks;
 
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Draws;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
@@ -13,7 +14,8 @@ import java.util.stream.IntStream;
  * result is near 0 for an unrelated column, and near 1 for one that determines the label. Real
  * labels count by their ranks, so that no outlier decides. Immutable.
  */
-final class Dependence {
+@Internal
+public final class Dependence {
   /** With less, agreement may be chance. For two classes, it takes about four rows of the rarer. */
   private static final double LEAST_EXPECTED = 7;
 
@@ -24,7 +26,7 @@ final class Dependence {
   /**
    * Looks at no more than {@code most} rows, in a fixed random order, since files may be sorted.
    */
-  Dependence(int size, IntToDoubleFunction label, boolean classes, int most) {
+  public Dependence(int size, IntToDoubleFunction label, boolean classes, int most) {
     this.classes = classes;
     int[] all = IntStream.range(0, size).toArray();
     Draws.shuffle(all, new Seed(0).random());
@@ -46,7 +48,7 @@ final class Dependence {
   }
 
   /** For a column in which only equal values are alike; 0 if few values recur. */
-  double onCategories(IntToDoubleFunction column) {
+  public double onCategories(IntToDoubleFunction column) {
     return on(ranks(column), true);
   }
 

@@ -1,0 +1,16 @@
+package dev.garrison.experiments.internal;
+
+import dev.garrison.core.ShellWords;
+import dev.garrison.core.internal.Internal;
+
+/** Spells the table reader's arguments for messages. */
+@Internal
+public final class ReaderArgument {
+  private ReaderArgument() {}
+
+  /** An argument as it has to be typed in a shell. */
+  public static String of(String key, String value) {
+    return ShellWords.quoted(
+        key + ":" + (value.contains(",") || value.startsWith("(") ? "(" + value + ")" : value));
+  }
+}

@@ -1,0 +1,188 @@
+package dev.garrison.experiments.internal.leaks;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.ReaderArgument;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Runs the checks on one table, and keeps what they find. It never changes a row. One thread. */
+@Internal
+public final class LeakReview {
+  /**
+   * A reason to test on the latest rows.
+   *
+   * @param column for {@code split-by}; empty if {@code split:latest} finds the order by itself
+   * @param doubt says so, and is among the {@link #doubts}
+   */
+  @Internal
+  public record TimeOrder(Optional<String> column, String doubt) {}
+
+  private final List<String> doubts = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  /** The columns that have a warning already, or by which the rows are split. */
+  private final Set<String> explained = new HashSet<>();
+
+  private boolean partsCopies;
+  private Optional<TimeOrder> timeOrder = Optional.empty();
+  private List<String> codes = List.of();
+
+  /** Has found nothing yet. */
+  public LeakReview() {}
+
+  /**
+   * Checks that the test rows are independent of the training rows. Comes before {@link
+   * #checkColumns}.
+   *
+   * @param hasKey whether the reader has warned of a person's key, which explains similar rows
+   */
+  public void checkSplit(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
+    int[] train = split.division().kept();
+    int[] test = split.division().held();
+    RepeatedRows.in(table).ifPresent(repeats -> checkCopies(table, split, repeats));
+    if (split.isLatest()) {
+      times.forEach(time -> explained.add(time.name()));
+    } else if (table.size() >= SerialCorrelation.LEAST_ROWS) {
+      checkTime(table, split, times, hasKey);
+    }
+    if (!hasKey && !partsCopies) {
+      NearCopies.doubt(table, train, test).ifPresent(doubts::add);
+    }
+  }
+
+  private void checkCopies(RawTable table, TestSplit split, RepeatedRows repeats) {
+    int[] test = split.division().held();
+    int leaked = repeats.leaked(split.division().kept(), test);
+    if (leaked > 0) {
+      partsCopies = true;
+      doubts.add(
+          "%d of %d rows repeat another row's inputs and label, and %d of the %d test rows are copies of training rows, so the scores are too good; %s"
+              .formatted(
+                  repeats.count(),
+                  table.size(),
+                  leaked,
+                  test.length,
+                  split.isLatest()
+                      ? "delete the copies"
+                      : "keep copies together with split:inputs" + split.inPlaceOf(false)));
+    }
+  }
+
+  private void checkTime(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
+    long[] units =
+        split.column().isPresent()
+            ? split.keys().toArray()
+            : RepeatedRows.hashes(table, table.inputs());
+    SerialCorrelation labels = new SerialCorrelation(table, row -> units[row]);
+    Optional<TimeColumn> usual = TimeColumn.usual(times);
+    Optional<TimeColumn> time =
+        times.stream()
+            .filter(column -> column.ordersRows(times.size() == 1) && labels.along(column))
+            .findFirst();
+    if (time.isPresent()) {
+      explained.add(time.get().name());
+      adviseLatest(
+          "rows that are close in time, by column %s, have similar labels"
+              .formatted(Escape.excerpt(time.get().name())),
+          time.filter(column -> !time.equals(usual)).map(TimeColumn::name),
+          "if the model is to predict later rows",
+          split);
+    } else if (!hasKey
+        && split.column().isEmpty()
+        && times.stream().noneMatch(column -> column.dates() || column.isSorted())
+        && labels.alongFile()) {
+      adviseLatest(
+          "neighbouring rows have similar inputs and labels",
+          Optional.empty(),
+          "if the rows are in time order, from the earliest on",
+          split);
+    }
+  }
+
+  private void adviseLatest(
+      String finding, Optional<String> column, String condition, TestSplit split) {
+    String doubt =
+        Escape.oneLine(
+            "%s, so the scores may be too good; %s, test on the latest ones with split:latest%s%s"
+                .formatted(
+                    finding,
+                    condition,
+                    column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
+                    split.inPlaceOf(true)));
+    doubts.add(doubt);
+    timeOrder = Optional.of(new TimeOrder(column, doubt));
+  }
+
+  /**
+   * Checks a test file for copies of training rows.
+   *
+   * @param train its words are numbered as in the test rows
+   */
+  public void checkTestFile(RawTable train, List<double[]> test) {
+    partsCopies = RepeatedRows.in(train).isPresent();
+    RawTable both =
+        new RawTable(
+            ImmutableList.copyOf(Iterables.concat(train.rows(), test)),
+            train.lines(),
+            train.inputs(),
+            train.label());
+    RepeatedRows.in(both)
+        .map(
+            repeats ->
+                repeats.leaked(
+                    IntStream.range(0, train.size()).toArray(),
+                    IntStream.range(train.size(), both.size()).toArray()))
+        .filter(leaked -> leaked > 0)
+        .ifPresent(
+            leaked ->
+                doubts.add(
+                    "%d of the test file's %d rows repeat a training row's inputs and label, so the scores are too good; delete them from one of the files"
+                        .formatted(leaked, test.size())));
+  }
+
+  /**
+   * Checks what needs no split.
+   *
+   * @param keys the columns that look like a person's key, or by which the rows are split
+   */
+  public void checkColumns(RawTable table, Set<String> keys) {
+    explained.addAll(keys);
+    Subtotals.doubt(table).ifPresent(doubts::add);
+    doubts.addAll(LabelLeaks.doubts(table, explained));
+    NumberedCodes found = NumberedCodes.in(table, explained);
+    codes = found.named();
+    warnings.addAll(found.warnings());
+  }
+
+  /** Why the scores may be too good, each with its remedy. */
+  public List<String> doubts() {
+    return List.copyOf(doubts);
+  }
+
+  /** What else may be wrong. */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Whether repeated rows are on both sides of the test split, or of a split for validation. */
+  public boolean partsCopies() {
+    return partsCopies;
+  }
+
+  /** Empty unless neighbours in time are alike, and the split ignores that. */
+  public Optional<TimeOrder> timeOrder() {
+    return timeOrder;
+  }
+
+  /** The columns of numbers that are named like codes, such as {@code store_id}. */
+  public List<String> codes() {
+    return List.copyOf(codes);
+  }
+}

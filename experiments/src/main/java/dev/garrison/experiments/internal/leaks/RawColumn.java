@@ -1,0 +1,53 @@
+package dev.garrison.experiments.internal.leaks;
+
+import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.ReaderArgument;
+import java.util.List;
+
+/**
+ * A column of a {@link RawTable}.
+ *
+ * @param name as in the header
+ * @param index of its value in a row
+ * @param type of its values
+ * @param words of a column of categories, by their numbers
+ * @param origin of its type
+ * @param namedAsCode whether its name is like {@code store_id}
+ */
+@Internal
+public record RawColumn(
+    String name, int index, Type type, List<String> words, Origin origin, boolean namedAsCode) {
+  /** What a value is: a quantity, days since 1970, or the number of a word. */
+  @Internal
+  public enum Type {
+    NUMBER,
+    DATE,
+    CATEGORY
+  }
+
+  /** Who has decided a column's type. */
+  @Internal
+  public enum Origin {
+    GUESS,
+    ARGUMENT,
+    SCHEMA
+  }
+
+  boolean isCategory() {
+    return type == Type.CATEGORY;
+  }
+
+  boolean isNumber() {
+    return type == Type.NUMBER;
+  }
+
+  String argument(String key) {
+    return ReaderArgument.of(key, name);
+  }
+
+  @Override
+  public String toString() {
+    return "column " + Escape.excerpt(name);
+  }
+}

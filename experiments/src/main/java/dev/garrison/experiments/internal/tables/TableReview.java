@@ -1,0 +1,81 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.experiments.internal.leaks.LeakReview;
+import dev.garrison.experiments.internal.leaks.RawColumn;
+import dev.garrison.experiments.internal.leaks.RawTable;
+import dev.garrison.experiments.internal.leaks.TestSplit;
+import dev.garrison.experiments.internal.leaks.TimeColumn;
+import dev.garrison.experiments.internal.splits.HeldOut;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Hands a table's rows to its {@link LeakReview}, and logs what that finds. */
+record TableReview(TableOptions options, Fields fields, Optional<Inference> guesses, Notes notes) {
+  /** Comes before {@link #ofColumns}. */
+  void ofSplit(Rows rows, HeldOut division, List<TimeColumn> times) {
+    TestSplit split =
+        new TestSplit(
+            division,
+            options.split().map(method -> method.name().toLowerCase(Locale.ROOT)),
+            options.splitBy(),
+            rows.keys());
+    review().checkSplit(raw(rows), split, times, notes.findings().key().isPresent());
+    tell();
+  }
+
+  void ofColumns(Rows rows) {
+    Set<String> keys =
+        Stream.concat(
+                notes.findings().key().map(TableFindings.Key::column).stream(),
+                options.splitBy().stream())
+            .collect(Collectors.toSet());
+    review().checkColumns(raw(rows), keys);
+    tell();
+  }
+
+  void ofTestFile(Rows train, Rows test) {
+    review().checkTestFile(raw(train), test.values());
+    tell();
+  }
+
+  private LeakReview review() {
+    return notes.findings().review();
+  }
+
+  private void tell() {
+    review().doubts().forEach(notes::doubt);
+    review().warnings().forEach(notes::warn);
+  }
+
+  private RawTable raw(Rows rows) {
+    int inputs = fields.inputs().size();
+    return new RawTable(
+        rows.values(),
+        rows.lines(),
+        IntStream.range(0, inputs)
+            .filter(k -> !fields.all().get(k).isComputed())
+            .mapToObj(this::column)
+            .toList(),
+        column(inputs));
+  }
+
+  private RawColumn column(int index) {
+    Field field = fields.all().get(index);
+    return new RawColumn(
+        field.name(),
+        index,
+        RawColumn.Type.valueOf(field.kind().name()),
+        field.vocabulary().words(),
+        !field.learns()
+            ? RawColumn.Origin.SCHEMA
+            : guesses.flatMap(all -> all.guessed(field.position())).isPresent()
+                ? RawColumn.Origin.GUESS
+                : RawColumn.Origin.ARGUMENT,
+        TableFindings.isNamedAsCode(field.name()));
+  }
+}
