@@ -85,6 +85,7 @@ def save(
     frozen: str | Iterable[str] = (),
     labels: Iterable[str] | None = None,
     verify: bool = True,
+    processor: Any = None,
 ) -> None:
     """Writes the initial file for `--experiment tensors`.
 
@@ -101,6 +102,8 @@ def save(
             with others is refused. By default, they are a Transformers model's `config.id2label`.
         verify: Whether to try the export of a PEFT or Transformers model now, as `export` does.
             This loads a second copy of the model.
+        processor: The tokenizer or processor for the export, or a list of them. By default, a
+            Transformers model gets the one in the folder that it was loaded from.
 
     Raises:
         GarrisonError: If a layer does not exist, or the server could not hold a value.
@@ -116,15 +119,18 @@ def save(
     own = with_ties(in_layers("local", local, tensors))
     constant = with_ties(in_layers("frozen", frozen, tensors) | marks.frozen)
     named = labels_of(model, labels)
-    exported = export_marks(model, named, own, constant, verify)
+    exported = export_marks(model, named, processor, own, constant, verify)
     if named.are_stated or (named.names and "config.json" not in exported.get("files", ())):
         exported["labels"] = named.names
     arrays = arrays_of(tensors, (name for name in tensors if name not in own))
     for name in arrays:
         arrays[name] = _readable(name, arrays[name], name in constant)
+    version = 3 if named.are_stated else 2
+    if exported.keys() & {"companions", "base"}:
+        version, exported["labels-stated"] = 4, named.are_stated
     metadata = {
-        # A server that would not compare stated labels refuses the file
-        "format": 3 if named.are_stated else 2,
+        # A server that would not compare stated labels, or would export less, refuses the file
+        "format": version,
         # A server that knows only this key takes frozen weights for state
         "state": [name for name in arrays if name in constant or name not in marks.trained],
         "frozen": [name for name in arrays if name in constant],
@@ -139,22 +145,30 @@ def save(
 
 
 def export(
-    model: torch.nn.Module, folder: str | os.PathLike[str], *, labels: Iterable[str] | None = None
+    model: torch.nn.Module,
+    folder: str | os.PathLike[str],
+    *,
+    labels: Iterable[str] | None = None,
+    processor: Any = None,
 ) -> None:
-    """Writes a folder for `from_pretrained`, and verifies that it gives this model back.
+    """Writes a folder for `from_pretrained` and `pipeline`, and verifies that it gives this model.
 
     It loads the folder into a second model with other random weights, and compares all tensors.
+    It warns if the outputs, the generation settings or the processor's results differ.
     An adapter gains whatever differs from the base model's files, such as a new head or statistics.
 
     Args:
         model: A model of PEFT or Transformers, which may be wrapped.
         folder: Where to write it. An earlier export there is replaced.
         labels: The classes' names for `labels.json`; by default, those of `config.id2label`.
+        processor: The tokenizer or processor, as for `save`.
 
     Raises:
         GarrisonError: If the loader would not restore a tensor, or the folder cannot be written.
     """
-    write_export(model, local_path("folder", folder).expanduser(), labels_of(model, labels))
+    write_export(
+        model, local_path("folder", folder).expanduser(), labels_of(model, labels), processor
+    )
 
 
 def _sort_header(file: Path) -> None:

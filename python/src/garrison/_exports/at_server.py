@@ -9,6 +9,7 @@ import torch
 from safetensors import SafetensorError
 
 from garrison._errors import GarrisonError
+from garrison._exports import companions
 from garrison._exports.export import Export, has_loader
 from garrison._exports.loaders import LoadFailed
 from garrison._sites.model.description import ties
@@ -19,13 +20,19 @@ LOG = logging.getLogger("garrison")
 
 
 def export_marks(
-    module: Any, labels: Labels, local: set[str], constant: set[str], verify: bool
+    module: Any,
+    labels: Labels,
+    processor: Any,
+    local: set[str],
+    constant: set[str],
+    verify: bool,
 ) -> dict[str, Any]:
     """The metadata from which the server writes an export for from_pretrained."""
+    processors = companions.processors_of(processor)
     if not has_loader(module):
-        return {}
+        return _packed(companions.saved_files(processors))
     try:
-        export = Export(module, labels, local)
+        export = Export(module, labels, processors, local)
         if not export.is_adapter and any(key != name for key, name in export.stored.items()):
             raise GarrisonError("the model is wrapped")
         travelling = export.tensors.keys() - constant
@@ -38,7 +45,7 @@ def export_marks(
             " garrison.torch.set_tensors",
             error,
         )
-        return {}
+        return _packed(companions.saved_files(processors))
     if local:
         LOG.warning("the server's export will lack the local %s", listed(sorted(local)))
     if added := [name for name in export.added if export.tensors[name].is_floating_point()]:
@@ -47,7 +54,14 @@ def export_marks(
             " use garrison.torch.export, or name such layers in modules_to_save, which trains them",
             listed(added),
         )
-    return {"files": export.files} | ({"adapter": export.stored} if export.is_adapter else {})
+    marks = {"files": export.files, **_packed(export.companions)}
+    if export.is_adapter:
+        marks["adapter"] = export.stored
+    return marks | ({"base": export.base} if export.base else {})
+
+
+def _packed(files: dict[str, bytes]) -> dict[str, Any]:
+    return {"companions": companions.packed(files)} if files else {}
 
 
 def _rehearse(export: Export, travelling: set[str]) -> None:

@@ -8,7 +8,8 @@ from typing import Any
 from safetensors import SafetensorError
 
 from garrison._errors import GarrisonError
-from garrison._exports.export import Export, has_loader
+from garrison._exports.companions import processors_of
+from garrison._exports.export import BASE, Export, has_loader
 from garrison._exports.loaders import LoadFailed
 from garrison._sites.model.labels import Labels
 from garrison._sites.storage.files import accessing, sync, sync_folder
@@ -16,16 +17,17 @@ from garrison._sites.storage.files import accessing, sync, sync_folder
 _LABELS = "labels.json"
 
 
-def write_export(module: Any, folder: Path, labels: Labels) -> None:
+def write_export(module: Any, folder: Path, labels: Labels, processor: Any) -> None:
     """The folder's files stay as they are until the new ones are verified."""
     remedy = "write it with garrison.torch.save, and load that with set_tensors"
     if not has_loader(module):
         raise GarrisonError(f"expected a PeftModel or a plain model of Transformers; {remedy}")
+    processors = processors_of(processor)
     with accessing(folder):
         folder.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(prefix=".new-", dir=folder) as draft:
             try:
-                export = Export(module, labels)
+                export = Export(module, labels, processors)
                 export.write_verified(Path(draft), export.tensors)
             except (GarrisonError, LoadFailed) as error:
                 raise GarrisonError(f"the model cannot be exported: {error}; {remedy}") from error
@@ -41,8 +43,13 @@ def _publish(draft: Path, folder: Path, labels: Labels) -> None:
         (draft / _LABELS).write_text(json.dumps(labels.names, ensure_ascii=False) + "\n", "utf-8")
     else:
         (folder / _LABELS).unlink(missing_ok=True)
-    for file in sorted(draft.iterdir()):
+    if (folder / BASE).exists() and not (draft / BASE).exists():
+        # Loaders would take an earlier adapter's base model for this one's
+        for name in "config.json", BASE:
+            (folder / name).unlink(missing_ok=True)
+    for file in sorted(filter(Path.is_file, draft.rglob("*"))):
         with file.open("r+b") as stream:
             sync(stream.fileno())
-        file.replace(folder / file.name)
+        (target := folder / file.relative_to(draft)).parent.mkdir(exist_ok=True)
+        file.replace(target)
     sync_folder(folder)

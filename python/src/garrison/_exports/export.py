@@ -1,9 +1,11 @@
 """What an export must hold, so that its loader gives the same model again."""
 
 import copy
+import json
 import logging
+import re
 import tempfile
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -11,13 +13,17 @@ import torch
 from safetensors.numpy import save_file
 
 from garrison._errors import GarrisonError
-from garrison._exports import loaders
+from garrison._exports import companions, loaders
+from garrison._exports.behaviour import Behaviour
 from garrison._sites.model.description import arrays_of, inner_model, state_of
 from garrison._sites.model.hugging_face import adapter_names, is_peft, is_replaced, is_transformers
 from garrison._sites.model.labels import Labels
 from garrison._sites.model.names import listed, unwrapped
 
 LOG = logging.getLogger("garrison")
+BASE = "base_model.safetensors"
+# What PEFT adds to the names of a base model's tensors
+_PEFTS_PARTS = re.compile(r"^base_model\.model\.|(?<=\.)(base_layer|modules_to_save\.[^.]+)\.")
 
 
 def has_loader(module: Any) -> bool:
@@ -28,7 +34,9 @@ def has_loader(module: Any) -> bool:
 class Export:
     """Raises GarrisonError for a model that its loader cannot give back."""
 
-    def __init__(self, module: Any, labels: Labels, local: Collection[str] = ()) -> None:
+    def __init__(
+        self, module: Any, labels: Labels, processors: Sequence[Any], local: Collection[str] = ()
+    ) -> None:
         self._model = model = inner_model(module)
         tensors, self._marks = state_of(module)
         self._names = set(map(unwrapped, tensors))
@@ -38,8 +46,12 @@ class Export:
         """The state_dict's name for each name in the export's file."""
         self.added: list[str] = []
         """What an adapter holds beyond the tensors that PEFT saves."""
+        self.base: dict[str, str] = {}
+        """As `stored`, for an adapter's base model. Empty if that model's own files suffice."""
+        self._behaviour: Behaviour | None = None
         if not self.is_adapter:
-            self.files = _model_config(model.config, labels)
+            self.files = _saved(_model_config(model, labels), "config.json")
+            self._behaviour = Behaviour(model, list(processors))
             return
         adapter = adapter_names(module)
         if lacking := sorted(n for n in self._marks.trained if n in local or not adapter):
@@ -49,6 +61,23 @@ class Export:
         self.stored = {key: name for key, name in adapter.items() if name not in local}
         self.tensors |= {name: tensors[name] for name in self.stored.values()}
         self.files = _adapter_config(model.active_peft_config)
+        if is_transformers(base := model.get_base_model()):
+            self._behaviour = Behaviour(base, list(processors))
+            config = _model_config(base, labels)
+            if self.files and self._behaviour.differs_from_origin(config):
+                self._include_base(config, set(adapter.values()))
+
+    def _include_base(self, config: Any, of_adapter: set[str]) -> None:
+        """`pipeline` takes labels, settings and tokenizer only from a base model's folder."""
+        if saved := _saved(config, "config.json"):
+            pointing = json.loads(saved["config.json"]) | {"transformers_weights": BASE}
+            self.files["config.json"] = json.dumps(pointing, indent=2, sort_keys=True) + "\n"
+            names = (n for n in self.tensors if n not in of_adapter or ".modules_to_save." in n)
+            self.base = {_PEFTS_PARTS.sub("", unwrapped(name)): name for name in names}
+
+    @property
+    def companions(self) -> dict[str, bytes]:
+        return self._behaviour.files if self._behaviour else {}
 
     def _is_used(self, name: str) -> bool:
         if not self.is_adapter:
@@ -68,18 +97,52 @@ class Export:
         return bool(missing)
 
     def write_verified(self, folder: Path, values: Mapping[str, Any]) -> None:
-        """Writes these values of `tensors`, and adds those that a load does not give back."""
+        """Writes these values of `tensors`, and adds those that a load does not give back.
+
+        The outputs are compared at the model's own values, which the base model's file gets too.
+        """
         if not self.files:
             raise loaders.LoadFailed("it has no configuration")
-        wrong = self._differing(self._write_and_load(folder, values), values)
+        wrong = self._differing(loaded := self._write_and_load(folder, values), values)
         if self.add(wrong):
-            wrong = self._differing(self._write_and_load(folder, values), values)
+            del loaded
+            wrong = self._differing(loaded := self._write_and_load(folder, values), values)
         if wrong:
             raise GarrisonError(f"from_pretrained would not restore {listed(wrong)}")
+        if not self._behaviour:
+            return
+        self._behaviour.load_parts(folder)
+        if values is not self.tensors:
+            _assign(loaded, self.tensors)
+        if self.base:
+            self._write(folder / "adapter_model.safetensors", self.tensors, self.stored)
+            self._write(folder / BASE, self.tensors, self.base)
+            loaded = self._with_base(self._behaviour, loaded, folder)
+        self._behaviour.verify(self._model, loaded, "config.json" in self.files)
+
+    def _with_base(self, behaviour: Behaviour, by_peft: Any, folder: Path) -> Any:
+        """The model as `pipeline` loads it. If that is not PEFT's, the base model is taken out."""
+        try:
+            loaded = loaders.load_with_base(self._model, folder)
+            if behaviour.answers_alike(by_peft, loaded):
+                return loaded
+            problem = "it gives other outputs"
+        except loaders.LoadFailed as error:
+            problem = str(error)
+        LOG.warning(
+            "a trial of the export's folder for pipeline failed (%s); load the adapter with"
+            " PeftModel.from_pretrained, and give pipeline that model",
+            problem,
+        )
+        self.base = {}
+        del self.files["config.json"]
+        for name in BASE, "config.json":
+            (folder / name).unlink()
+        return by_peft
 
     def _write_and_load(self, folder: Path, values: Mapping[str, Any]) -> Any:
         if not self.is_adapter:
-            self._write(folder / "model.safetensors", values)
+            self._write(folder / "model.safetensors", values, self.stored)
             return loaders.load_whole(self._model, folder)
         try:
             base = loaders.pretrained_base(self._model)
@@ -91,14 +154,14 @@ class Export:
             )
             base = loaders.copied_base(self._model)
             self.add(self.tensors.keys() - self._marks.frozen)
-        self._write(folder / "adapter_model.safetensors", values)
+        self._write(folder / "adapter_model.safetensors", values, self.stored)
         return loaders.load_adapter(self._model, base, folder)
 
-    def _write(self, file: Path, values: Mapping[str, Any]) -> None:
-        arrays = arrays_of(values, self.stored.values())
-        save_file({key: arrays[name] for key, name in self.stored.items()}, file, {"format": "pt"})
-        for name, text in self.files.items():
-            file.with_name(name).write_text(text, "utf-8")
+    def _write(self, file: Path, values: Mapping[str, Any], names: Mapping[str, str]) -> None:
+        arrays = arrays_of(values, names.values())
+        save_file({key: arrays[name] for key, name in names.items()}, file, {"format": "pt"})
+        texts = {name: text.encode() for name, text in self.files.items()}
+        companions.write(self.companions | texts, file.parent)
 
     def _differing(self, loaded: Any, values: Mapping[str, Any]) -> list[str]:
         got = loaded.state_dict()
@@ -118,12 +181,21 @@ def _is_same(own: Any, loaded: Any) -> bool:
     return bool(torch.equal(a, b) or torch.allclose(a, b, rtol=0, atol=0, equal_nan=True))
 
 
-def _model_config(config: Any, labels: Labels) -> dict[str, str]:
+def _assign(loaded: Any, tensors: Mapping[str, Any]) -> None:
+    own = loaded.state_dict()
+    for name, tensor in tensors.items():
+        own[unwrapped(name)].copy_(tensor.detach())
+
+
+def _model_config(model: Any, labels: Labels) -> Any:
+    config = copy.deepcopy(model.config)
+    # As save_pretrained does
+    config.architectures = [type(model).__name__]
+    config.dtype = str(model.dtype).removeprefix("torch.")
     if labels.are_stated and len(labels.names) == config.num_labels:
-        config = copy.deepcopy(config)
         config.id2label = dict(enumerate(labels.names))
         config.label2id = {name: k for k, name in enumerate(labels.names)}
-    return _saved(config, "config.json")
+    return config
 
 
 def _adapter_config(config: Any) -> dict[str, str]:

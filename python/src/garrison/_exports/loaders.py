@@ -21,7 +21,7 @@ class LoadFailed(Exception):
 
 
 @contextmanager
-def _isolated() -> Iterator[None]:
+def isolated() -> Iterator[None]:
     """Leaves the caller's random numbers alone, and hides the loaders' notices of new layers."""
     notices = sys.modules["transformers"].utils.logging
     with ExitStack() as stack, torch.random.fork_rng([]), torch.device("cpu"):
@@ -39,9 +39,16 @@ def _isolated() -> Iterator[None]:
 
 
 def load_whole(model: Any, folder: Path) -> Any:
-    with _isolated():
+    with isolated():
         # A layer of another shape then shows by name in the comparison
         return type(model).from_pretrained(folder, dtype=model.dtype, ignore_mismatched_sizes=True)
+
+
+def load_with_base(model: Any, folder: Path) -> Any:
+    """As `pipeline` loads a PEFT model's folder that has the base model too."""
+    base = model.get_base_model()
+    with isolated():
+        return type(base).from_pretrained(folder, dtype=base.dtype)
 
 
 def pretrained_base(model: Any) -> Any:
@@ -49,7 +56,7 @@ def pretrained_base(model: Any) -> Any:
     base = model.get_base_model()
     if not (is_transformers(base) and base.name_or_path):
         raise LoadFailed("it is not from Transformers' from_pretrained")
-    with _isolated():
+    with isolated():
         return type(base).from_pretrained(
             base.name_or_path,
             revision=model.active_peft_config.revision or "main",
@@ -62,7 +69,7 @@ def pretrained_base(model: Any) -> Any:
 
 def copied_base(model: Any) -> Any:
     """Stands in for a base model that has no files. Its weights are copied straight to the CPU."""
-    with _isolated():
+    with isolated():
         weights = {
             id(weight): torch.nn.Parameter(weight.detach().to("cpu", copy=True), False)
             for weight in model.parameters()
@@ -71,7 +78,7 @@ def copied_base(model: Any) -> Any:
 
 
 def load_adapter(model: Any, base: Any, folder: Path) -> Any:
-    with _isolated():
+    with isolated():
         return sys.modules["peft"].PeftModel.from_pretrained(
             base, folder, adapter_name=model.active_adapter, torch_device="cpu"
         )

@@ -19,14 +19,17 @@ import org.apache.logging.log4j.LogManager;
  * @param required whether the operator stated them, so that a site with any others is refused
  */
 record LabelNames(ImmutableList<String> names, boolean required) {
-  private static final int REQUIRED_FROM_FORMAT = 3;
+  /** Only stated labels gave a file this format. Later ones have a mark for that. */
+  private static final int STATED_FORMAT = 3;
 
   static LabelNames of(TensorFiles files, Optional<ByteSource> modelConfig) {
     int format = files.mark("garrison.format").map(UserJson::integer).orElse(1);
+    boolean stated =
+        files.mark("garrison.labels-stated").map(UserJson::bool).orElse(format == STATED_FORMAT);
     return files
         .mark("garrison.labels")
         .map(list -> list.items().stream().map(UserJson::text).collect(toImmutableList()))
-        .map(names -> new LabelNames(names, format >= REQUIRED_FROM_FORMAT))
+        .map(names -> new LabelNames(names, stated))
         .orElseGet(
             () ->
                 new LabelNames(

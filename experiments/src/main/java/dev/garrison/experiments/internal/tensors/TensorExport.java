@@ -26,11 +26,13 @@ import java.util.stream.Stream;
 
 /**
  * Writes a trained model for its library's loader: all tensors but the local ones, with the names
- * and types of the initial files; the library's configuration; the labels; and a PEFT model's
- * adapter. Immutable, any thread.
+ * and types of the initial files; the library's configuration with its {@link Companions}; the
+ * labels; and a PEFT model's adapter, with its base model if the metadata ask for that. Immutable,
+ * any thread.
  */
 final class TensorExport {
   private static final Gson GSON = new Gson();
+  private static final String BASE = "base_model.safetensors";
 
   /** What DataParallel, Opacus and torch.compile add to a name. */
   private static final Pattern WRAPPERS =
@@ -41,6 +43,7 @@ final class TensorExport {
   private final LabelNames labels;
   private final Map<String, ByteSource> configuration = new TreeMap<>();
   private final Map<String, StoredTensor> adapter = new TreeMap<>();
+  private final Map<String, StoredTensor> base = new TreeMap<>();
 
   /** Reads all metadata now, so that a fault in them shows before the run. */
   TensorExport(TensorFiles files, TensorRoles roles) {
@@ -63,6 +66,11 @@ final class TensorExport {
         .mark("garrison.adapter")
         .ifPresent(names -> adapter.putAll(Maps.transformValues(names.members(), files::named)));
     adapter.values().removeIf(this::isLocal);
+    files
+        .mark("garrison.base")
+        .ifPresent(names -> base.putAll(Maps.transformValues(names.members(), files::named)));
+    base.values().removeIf(this::isLocal);
+    configuration.putAll(Companions.marked(files));
     labels = LabelNames.of(files, Optional.ofNullable(configuration.get(TensorFiles.MODEL_CONFIG)));
   }
 
@@ -86,7 +94,11 @@ final class TensorExport {
     if (!adapter.isEmpty()) {
       writeAnew(dir.resolve(TensorFiles.ADAPTER), completed, Map.of("format", "pt"), trained);
     }
+    if (!base.isEmpty()) {
+      writeAnew(dir.resolve(BASE), base, Map.of("format", "pt"), trained);
+    }
     for (Map.Entry<String, ByteSource> file : configuration.entrySet()) {
+      Files.createDirectories(dir.resolve(file.getKey()).getParent());
       Files.write(dir.resolve(file.getKey()), file.getValue().read());
     }
     if (!labels.names().isEmpty()) {
@@ -134,6 +146,9 @@ final class TensorExport {
     all.put(TensorRoles.LOCAL, GSON.toJson(roles.names(Role.LOCAL)));
     all.put(TensorRoles.TIED, GSON.toJson(Maps.toMap(roles.names(Role.TIED), roles::source)));
     all.put("garrison.adapter", GSON.toJson(Maps.transformValues(completed, StoredTensor::name)));
+    if (!base.isEmpty()) {
+      all.put("garrison.base", GSON.toJson(Maps.transformValues(base, StoredTensor::name)));
+    }
     return all;
   }
 

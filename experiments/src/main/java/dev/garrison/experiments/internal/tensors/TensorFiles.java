@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  *
  * @param shards one file or more
  * @param tensors of all of them, by name
- * @param configuration the library's file that describes the model, by name, if there is one
+ * @param configuration the library's file that describes the model and its {@link Companions}, by
+ *     name, if there is one
  * @param hash SHA-256 of the shards' bytes, in hexadecimal digits
  */
 record TensorFiles(
@@ -38,8 +39,8 @@ record TensorFiles(
   static final String MODEL_CONFIG = "config.json";
   static final String ADAPTER = "adapter_model.safetensors";
   static final String ADAPTER_CONFIG = "adapter_config.json";
+  static final String INDEX = MODEL + ".index.json";
 
-  private static final String INDEX = MODEL + ".index.json";
   private static final ImmutableMap<String, String> CONFIGS =
       ImmutableMap.of(MODEL, MODEL_CONFIG, INDEX, MODEL_CONFIG, ADAPTER, ADAPTER_CONFIG);
 
@@ -62,13 +63,15 @@ record TensorFiles(
       }
     }
     String config = CONFIGS.get(name);
+    ImmutableMap.Builder<String, ByteSource> configuration = ImmutableMap.builder();
+    if (config != null && Files.isRegularFile(file.resolveSibling(config))) {
+      configuration.put(config, ByteSource.wrap(Files.readAllBytes(file.resolveSibling(config))));
+      configuration.putAll(Companions.in(file.toAbsolutePath().getParent()));
+    }
     return new TensorFiles(
         ImmutableList.copyOf(shards),
         ImmutableSortedMap.copyOf(tensors),
-        config != null && Files.isRegularFile(file.resolveSibling(config))
-            ? ImmutableMap.of(
-                config, ByteSource.wrap(Files.readAllBytes(file.resolveSibling(config))))
-            : ImmutableMap.of(),
+        configuration.buildOrThrow(),
         contents.hash().toString());
   }
 

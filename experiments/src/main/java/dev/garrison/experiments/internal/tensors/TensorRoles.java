@@ -26,7 +26,7 @@ final class TensorRoles {
   static final String TIED = "garrison.tied";
   static final String LOCAL = "garrison.local";
 
-  private static final int FORMAT = 3;
+  private static final int FORMAT = 4;
   private static final Pattern TORCH = Pattern.compile("running_(mean|var)$");
   private static final Pattern KERAS = Pattern.compile("moving_(mean|variance)(:\\d+)?$");
 

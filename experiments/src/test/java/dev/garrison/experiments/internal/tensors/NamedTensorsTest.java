@@ -149,8 +149,8 @@ class NamedTensorsTest {
   void refusesALaterFormatAndAnUnknownLayer() throws IOException {
     assertRefused(() -> read(file, true, "hea", null, null), "no tensor or layer is named");
     Files.writeString(
-        file, Files.readString(file, ISO_8859_1).replace("\"2\"", "\"4\""), ISO_8859_1);
-    assertRefused(() -> read(file), "has format 4");
+        file, Files.readString(file, ISO_8859_1).replace("\"2\"", "\"5\""), ISO_8859_1);
+    assertRefused(() -> read(file), "has format 5");
   }
 
   @Test
