@@ -9,6 +9,9 @@ from garrison._bridge.attack import Attack
 from garrison._bridge.rule import PreAggregator, Rule
 from garrison._errors import Diverged, GarrisonError, NotEnoughRows, extra
 from garrison._moved import MovedModules
+from garrison._place import rehearsal_folder as _rehearsal_folder
+from garrison._place import site_count, site_number
+from garrison._rehearsal.events import relay_warnings as _relay_warnings
 from garrison._simulations.comparison import Comparison, compare
 from garrison._simulations.outcome import Outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
@@ -35,10 +38,14 @@ __all__ = [
     "compare",
     "redteam",
     "simulate",
+    "site_count",
+    "site_number",
     "vote",
 ]
 
 sys.meta_path.append(MovedModules())
+if _folder := _rehearsal_folder():
+    _relay_warnings(_folder)
 
 if TYPE_CHECKING:
     from garrison._sites.site import Round, Site

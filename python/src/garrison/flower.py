@@ -22,6 +22,7 @@ from garrison._bridge.rule import Rule
 from garrison._errors import extra
 from garrison._flower.replies import Model, Replies
 from garrison._flower.wrappers import Wrappers
+from garrison._place import invitation_and_home
 
 with extra("flower"):
     from flwr.app import Array, ArrayRecord, ConfigRecord, Message, MetricRecord, RecordDict
@@ -61,8 +62,8 @@ def save(
 
 def join(
     client: "NumPyClient | Client | ClientApp",
-    invitation: str | os.PathLike[str],
-    home: str | os.PathLike[str],
+    invitation: str | os.PathLike[str] | None = None,
+    home: str | os.PathLike[str] | None = None,
     *,
     model: Any = None,
     node_config: Mapping[str, bool | int | float | str] | None = None,
@@ -77,11 +78,14 @@ def join(
 
     Args:
         client: A client or an app. An app's messages have the records "arrays" and "config".
-        invitation: The file that `garrison site invite` wrote.
-        home: The site's private folder, which receives the final model.
+        invitation: The file that `garrison site invite` wrote, with `Site`'s default.
+        home: The site's private folder, which receives the final model. It has `Site`'s default.
         model: A module or arrays that tell the names, order and types of the client's arrays.
             A client that takes lists needs it if the server's tensors have names. It is only read.
-        node_config: The app's `context.node_config`, such as its `partition-id`.
+            A rehearsal starts from its values, or else from the client's `get_parameters`.
+        node_config: The app's `context.node_config`, such as its `partition-id`. In a rehearsal,
+            or without `invitation`, that key and `num-partitions` are by default `site_number()`
+            and `site_count()`.
         run_config: Settings for `config` and `context.run_config`. The server's `--site-settings`
             override them.
         options: Arguments of `Site`, except `evaluate` and those of a privacy budget. Without
@@ -96,9 +100,11 @@ def join(
     """
     with extra("flower"):
         from garrison._adapters.flower_site import FlowerSite
-    adapter = FlowerSite(
-        client, invitation, home, model, node_config or {}, run_config or {}, options
-    )
+        from garrison._rehearsal.flower_client import partition, save_from
+    node_config = {**partition(client, invitation), **(node_config or {})}
+    invitation, home = invitation_and_home(invitation, home)
+    adapter = FlowerSite(client, invitation, home, model, node_config, run_config or {}, options)
+    save_from(adapter.site, client, model, options)
     adapter.train()
     return adapter.site
 

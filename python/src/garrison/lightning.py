@@ -4,11 +4,13 @@ import os
 from typing import TYPE_CHECKING, Any, Unpack
 
 from garrison._errors import GarrisonError, extra
+from garrison._place import invitation_and_home
 
 with extra("lightning"):
     from garrison import Site
     from garrison._adapters.lightning_site import LightningSite
     from garrison._adapters.options import SiteOptions
+    from garrison._sites.model.description import is_module
 
 if TYPE_CHECKING:
     from lightning import LightningDataModule, LightningModule, Trainer
@@ -18,9 +20,9 @@ __all__ = ["fit"]
 
 def fit(
     trainer: "Trainer",
-    invitation: str | os.PathLike[str],
-    home: str | os.PathLike[str],
-    model: "LightningModule",
+    invitation: "str | os.PathLike[str] | LightningModule | None" = None,
+    home: Any = None,
+    model: Any = None,
     train_dataloaders: Any = None,
     val_dataloaders: Any = None,
     datamodule: "LightningDataModule | None" = None,
@@ -33,10 +35,14 @@ def fit(
     The order of the data, the schedule, the step count and the optimizer's state go on across
     rounds and restarts. The optimizer's state never leaves the site.
 
+    Without an invitation and a home, the other arguments move up, as in
+    `fit(trainer, model, train_loader, val_loader)`.
+
     Args:
         trainer: A trainer on one device that has not trained yet.
-        invitation: The file that `garrison site invite` wrote.
-        home: The site's private folder, which also keeps the trainer's progress.
+        invitation: The file that `garrison site invite` wrote, with `Site`'s default.
+        home: The site's private folder, which also keeps the trainer's progress. It has `Site`'s
+            default.
         model: The module. What it logs during validation gives the site's scores.
         train_dataloaders: As for `Trainer.fit`.
         val_dataloaders: As for `Trainer.fit`.
@@ -53,10 +59,23 @@ def fit(
         GarrisonError: If the trainer is distributed, has fewer steps than the run has rounds, or
             stops early; if the final model does not arrive; and wherever `Site` would.
     """
-    if not (hasattr(trainer, "fit_loop") and isinstance(invitation, str | os.PathLike)):
+    data = [train_dataloaders, val_dataloaders, datamodule]
+    if is_module(invitation) and not isinstance(home, str | os.PathLike):
+        data = _moved_up(home, model, *data)
+        invitation, home, model = None, None, invitation
+    has_paths = all(isinstance(one, str | os.PathLike | None) for one in (invitation, home))
+    if not (hasattr(trainer, "fit_loop") and has_paths and is_module(model)):
         raise GarrisonError(
-            "fit: expected a Lightning Trainer, an invitation, a home and the model"
+            "fit: expected a Lightning Trainer, an invitation, a home and the model, or only the"
+            " Trainer and the model, before the data"
         )
-    adapter = LightningSite(invitation, home, local_steps, options)
-    adapter.fit(trainer, model, train_dataloaders, val_dataloaders, datamodule)
+    adapter = LightningSite(*invitation_and_home(invitation, home), local_steps, options)
+    adapter.fit(trainer, model, *data)
     return adapter.site
+
+
+def _moved_up(first: Any, second: Any, train: Any, val: Any, datamodule: Any) -> list[Any]:
+    """The data for `Trainer.fit`, of which two may have come by position and any by name."""
+    if (first is not None and train is not None) or (second is not None and val is not None):
+        raise GarrisonError("fit: got too many loaders; give each once, and a datamodule by name")
+    return [train if first is None else first, val if second is None else second, datamodule]

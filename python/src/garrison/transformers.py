@@ -4,6 +4,7 @@ import os
 from typing import Unpack
 
 from garrison._errors import GarrisonError, extra
+from garrison._place import invitation_and_home
 
 with extra("transformers"):
     from transformers import Trainer
@@ -11,14 +12,15 @@ with extra("transformers"):
     from garrison import Site
     from garrison._adapters.options import SiteOptions
     from garrison._adapters.transformers_site import TransformersSite
+    from garrison._rehearsal.transformers_trainer import rehearsing
 
 __all__ = ["train"]
 
 
 def train(
     trainer: Trainer,
-    invitation: str | os.PathLike[str],
-    home: str | os.PathLike[str],
+    invitation: str | os.PathLike[str] | None = None,
+    home: str | os.PathLike[str] | None = None,
     *,
     local_steps: int | None = None,
     **options: Unpack[SiteOptions],
@@ -30,8 +32,9 @@ def train(
 
     Args:
         trainer: A trainer in one process. Its `eval_dataset` gives the site's scores.
-        invitation: The file that `garrison site invite` wrote.
-        home: The site's private folder, which also keeps the trainer's progress.
+        invitation: The file that `garrison site invite` wrote, with `Site`'s default.
+        home: The site's private folder, which also keeps the trainer's progress. It has `Site`'s
+            default.
         local_steps: The optimizer's steps in each round, unless the server has `--local-steps`.
             By default, the trainer's own length is divided among the rounds.
         options: Arguments of `Site`, except `evaluate` and those of a privacy budget.
@@ -47,6 +50,7 @@ def train(
         raise GarrisonError(
             f"trainer: expected a Transformers Trainer, got {type(trainer).__name__}"
         )
-    adapter = TransformersSite(invitation, home, local_steps, options)
-    adapter.train(trainer)
+    with rehearsing(trainer, options):
+        adapter = TransformersSite(*invitation_and_home(invitation, home), local_steps, options)
+        adapter.train(trainer)
     return adapter.site

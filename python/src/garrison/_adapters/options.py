@@ -1,6 +1,7 @@
 """The site behind an adapter."""
 
 import os
+from collections.abc import Mapping
 from typing import Any, TypeAlias, TypedDict
 
 from numpy.typing import DTypeLike
@@ -27,6 +28,7 @@ class SiteOptions(TypedDict, total=False):
     evaluate_only: bool | None
     labels: list[str]
     require_final_model: bool
+    save_options: Mapping[str, Any]
 
 
 def open_site(

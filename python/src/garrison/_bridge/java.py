@@ -52,6 +52,8 @@ def _options() -> list[str]:
 def _jars() -> list[str]:
     found = find_spec("garrison_jars")
     if found is None or not found.submodule_search_locations:
+        if of_rehearsal := os.environ.get("GARRISON_REHEARSAL_JARS"):
+            return [of_rehearsal]
         raise GarrisonError(
             "this package was built without the rules; install a JDK, 17 or newer, and Maven,"
             " then install it again with --force-reinstall --no-cache-dir"

@@ -11,9 +11,12 @@ from numpy.typing import DTypeLike
 
 from garrison._errors import GarrisonError
 from garrison._paths import local_path
+from garrison._place import invitation_and_home, rehearsal_folder
+from garrison._rehearsal.initial_file import save_initial
+from garrison._rehearsal.rehearsed_site import RehearsedSite
 from garrison._sites import drill
 from garrison._sites.loop import Loop, check_home
-from garrison._sites.model.description import Module
+from garrison._sites.model.description import Module, is_module
 from garrison._sites.model.labels import labels_of
 from garrison._sites.model.layout import Tensors, describe
 from garrison._sites.network.dialler import Dialler
@@ -38,9 +41,15 @@ class Site:
     The home remembers `max_steps`, `approve`, `evaluate_only`, `budget_per_run` and `answer_time`.
     None keeps what it has, and 0 or False lifts a limit. These limits are no guarantee of privacy.
 
+    `Site(model)` is short for `Site(tensors=model)`. Under `garrison site rehearse`, the site gives
+    the server its initial weights, and ignores `invitation`, `home`, `max_wait`, `stay`, `approve`
+    and `evaluate_only`.
+
     Args:
-        invitation: The file that `garrison site invite` wrote.
-        home: A private folder for the site's key, limits and log, and for the final model.
+        invitation: The file that `garrison site invite` wrote. By default, the variable
+            `GARRISON_INVITATION` names it.
+        home: A private folder for the site's key, limits and log, and for the final model. By
+            default, it is `GARRISON_SITE_HOME`, or else `site-home`.
         tensors: The site's model, which is compared with the server's before the site joins: arrays
             by name, or a PyTorch module. A module must have the server's frozen weights, and
             holds the final model after a complete run.
@@ -69,6 +78,9 @@ class Site:
             server has others. By default, they are a Transformers model's `config.id2label`.
         require_final_model: Whether a run that ends without its final model raises an error, or
             only logs one. None raises if the site does not stay, and its module got no weights.
+        save_options: Arguments of `garrison.torch.save` for a rehearsal's initial file, such as
+            `{"local": ["fc"]}`. Arrays take only `state`, as in `garrison.flower.save`. At a real
+            site, the operator's file decides instead.
 
     Raises:
         GarrisonError: If an argument, the invitation or the home cannot be used. Iterating raises
@@ -77,8 +89,8 @@ class Site:
 
     def __init__(
         self,
-        invitation: str | os.PathLike[str],
-        home: str | os.PathLike[str],
+        invitation: str | os.PathLike[str] | Mapping[str, Any] | Module | None = None,
+        home: str | os.PathLike[str] | None = None,
         tensors: Mapping[str, Any] | Module | None = None,
         *,
         evaluate: Evaluate | None = None,
@@ -97,7 +109,23 @@ class Site:
         labels: Iterable[str] | None = None,
         require_final_model: bool | None = None,
         validate: Evaluate | bool = False,
+        save_options: Mapping[str, Any] | None = None,
     ) -> None:
+        if not isinstance(invitation, str | os.PathLike | None):
+            if tensors is not None or not (is_module(invitation) or hasattr(invitation, "items")):
+                kind = type(invitation).__name__
+                raise GarrisonError(f"invitation: expected a file's name, got {kind}")
+            invitation, tensors = None, invitation
+        invitation, home = invitation_and_home(invitation, home)
+        named = labels_of(tensors, labels)
+        self._rehearsed: RehearsedSite | None = None
+        if folder := rehearsal_folder():
+            stated = list(named.names) if named.are_stated else []
+            self._rehearsed = RehearsedSite(
+                folder, lambda file: save_initial(tensors, file, stated, save_options or {})
+            )
+            local_attack = self._rehearsed.attack or local_attack
+            max_wait, stay, approve, evaluate_only = math.inf, False, None, None
         if dtype not in ("float32", "float64", np.float32, np.float64, float):
             raise GarrisonError(f'dtype: expected "float32" or "float64", got {dtype!r}')
         validator = evaluate if validate is True else validate or None
@@ -112,7 +140,6 @@ class Site:
         invited = Invitation(local_path("invitation", invitation).expanduser())
         described = None if tensors is None else describe(tensors)
         scores = send_scores and evaluate is not None
-        named = labels_of(tensors, labels)
         self._offer = Contribution(
             described, examples, scores, local_attack, max_wait, named, validates=bool(validate)
         )
@@ -166,6 +193,8 @@ class Site:
         dialler = Dialler(self._identity, self._offer.max_wait, self._stay)
         with self._home.in_use(), loop.using(self._home):
             check_home(loop, self._home)
+            if self._rehearsed:
+                self._rehearsed.begin()
             while True:
                 site = Participant(self._identity, self._home, self._offer, loop, self._results)
                 self._has_final_model = False
@@ -174,6 +203,8 @@ class Site:
                 # A server that has just completed a run may still answer
                 if site.session or not self._stay:
                     site.finish(self._needs_model())
+                if self._rehearsed:
+                    self._rehearsed.end()
                 if not self._stay:
                     return
                 if loop.budget and site.session and site.awaits_result:

@@ -9,6 +9,7 @@ from contextlib import closing, suppress
 import grpc
 
 from garrison._errors import GarrisonError
+from garrison._place import rehearsal_folder
 from garrison._sites.network import wire
 from garrison._sites.network.call import Call
 from garrison._sites.network.identity import Identity
@@ -26,6 +27,8 @@ class Dialler:
     def __init__(self, identity: Identity, max_wait: float, stays: bool) -> None:
         self._identity, self._address, self._max_wait = identity, identity.address, max_wait
         self._routes = routes(identity.address)
+        # A rehearsal starts its server last
+        self._longest_wait = 5 * _FIRST_WAIT if rehearsal_folder() else _LONGEST_WAIT
         self._had_seat, self._stays = False, stays
         # That status concerns only one run
         self._final = _FINAL if stays else (*_FINAL, "FAILED_PRECONDITION")
@@ -64,7 +67,7 @@ class Dialler:
                 LOG.warning("%s; dialling again", details)
             # Sites that lost the server together must not return together. The user's seed stays
             time.sleep(wait * random.SystemRandom().uniform(0.5, 1))
-            wait = min(2 * wait, _LONGEST_WAIT)
+            wait = min(2 * wait, self._longest_wait)
 
     def _attempt(self, site: Participant) -> Generator[Round, None, list[str]]:
         """Tries the routes until one gives a seat. Returns the failures; none at the run's end."""

@@ -7,6 +7,8 @@ import re
 from typing import TypeAlias
 from urllib.parse import quote
 
+from garrison._place import rehearsal_folder
+
 Route: TypeAlias = dict[str, str | int]
 
 LOG = logging.getLogger("garrison")
@@ -85,4 +87,7 @@ def _covers(entry: str, host: str) -> bool:
 
 
 def _first(*variables: str) -> str:
+    if rehearsal_folder():
+        # Its server is on this machine
+        return ""
     return next(filter(None, map(os.environ.get, variables)), "")

@@ -52,7 +52,10 @@ public enum StoredFormat {
   MANIFEST(2),
   /** The list of models in the run or the export of an ensemble. */
   @Internal
-  ENSEMBLE(1);
+  ENSEMBLE(1),
+  /** A rehearsal's folder, marked in {@code rehearsal.json}. */
+  @Internal
+  REHEARSAL(1);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

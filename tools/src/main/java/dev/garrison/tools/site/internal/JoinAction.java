@@ -199,7 +199,7 @@ final class JoinAction {
   }
 
   /** Builds it once for any data, so that a wrong argument shows before the site dials. */
-  private static PluginSpec attack(PluginRegistry registry, String text) {
+  static PluginSpec attack(PluginRegistry registry, String text) {
     PluginSpec spec = PluginSpec.parse(text);
     PluginDescription attack = registry.describe(Attack.KIND, spec.name());
     if (!LocalAttack.class.isAssignableFrom(attack.type())) {

@@ -23,6 +23,9 @@ public final class Site {
   static int run(StopSignal stop, String... words) throws InterruptedException {
     return Program.run(
         () -> {
+          if (words.length > 0 && words[0].equalsIgnoreCase("rehearse")) {
+            return Rehearsal.run(List.of(words).subList(1, words.length), stop);
+          }
           Arguments given = SiteAction.parse(words);
           if (given.has("help")) {
             System.out.print(SiteAction.help());

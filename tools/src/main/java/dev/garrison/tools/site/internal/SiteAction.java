@@ -67,6 +67,7 @@ enum SiteAction {
       """
       Manages sites: parties that keep their own data and dial the server.
 
+      garrison site rehearse [options] -- COMMAND    (has its own --help)
       garrison site summary --data SPEC [--out FILE]
       garrison site merge SUMMARY... --f F --out FILE
       garrison site invite NAME... --federation DIR --address HOST:PORT
@@ -170,14 +171,16 @@ enum SiteAction {
   static SiteAction of(Arguments given) {
     String word =
         given.operand(
-            0, "ACTION", "give summary, merge, invite, join, approve, log, report, list or revoke");
+            0,
+            "ACTION",
+            "give rehearse, summary, merge, invite, join, approve, log, report, list or revoke");
     SiteAction action =
         Enums.getIfPresent(SiteAction.class, Ascii.toUpperCase(word))
             .toJavaUtil()
             .orElseThrow(
                 () ->
                     new UserException(
-                        "unknown action \"%s\"; give summary, merge, invite, join, approve, log, report, list or revoke"
+                        "unknown action \"%s\"; give rehearse, summary, merge, invite, join, approve, log, report, list or revoke"
                             .formatted(Escape.excerpt(word))));
     for (String option : given.given()) {
       if (!action.options.contains(option)) {
