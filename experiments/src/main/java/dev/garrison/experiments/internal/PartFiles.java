@@ -6,6 +6,7 @@ import com.google.common.base.Strings;
 import com.google.common.collect.Streams;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.folders.CommitLogs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -17,9 +18,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /** The files of a data set that Spark, pandas or Hive wrote as a folder. */
 @Internal
@@ -44,15 +47,18 @@ public final class PartFiles {
    * @throws UserException without the folder's name, if its files are not simply its rows
    */
   public static List<Path> of(Path root) throws IOException {
-    if (Stream.of("_delta_log", ".hoodie").map(root::resolve).anyMatch(Files::isDirectory)) {
-      throw new UserException(
-          "is a Delta Lake or Hudi table, whose files include deleted rows; export it as plain Parquet");
-    } else if (Files.isDirectory(root.resolve("_temporary"))) {
+    return of(root, warning -> LogManager.getLogger().debug("{}: {}", root, warning));
+  }
+
+  /** The same for the caller that tells the user what a writer's log has left out. */
+  public static List<Path> of(Path root, Consumer<String> warnings) throws IOException {
+    if (Files.isDirectory(root.resolve("_temporary"))) {
       throw new UserException(
           "has a folder _temporary, so its writer has not finished; wait, or write it again");
     }
     try (Stream<Path> files = walk(root)) {
-      return files.sorted(Comparator.comparing(Path::toString, ORDER)).toList();
+      return CommitLogs.current(
+          root, files.sorted(Comparator.comparing(Path::toString, ORDER)).toList(), warnings);
     }
   }
 

@@ -186,7 +186,8 @@ public final class ManifestMaker {
   private static List<Path> tableFiles(Path path) {
     List<Path> files = new ArrayList<>();
     try {
-      for (Path file : PartFiles.of(path)) {
+      for (Path file :
+          PartFiles.of(path, warning -> LogManager.getLogger().warn("{}: {}", path, warning))) {
         if (Files.size(file) == 0) {
           LogManager.getLogger().warn("{} is empty, and is left out", file);
         } else if (!file.toString().endsWith(".json")) {

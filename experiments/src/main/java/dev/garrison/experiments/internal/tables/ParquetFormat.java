@@ -57,7 +57,7 @@ final class ParquetFormat implements FileFormat {
   @Override
   public RowSource open(Path path, TableFormat given, Expectation expected, Notes notes) {
     try {
-      return new ParquetRows(new ParquetTable(path, PartFiles.of(path)), notes);
+      return new ParquetRows(new ParquetTable(path, PartFiles.of(path, notes::warn)), notes);
     } catch (IOException | UncheckedIOException e) {
       throw notes.refusal("cannot be read: " + Reason.of(e)).because(e);
     } catch (UserException e) {

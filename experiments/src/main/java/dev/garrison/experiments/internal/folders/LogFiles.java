@@ -1,0 +1,63 @@
+package dev.garrison.experiments.internal.folders;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonStreamParser;
+import dev.garrison.core.UserException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds and parses the files of a log. */
+final class LogFiles {
+  private LogFiles() {}
+
+  /** A folder's entries whose names match, sorted; none if there is no such folder. */
+  static List<Path> named(Path folder, String pattern) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    Predicate<String> matches = Pattern.compile(pattern).asMatchPredicate();
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.filter(file -> matches.test(name(file))).sorted().toList();
+    }
+  }
+
+  static String name(Path file) {
+    return file.getFileName().toString();
+  }
+
+  /** The last name of a URI in a log. Writers make it unique, and it outlasts a move. */
+  static String name(JsonElement uri) {
+    String path = uri.getAsString();
+    return URLDecoder.decode(path.substring(path.lastIndexOf('/') + 1).replace("+", "%2B"), UTF_8);
+  }
+
+  /** Hands over the JSON objects of a file, which may begin with a version such as v1. */
+  static void read(Path file, Consumer<JsonObject> each) throws IOException {
+    try (BufferedReader in = Files.newBufferedReader(file)) {
+      JsonStreamParser values = new JsonStreamParser(in);
+      while (values.hasNext()) {
+        JsonElement value = values.next();
+        if (!value.isJsonPrimitive() || !value.getAsString().matches("v\\d+")) {
+          each.accept(value.getAsJsonObject());
+        }
+      }
+    } catch (RuntimeException e) {
+      // Gson answers an unexpected shape with any unchecked exception
+      throw new UserException(
+          "its writer's log %s is damaged, so the current files are unknown; write the table again"
+              .formatted(file),
+          e);
+    }
+  }
+}
