@@ -1,4 +1,6 @@
-"""Writes the invented tables of this folder. Needs pandas, pyarrow, openpyxl and XlsxWriter.
+"""Writes the invented tables of this folder.
+
+Needs pandas, pyarrow, fastparquet, DuckDB, openpyxl and XlsxWriter.
 
 Spark 3.5 wrote the folder `spark` from members.csv, in UTC, with `fee` as decimal(9,3) and
 partitioned by `city`.
@@ -6,8 +8,10 @@ partitioned by `city`.
 
 import datetime
 import decimal
+import os
 import uuid
 
+import duckdb
 import numpy as np
 import openpyxl
 import pandas as pd
@@ -99,3 +103,19 @@ np.savez("words.npz", x_train=[1, 2, 3], y_train=[0.5, "lost", 2], x_test=[1], y
 pd.DataFrame({"stay": pd.to_timedelta([1, 2], "D"), "y": [0, 1]}).to_parquet("durations.parquet")
 short = pd.DataFrame([[k + 0.5, k + 100, k + 200 if k % 2 else None] for k in range(12)])
 short.to_excel("short.xlsx", header=False, index=False)
+
+os.makedirs("stays", exist_ok=True)
+stays = pd.DataFrame({"stay": pd.to_timedelta([1.5, 36, 60], "h"), "y": [0.5, 1.5, 4.5]})
+for unit in ["s", "ms", "ns"]:
+    column = pa.array(stays.stay).cast(pa.duration(unit))
+    pq.write_table(pa.table({"stay": column, "y": stays.y}), f"stays/arrow-{unit}.parquet")
+duckdb.sql("copy stays to 'stays/duckdb.parquet'")
+stays.to_parquet("stays/fastparquet.parquet", engine="fastparquet")
+stays.to_csv("stays/pandas.csv", index=False)
+stays.to_excel("stays/pandas.xlsx", index=False)
+book = openpyxl.Workbook()
+for row in [("stay", "y"), *zip(stays.stay, stays.y)]:
+    book.active.append(row)
+book.save("stays/openpyxl.xlsx")
+hours = pd.date_range("2024-01-01 09:00", periods=10, freq="h", tz="Asia/Tokyo")
+pq.write_table(pa.table({"time": hours, "y": [0, 1] * 5}), "tokyo.parquet")

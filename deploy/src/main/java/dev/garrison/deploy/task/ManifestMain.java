@@ -33,7 +33,7 @@ public final class ManifestMain {
                   switch (words[0]) {
                     case "merge" ->
                         Manifest.merge(Stream.of(words).skip(2).map(Path::of).toList()).toJson();
-                    case "schema" -> ManifestMaker.of(PluginSpec.parse(words[2])).schemaJson();
+                    case "schema" -> ManifestMaker.ofTyped(PluginSpec.parse(words[2])).schemaJson();
                     case "dissent" -> dissent(PluginSpec.parse(words[2]));
                     default -> ManifestMaker.of(PluginSpec.parse(words[2])).toJson();
                   });

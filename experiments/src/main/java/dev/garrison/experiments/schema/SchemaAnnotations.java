@@ -10,22 +10,25 @@ import java.util.Set;
 
 /**
  * What a schema's file says about the training data beyond the {@link Schema}: the units of
- * columns, the columns that held only one word, and how image files were decoded. It has no part in
- * the digest. Immutable.
+ * columns, the columns that held only one word, and how image files and merged cells were read. It
+ * has no part in the digest. Immutable.
  */
 public final class SchemaAnnotations {
   /** No units, and images as their pixels are stored. */
   public static final SchemaAnnotations NONE =
-      new SchemaAnnotations(ImmutableMap.of(), false, ImmutableSet.of());
+      new SchemaAnnotations(ImmutableMap.of(), false, ImmutableSet.of(), false);
 
   private final ImmutableMap<String, String> units;
   private final boolean displayedImages;
   private final ImmutableSet<String> constantWords;
+  private final boolean fillsMerged;
 
   private SchemaAnnotations(
       ImmutableMap<String, String> units,
       boolean displayedImages,
-      ImmutableSet<String> constantWords) {
+      ImmutableSet<String> constantWords,
+      boolean fillsMerged) {
+    this.fillsMerged = fillsMerged;
     this.units = units;
     this.displayedImages = displayedImages;
     this.constantWords = constantWords;
@@ -44,17 +47,30 @@ public final class SchemaAnnotations {
 
   /** A copy with other {@link #units}. */
   public SchemaAnnotations withUnits(Map<String, String> byColumn) {
-    return new SchemaAnnotations(ImmutableMap.copyOf(byColumn), displayedImages, constantWords);
+    return new SchemaAnnotations(
+        ImmutableMap.copyOf(byColumn), displayedImages, constantWords, fillsMerged);
   }
 
   /** A copy with another value of {@link #displayedImages}. */
   public SchemaAnnotations withDisplayedImages(boolean displayed) {
-    return new SchemaAnnotations(units, displayed, constantWords);
+    return new SchemaAnnotations(units, displayed, constantWords, fillsMerged);
   }
 
   /** A copy with other {@link #constantWords}. */
   public SchemaAnnotations withConstantWords(Set<String> columns) {
-    return new SchemaAnnotations(units, displayedImages, ImmutableSet.copyOf(columns));
+    return new SchemaAnnotations(units, displayedImages, ImmutableSet.copyOf(columns), fillsMerged);
+  }
+
+  /** A copy with another value of {@link #fillsMerged}. */
+  @Internal
+  public SchemaAnnotations withFillsMerged(boolean fills) {
+    return new SchemaAnnotations(units, displayedImages, constantWords, fills);
+  }
+
+  /** Whether each row of a workbook's merged cell has its value. */
+  @Internal
+  public boolean fillsMerged() {
+    return fillsMerged;
   }
 
   /**

@@ -86,6 +86,7 @@ final class SchemaReader {
                     .ifPresent(unit -> units.put(column.get("name").word(), unit.text())));
     return SchemaAnnotations.NONE
         .withUnits(units)
+        .withFillsMerged(json.find("fill-merged").map(UserJson::bool).orElse(false))
         .withConstantWords(
             json.find("columns").stream()
                 .flatMap(list -> list.items().stream())
@@ -118,7 +119,8 @@ final class SchemaReader {
         "missing-values",
         "header",
         "decimal",
-        "date-order");
+        "date-order",
+        "fill-merged");
     TableInputs table =
         new TableInputs(
             list(json.get("columns"), SchemaReader::column),

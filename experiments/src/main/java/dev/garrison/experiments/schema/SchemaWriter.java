@@ -16,6 +16,7 @@ final class SchemaWriter {
 
   private static final int ANNOTATED = 2;
   private static final int WITH_MARKS = 3;
+  private static final int FILLS_MERGED = 3;
 
   private final DoubleFunction<String> numbers;
 
@@ -38,7 +39,12 @@ final class SchemaWriter {
     List<String> members = new ArrayList<>();
     boolean annotated =
         displayed || !annotations.units().isEmpty() || !annotations.constantWords().isEmpty();
-    members.add(member("format", Math.max(leastFormat, annotated ? ANNOTATED : 1)));
+    members.add(
+        member(
+            "format",
+            Math.max(
+                leastFormat,
+                annotations.fillsMerged() ? FILLS_MERGED : annotated ? ANNOTATED : 1)));
     members.addAll(writer.inputs(schema.inputs(), true));
     if (displayed) {
       members.add(member("as-displayed", true));
@@ -52,6 +58,9 @@ final class SchemaWriter {
       members.add(member("header", notation.header()));
       members.add(member("decimal", quoted(word(notation.decimal()))));
       members.add(member("date-order", quoted(word(notation.dates()))));
+      if (annotations.fillsMerged()) {
+        members.add(member("fill-merged", true));
+      }
     }
     return "{\n  " + String.join(",\n  ", members) + "\n}\n";
   }

@@ -9,6 +9,7 @@ import io.airlift.compress.zstd.ZstdDecompressor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.zip.GZIPInputStream;
 import org.apache.parquet.format.CompressionCodec;
 import org.brotli.dec.BrotliInputStream;
@@ -30,7 +31,10 @@ final class Codecs {
           case UNCOMPRESSED -> stream(in, page);
           case GZIP -> stream(new GZIPInputStream(in), page);
           case BROTLI -> stream(new BrotliInputStream(in), page);
-          case LZ4 -> stream(new Lz4HadoopStreams(size).createInputStream(in), page);
+          case LZ4 ->
+              isFramed(packed, from, size)
+                  ? stream(new Lz4HadoopStreams(size).createInputStream(in), page)
+                  : block(new Lz4Decompressor(), packed, from, page);
           case LZ4_RAW -> block(new Lz4Decompressor(), packed, from, page);
           case SNAPPY -> block(new SnappyDecompressor(), packed, from, page);
           case ZSTD -> block(new ZstdDecompressor(), packed, from, page);
@@ -41,6 +45,15 @@ final class Codecs {
       throw new IOException("a page does not have its stated size");
     }
     return page;
+  }
+
+  /**
+   * Hadoop puts the unpacked and the packed length before a block, and other writers do not. A bare
+   * block begins with a byte from 16 on, which would make the first of these exceed any page.
+   */
+  private static boolean isFramed(byte[] packed, int from, int size) {
+    return packed.length - from >= 2 * Integer.BYTES
+        && Integer.toUnsignedLong(ByteBuffer.wrap(packed).getInt(from)) <= size;
   }
 
   private static int block(Decompressor codec, byte[] packed, int from, byte[] page) {

@@ -11,6 +11,6 @@ public enum ColumnType {
   TEXT,
   /** Only nulls, or a partition's value, which is part of a folder's name. */
   UNKNOWN,
-  /** Lists, maps, structs, intervals and geometries, which are not read. */
+  /** Lists, maps, structs and geometries, which are not read. */
   NESTED
 }

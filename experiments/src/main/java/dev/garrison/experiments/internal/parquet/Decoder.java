@@ -4,17 +4,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Utf8;
 import dev.garrison.experiments.internal.IsoDates;
+import dev.garrison.experiments.internal.cells.DurationCell;
+import dev.garrison.experiments.internal.cells.DurationUnit;
+import dev.garrison.experiments.internal.cells.ZonedCell;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.apache.parquet.column.ColumnReader;
@@ -29,7 +36,8 @@ import org.apache.parquet.format.Type;
  * Gives a column's stored values their meaning. Older writers state it as a converted type, and
  * newer ones as a logical type.
  *
- * @param value reads the current value as a Double, a Long, a BigDecimal or a String
+ * @param value reads the current value as a Double, a Long, a BigDecimal, a String, or a cell with
+ *     its unit or zone
  */
 record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
   private static final long JULIAN_DAY_OF_1970 = 2_440_588;
@@ -39,17 +47,18 @@ record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
 
   private static final int LARGEST_SCALE = 1000;
 
-  static Decoder of(SchemaElement column) {
+  static Decoder of(SchemaElement column, WriterNotes notes) {
     LogicalType logical = column.isSetLogicalType() ? column.getLogicalType() : new LogicalType();
     ConvertedType converted = column.getConverted_type();
     Type stored = column.getType();
     if (stored == null
         || column.getNum_children() > 0
         || column.getRepetition_type() == FieldRepetitionType.REPEATED
-        || converted == ConvertedType.INTERVAL
         || logical.isSetGEOMETRY()
         || logical.isSetGEOGRAPHY()) {
       return new Decoder(ColumnType.NESTED, in -> "");
+    } else if (converted == ConvertedType.INTERVAL) {
+      return number(in -> interval(littleEndian(in)));
     } else if (logical.isSetUNKNOWN()) {
       return new Decoder(ColumnType.UNKNOWN, in -> "");
     } else if (logical.isSetDECIMAL() || converted == ConvertedType.DECIMAL) {
@@ -59,12 +68,15 @@ record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
       return new Decoder(ColumnType.DATE, in -> LocalDate.ofEpochDay(in.getInteger()).toString());
     } else if (logical.isSetTIMESTAMP()) {
       return timestamp(
-          unit(logical.getTIMESTAMP().getUnit()), logical.getTIMESTAMP().isIsAdjustedToUTC());
+          unit(logical.getTIMESTAMP().getUnit()),
+          logical.getTIMESTAMP().isIsAdjustedToUTC(),
+          notes.zone(column.getName()));
     } else if (converted == ConvertedType.TIMESTAMP_MILLIS
         || converted == ConvertedType.TIMESTAMP_MICROS) {
       return timestamp(
           converted == ConvertedType.TIMESTAMP_MILLIS ? ChronoUnit.MILLIS : ChronoUnit.MICROS,
-          true);
+          true,
+          notes.zone(column.getName()));
     } else if (logical.isSetTIME()) {
       return time(unit(logical.getTIME().getUnit()));
     } else if (converted == ConvertedType.TIME_MILLIS || converted == ConvertedType.TIME_MICROS) {
@@ -73,6 +85,12 @@ record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
       return number(in -> half(littleEndian(in).getShort()));
     } else if (logical.isSetUUID()) {
       return new Decoder(ColumnType.TEXT, in -> uuid(ByteBuffer.wrap(in.getBinary().getBytes())));
+    } else if (stored == Type.INT96) {
+      Optional<ZoneId> zone = notes.zone(column.getName());
+      return new Decoder(ColumnType.DATE, in -> time(julian(littleEndian(in)), true, zone));
+    } else if (stored == Type.INT64 && notes.duration(column.getName()).isPresent()) {
+      DurationUnit unit = notes.duration(column.getName()).get();
+      return number(in -> new DurationCell(in.getLong(), unit, DurationCell.Source.STATED));
     }
     return plain(
         stored,
@@ -90,11 +108,10 @@ record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
           unsigned
               ? number(in -> new BigDecimal(Long.toUnsignedString(in.getLong())))
               : number(ColumnReader::getLong);
-      case INT96 -> new Decoder(ColumnType.DATE, in -> julian(littleEndian(in)));
+
       case FLOAT -> number(in -> widened(in.getFloat()));
       case DOUBLE -> number(ColumnReader::getDouble);
-      case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY ->
-          new Decoder(ColumnType.TEXT, in -> text(in.getBinary().getBytesUnsafe()));
+      default -> new Decoder(ColumnType.TEXT, in -> text(in.getBinary().getBytesUnsafe()));
     };
   }
 
@@ -142,28 +159,46 @@ record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
         : unit.isSetMICROS() ? ChronoUnit.MICROS : ChronoUnit.NANOS;
   }
 
-  private static Decoder timestamp(ChronoUnit unit, boolean utc) {
+  private static Decoder timestamp(ChronoUnit unit, boolean utc, Optional<ZoneId> zone) {
     LocalDateTime epoch = LocalDate.EPOCH.atStartOfDay();
-    return new Decoder(ColumnType.DATE, in -> IsoDates.of(epoch.plus(in.getLong(), unit), utc));
+    return new Decoder(ColumnType.DATE, in -> time(epoch.plus(in.getLong(), unit), utc, zone));
   }
 
+  private static Object time(LocalDateTime time, boolean utc, Optional<ZoneId> zone) {
+    String text = IsoDates.of(time, utc);
+    return utc && zone.isPresent()
+        ? new ZonedCell(text, zone.get().getRules().getOffset(time.toInstant(ZoneOffset.UTC)))
+        : text;
+  }
+
+  /** fastparquet stores durations as times of day, so these may exceed a day. */
   private static Decoder time(ChronoUnit unit) {
     return new Decoder(
         ColumnType.TEXT,
-        in ->
-            DateTimeFormatter.ISO_LOCAL_TIME.format(
-                LocalTime.MIDNIGHT.plus(
-                    unit == ChronoUnit.MILLIS ? in.getInteger() : in.getLong(), unit)));
+        in -> {
+          Duration time =
+              Duration.of(unit == ChronoUnit.MILLIS ? in.getInteger() : in.getLong(), unit);
+          return time.isNegative() || time.toDays() > 0
+              ? time.toString()
+              : DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.MIDNIGHT.plus(time));
+        });
   }
 
   /** Spark's default timestamp: the nanoseconds of the day, and then the Julian day. */
-  private static String julian(ByteBuffer bytes) {
+  private static LocalDateTime julian(ByteBuffer bytes) {
     long nanoseconds = bytes.getLong();
-    return IsoDates.of(
-        LocalDate.ofEpochDay(bytes.getInt() - JULIAN_DAY_OF_1970)
-            .atStartOfDay()
-            .plusNanos(nanoseconds),
-        true);
+    return LocalDate.ofEpochDay(bytes.getInt() - JULIAN_DAY_OF_1970)
+        .atStartOfDay()
+        .plusNanos(nanoseconds);
+  }
+
+  /** Months, days and milliseconds. A month has 30 days, as in DuckDB, which writes this type. */
+  private static DurationCell interval(ByteBuffer bytes) {
+    long days = 30L * bytes.getInt() + bytes.getInt();
+    return new DurationCell(
+        Duration.ofDays(days).toMillis() + Integer.toUnsignedLong(bytes.getInt()),
+        DurationUnit.MILLISECONDS,
+        DurationCell.Source.INTERVAL);
   }
 
   private static ByteBuffer littleEndian(ColumnReader in) {

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Strings;
 import com.google.common.io.ByteStreams;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import java.io.BufferedInputStream;
@@ -18,22 +15,21 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.parquet.VersionParser;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ColumnReader;
 import org.apache.parquet.column.impl.ColumnReaderImpl;
 import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.FileMetaData;
-import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.Type;
@@ -55,6 +51,7 @@ final class ParquetFile implements Closeable {
 
   private final FileChannel file;
   private final FileMetaData footer;
+  private final WriterNotes notes;
   private final List<Stored> stored = new ArrayList<>();
   private final Map<String, ColumnType> columns = new LinkedHashMap<>();
   private final Iterator<RowGroup> groups;
@@ -67,16 +64,20 @@ final class ParquetFile implements Closeable {
   private ParquetFile(FileChannel file) throws IOException {
     this.file = file;
     footer = footer(file);
-    Set<String> categorical = categoriesOfPandas();
+    Map<String, String> entries = new HashMap<>();
+    Stream.ofNullable(footer.getKey_value_metadata())
+        .flatMap(List::stream)
+        .forEach(entry -> entries.put(entry.getKey(), entry.getValue()));
+    notes = new WriterNotes(entries);
     Iterator<SchemaElement> elements = footer.getSchema().listIterator(1);
     int chunk = 0;
     while (elements.hasNext()) {
       SchemaElement element = elements.next();
       String name = element.getName();
       if (!NAMELESS_INDEX.matcher(name).matches()) {
-        Decoder decoder = Decoder.of(element);
+        Decoder decoder = Decoder.of(element, notes);
         stored.add(new Stored(element, chunk, decoder));
-        boolean words = decoder.type() != ColumnType.NESTED && categorical.contains(name);
+        boolean words = decoder.type() != ColumnType.NESTED && notes.isCategorical(name);
         if (columns.put(name, words ? ColumnType.TEXT : decoder.type()) != null) {
           throw new UserException(
               "the name \"%s\" occurs twice; rename one column".formatted(Escape.excerpt(name)));
@@ -119,9 +120,8 @@ final class ParquetFile implements Closeable {
                 Channels.newInputStream(file.position(file.size() - TAIL - length))));
     if (footer.isSetEncryption_algorithm()) {
       throw encrypted();
-    } else if (footer.getRow_groups().stream().mapToLong(RowGroup::getNum_rows).sum()
-        != footer.getNum_rows()) {
-      throw new IOException("its row groups do not have its stated number of rows");
+    } else if (footer.getRow_groups().stream().anyMatch(group -> group.getNum_rows() < 0)) {
+      throw new IOException("a row group has a negative number of rows");
     }
     return footer;
   }
@@ -142,34 +142,32 @@ final class ParquetFile implements Closeable {
     return leaves;
   }
 
-  /** Parquet has no type for categories that are numbers, so pandas notes them in the footer. */
-  private Set<String> categoriesOfPandas() {
-    return columnsOfPandas("pandas_type", "categorical");
+  /** For each column of floating-point or of signed whole numbers, whether it is the latter. */
+  Map<String, Boolean> plainNumbers() {
+    Map<String, Boolean> found = new HashMap<>();
+    for (Stored column : stored) {
+      SchemaElement element = column.element();
+      ConvertedType meaning = element.getConverted_type();
+      boolean whole = element.getType() == Type.INT32 || element.getType() == Type.INT64;
+      boolean plain =
+          meaning != ConvertedType.DECIMAL
+              && meaning != ConvertedType.UINT_64
+              && !(element.isSetLogicalType() && element.getLogicalType().isSetDECIMAL())
+              && !(element.isSetLogicalType()
+                  && element.getLogicalType().isSetINTEGER()
+                  && !element.getLogicalType().getINTEGER().isIsSigned()
+                  && element.getType() == Type.INT64);
+      if (column.decoder().type() == ColumnType.NUMBER
+          && plain
+          && (whole || element.getType() == Type.FLOAT || element.getType() == Type.DOUBLE)) {
+        found.put(element.getName(), whole);
+      }
+    }
+    return found;
   }
 
-  /** Durations are stored as whole numbers, in a unit that pandas chose. */
-  Set<String> durationsOfPandas() {
-    return columnsOfPandas("numpy_type", "(timedelta64|duration).*");
-  }
-
-  private Set<String> columnsOfPandas(String key, String pattern) {
-    return Stream.ofNullable(footer.getKey_value_metadata())
-        .flatMap(List::stream)
-        .filter(entry -> entry.getKey().equals("pandas"))
-        .map(KeyValue::getValue)
-        .flatMap(
-            json ->
-                Stream.ofNullable(
-                    JsonParser.parseString(json).getAsJsonObject().getAsJsonArray("columns")))
-        .flatMap(all -> all.asList().stream())
-        .map(JsonElement::getAsJsonObject)
-        .filter(
-            column ->
-                column.get(key) instanceof JsonPrimitive type
-                    && type.getAsString().matches(pattern)
-                    && column.get("name") instanceof JsonPrimitive)
-        .map(column -> column.get("name").getAsString())
-        .collect(Collectors.toSet());
+  WriterNotes notes() {
+    return notes;
   }
 
   /** In the file's order. */
@@ -177,8 +175,9 @@ final class ParquetFile implements Closeable {
     return columns;
   }
 
+  /** Some writers misstate the total, whereas each row group's count is checked when it is read. */
   long rows() {
-    return footer.getNum_rows();
+    return footer.getRow_groups().stream().mapToLong(RowGroup::getNum_rows).sum();
   }
 
   /** Writes each value of the next row to its column's place; false at the end. */

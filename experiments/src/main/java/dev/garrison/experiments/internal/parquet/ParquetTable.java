@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * One pass over the rows of a Parquet file, or of the files in a folder. Every failure is a {@link
@@ -33,6 +34,8 @@ public final class ParquetTable implements AutoCloseable {
   private final Iterator<Path> parts;
   private final Map<String, ColumnType> columns = new LinkedHashMap<>();
   private final Set<String> durations = new HashSet<>();
+  private final Set<String> unreadable = new TreeSet<>();
+  private final Map<String, Boolean> plainNumbers = new HashMap<>();
   private long rows;
   private Path part;
   private ParquetFile file;
@@ -60,8 +63,16 @@ public final class ParquetTable implements AutoCloseable {
       try (ParquetFile one = ParquetFile.open(path)) {
         Map<String, ColumnType> own = new LinkedHashMap<>(one.columns());
         partition().keySet().forEach(name -> own.putIfAbsent(name, ColumnType.UNKNOWN));
+        Map<String, Boolean> numbers = one.plainNumbers();
+        if (columns.isEmpty()) {
+          plainNumbers.putAll(numbers);
+        }
+        plainNumbers.entrySet().retainAll(numbers.entrySet());
         merge(own);
-        durations.addAll(one.durationsOfPandas());
+        own.keySet().stream()
+            .filter(name -> one.notes().duration(name).isPresent())
+            .forEach(durations::add);
+        unreadable.addAll(one.notes().unreadable());
         rows += one.rows();
       } catch (IOException | RuntimeException e) {
         throw refusal(e);
@@ -104,7 +115,17 @@ public final class ParquetTable implements AutoCloseable {
     return ImmutableMap.copyOf(columns);
   }
 
-  /** Whether pandas notes that a column's numbers are durations. */
+  /** For each column that all files store as floats, or all as longs, whether it is the latter. */
+  public ImmutableMap<String, Boolean> plainNumbers() {
+    return ImmutableMap.copyOf(plainNumbers);
+  }
+
+  /** The writers' notes on units and zones that cannot be read. */
+  public List<String> unreadableNotes() {
+    return List.copyOf(unreadable);
+  }
+
+  /** Whether a writer notes that a column's numbers are durations. */
   public boolean isDuration(String column) {
     return durations.contains(column);
   }
@@ -114,7 +135,10 @@ public final class ParquetTable implements AutoCloseable {
     return rows;
   }
 
-  /** The next row, or null at the end. A value is a Double, Long, BigDecimal, String or null. */
+  /**
+   * The next row, or null at the end. A value is a Double, Long, BigDecimal, String, DurationCell,
+   * ZonedCell or null.
+   */
   public Object[] next() {
     try {
       while (file != null || openNext()) {

@@ -6,12 +6,14 @@ import dev.garrison.core.ArgGroup;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.datasets.StreamedRecords;
 import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.drift.InputDrift;
 import dev.garrison.experiments.internal.tables.SampledSchema;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
@@ -26,12 +28,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 
@@ -88,9 +92,21 @@ public final class ManifestMaker {
 
   /** The same with the number of files that may be outvoted. It warns of those that disagree. */
   public static Manifest of(PluginSpec data, OptionalInt f) {
+    return logging(data, f, vote -> of(data, vote));
+  }
+
+  /**
+   * The same for CSV files that were made of a typed table, such as Spark's. The inputs that {@code
+   * category} lists held strings, and only empty cells are their nulls.
+   */
+  public static Manifest ofTyped(PluginSpec data) {
+    return logging(data, OptionalInt.empty(), vote -> table(data, vote, true));
+  }
+
+  private static Manifest logging(PluginSpec data, OptionalInt f, Function<Vote, Manifest> maker) {
     Vote vote = new Vote(f);
     try {
-      return of(data, vote);
+      return maker.apply(vote);
     } finally {
       vote.log(
           data.args().containsKey("schema")
@@ -103,7 +119,7 @@ public final class ManifestMaker {
   public static Manifest of(PluginSpec data, Vote vote) {
     checkArguments("write-manifest", data);
     return switch (data.name()) {
-      case "csv" -> table(data, vote);
+      case "csv" -> table(data, vote, false);
       case "imagenet" -> records(data.bind(RecordArguments.class), vote);
       default ->
           throw UserException.option(
@@ -158,7 +174,7 @@ public final class ManifestMaker {
     }
   }
 
-  private static Manifest table(PluginSpec data, Vote vote) {
+  private static Manifest table(PluginSpec data, Vote vote, boolean typed) {
     TableArguments given = data.bind(TableArguments.class);
     Path folder = given.folder();
     List<Path> files = given.files();
@@ -169,7 +185,8 @@ public final class ManifestMaker {
             given.reading().schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE),
             folder,
             files,
-            vote);
+            vote,
+            typed);
     return survey(
         schema,
         NOTATION.stream()
@@ -253,6 +270,11 @@ public final class ManifestMaker {
         };
     ScalingVote scalings = new ScalingVote(vote, vote.f(files.size()), imposed);
     Set<Path> leftOut = vote.leftOut();
+    // Only all shards together can be compared, since they may be sorted by any column
+    Optional<InputDrift> drift =
+        imposed && ShardFormat.of(schema, annotations, reading) instanceof TableShards rows
+            ? Optional.of(rows.table().drift())
+            : Optional.empty();
     BiFunction<Schema, Executor, List<Shard>> read =
         (under, logged) -> {
           ShardFormat format = ShardFormat.of(under, annotations, reading);
@@ -260,7 +282,14 @@ public final class ManifestMaker {
               .filter(file -> !leftOut.contains(file))
               .flatMap(
                   file ->
-                      ShardSurvey.of(format, under.shape(), folder, file, logged, scalings)
+                      ShardSurvey.of(
+                          format,
+                          under.shape(),
+                          folder,
+                          file,
+                          logged,
+                          scalings,
+                          row -> drift.ifPresent(all -> all.add(row)))
                           .stream())
               .toList();
         };
@@ -270,6 +299,13 @@ public final class ManifestMaker {
       // The means change, and a cell may now be too large for a float
       shards = read.apply(voted, alreadyLogged -> {});
     }
+    drift
+        .map(InputDrift::changed)
+        .orElse(Map.of())
+        .forEach(
+            (column, how) ->
+                LogManager.getLogger()
+                    .warn(Escape.oneLine(folder + ": " + InputDrift.warning(column, how))));
     if (notes.get() > MOST_NOTES) {
       LogManager.getLogger()
           .warn("{} further notes on the shards are not shown", notes.get() - MOST_NOTES);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -37,10 +38,11 @@ final class ShardSurvey {
       Path folder,
       Path file,
       Executor log,
-      ScalingVote scalings) {
+      ScalingVote scalings,
+      Consumer<double[]> observer) {
     String stamp = LocalShard.stampOf(file);
     ShardSurvey seen = new ShardSurvey(format, shape);
-    format.read(folder, file, log, seen::add);
+    format.read(folder, file, log, observer.andThen(seen::add));
     Shard shard =
         new Shard(
             folder.relativize(file).toString(),

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.math.Quantiles;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.drift.NumberDrift;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,9 +26,6 @@ final class Skew {
 
   /** The standard errors that chance may explain. */
   private static final int ERRORS = 3;
-
-  /** A shard whose mean is this many deviations off does not fit the schema. */
-  private static final int FAR = 10;
 
   private static final int MOST_NAMED = 5;
 
@@ -62,7 +60,7 @@ final class Skew {
 
   private static Optional<String> farColumn(Shard shard, List<MeanInput> inputs) {
     return IntStream.range(0, inputs.size())
-        .filter(k -> inputs.get(k).isScaled() && Math.abs(shard.mean(k)) > FAR)
+        .filter(k -> inputs.get(k).isScaled() && Math.abs(shard.mean(k)) > NumberDrift.FAR)
         .mapToObj(k -> inputs.get(k).column())
         .findFirst();
   }

@@ -2,6 +2,9 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.experiments.internal.cells.DurationCell;
+import dev.garrison.experiments.internal.cells.DurationUnit;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -33,6 +36,13 @@ final class CanonicalCells {
           file.mappingOf(k).filter(entry -> entry.givesNumber(row.written().get(k))).isPresent();
       double stored = mapped ? Numbers.plain(row.cell(k)) : row.stored(k);
       values[k] = Double.isNaN(stored) ? value(row.cell(k)) : (Object) rounded(stored);
+      // The schema's unit, and not the file's, decides what a duration is rounded in
+      Optional<DurationUnit> unit = field.parser().flatMap(parser -> parser.durations().unit());
+      if (unit.isPresent() && row.typed(k) instanceof DurationCell duration) {
+        values[k] =
+            new DurationCell(
+                rounded(duration.in(unit.get())), unit.get(), DurationCell.Source.STATED);
+      }
     }
     return new Row(row.line(), new StoredCells(values));
   }

@@ -68,7 +68,7 @@ final class ColumnAdvice {
     List<String> words = field.vocabulary().words();
     String noun = label ? "classes" : "categories";
     List<String> numbers = words.stream().filter(NUMBER_LIKE.asMatchPredicate()).toList();
-    Optional<String> odd = words.stream().filter(word -> !Numbers.read(word).isValid()).findFirst();
+    Optional<String> odd = words.stream().filter(word -> !Layout.isValue(word)).findFirst();
     if (numbers.size() > MANY && 2 * numbers.size() > words.size() && odd.isPresent()) {
       notes.warn(
           "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s"

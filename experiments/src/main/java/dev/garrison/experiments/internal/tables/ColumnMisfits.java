@@ -1,53 +1,77 @@
 package dev.garrison.experiments.internal.tables;
 
-import com.google.common.math.Stats;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
+import dev.garrison.experiments.internal.drift.InputDrift;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
+import java.util.Set;
 
-/** Finds columns that parse, but probably mean something else than the schema's. */
+/** Finds columns that parse, but probably mean something else than the schema's. One thread. */
 final class ColumnMisfits {
-  /** In deviations. At most 1% of any population lies so far from its mean (Chebyshev). */
-  static final int FAR = 10;
+  private final Map<String, String> farOff = new LinkedHashMap<>();
+  private final ListMultimap<String, Runnable> warnings = LinkedListMultimap.create();
 
-  private static final double FAR_SHARE = 0.1;
+  /** Adds the findings about the labelled rows of one file. */
+  void add(Schema schema, Fields fields, Rows rows, Notes notes) {
+    InputDrift drift = drift(schema, true);
+    rows.values().forEach(drift::add);
+    Map<String, String> scales = drift.farOff();
+    // A row of an unknown class is a mistake of its own
+    int judged =
+        schema.label() instanceof Label.Value ? fields.all().size() : fields.inputs().size();
+    for (int k = 0; k < judged; k++) {
+      Field field = fields.all().get(k);
+      (field.kind() == Kind.CATEGORY
+              ? words(field, rows.present(k))
+              : Optional.ofNullable(scales.get(field.name())))
+          .ifPresent(text -> farOff.putIfAbsent(field.name(), notes.about(field + ": " + text)));
+    }
+    scales.forEach(
+        (name, how) -> warnings.put(name, () -> notes.warn(InputDrift.warning(name, how))));
+    drift
+        .changed()
+        .forEach(
+            (name, how) -> warnings.put(name, () -> notes.warn(InputDrift.warning(name, how))));
+  }
 
-  /** A little less than the factor between neighbouring metric units. */
-  private static final int SHRUNK = 7;
+  /** A sentence for each column that stops a site, by its name. */
+  Map<String, String> farOff() {
+    return farOff;
+  }
 
-  private ColumnMisfits() {}
+  /** Warns of the columns that are unlike the schema's in any way, with some exceptions. */
+  void warnExceptOf(Set<String> columns) {
+    Multimaps.filterKeys(warnings, name -> !columns.contains(name)).values().forEach(Runnable::run);
+  }
 
-  /** A sentence for each such column, by its name. */
-  static Map<String, String> of(Schema schema, Fields fields, Rows rows, Notes notes) {
-    List<Column> columns = new ArrayList<>(Matching.table(schema, notes).columns());
-    if (schema.label() instanceof Label.Value) {
+  /** The check for the raw values of a table's rows, which may end with the label. */
+  static InputDrift drift(Schema schema, boolean labelled) {
+    TableInputs table = (TableInputs) schema.inputs();
+    List<Column> columns = new ArrayList<>(table.columns());
+    if (labelled && schema.label() instanceof Label.Value) {
       columns.add(asColumn(schema.label()));
     }
-    Map<String, String> found = new LinkedHashMap<>();
-    for (int k = 0; k < columns.size(); k++) {
-      Field field = fields.all().get(k);
-      Optional<String> problem =
-          columns.get(k) instanceof Column.Numeric numeric
-              ? numbers(numeric, rows.present(k))
-              : words(field, rows.present(k));
-      problem.ifPresent(text -> found.put(field.name(), notes.about(field + ": " + text)));
-    }
-    return found;
+    Set<String> computed = DatePart.sources(table).keySet();
+    return new InputDrift(
+        columns,
+        column ->
+            column instanceof Column.Numeric numeric
+                ? hasScale(numeric)
+                : !computed.contains(column.name()));
   }
 
   static boolean hasScale(Column.Numeric column) {
     return !column.scaling().equals(Scaling.NONE) && !ConstantColumns.includes(column);
-  }
-
-  private static long far(double[] values, Scaling scaling) {
-    return DoubleStream.of(values).filter(value -> Math.abs(scaling.apply(value)) > FAR).count();
   }
 
   static Column asColumn(Label label) {
@@ -67,52 +91,5 @@ final class ColumnMisfits {
         : Optional.of(
             "has none of the schema's categories (%s), but cells like %s"
                 .formatted(Notes.some(categories), field.firstUnknown()));
-  }
-
-  private static Optional<String> numbers(Column.Numeric column, double[] values) {
-    Scaling scaling = column.scaling();
-    if (values.length == 0 || !hasScale(column)) {
-      return Optional.empty();
-    }
-    if (isIndicator(values, scaling)) {
-      return Optional.empty();
-    }
-    Stats own = Stats.of(values);
-    if (far(values, scaling) <= FAR_SHARE * values.length
-        && !isShrunk(own.mean(), own.populationStandardDeviation(), scaling)) {
-      return Optional.empty();
-    }
-    return Optional.of(farOff(own, scaling));
-  }
-
-  private static String farOff(Stats own, Scaling scaling) {
-    return "is far off the schema's scale, with %s here and %s there"
-        .formatted(
-            moments(own.mean(), own.populationStandardDeviation()),
-            moments(scaling.mean(), scaling.deviation()));
-  }
-
-  /** Zeros and ones have no unit, and what is rare elsewhere may be common at one site. */
-  private static boolean isIndicator(double[] values, Scaling scaling) {
-    return scaling.mean() >= 0
-        && scaling.mean() <= 1
-        && scaling.deviation() <= 1
-        && DoubleStream.of(values).allMatch(value -> value == 0 || value == 1);
-  }
-
-  /** Values in too large a unit crowd near zero, which is seldom many deviations away. */
-  static boolean isShrunk(double mean, double deviation, Scaling scaling) {
-    return deviation > 0 && SHRUNK * deviation < scaling.deviation() && isNearZero(mean, scaling);
-  }
-
-  private static boolean isNearZero(double value, Scaling scaling) {
-    return SHRUNK * Math.abs(value) < Math.abs(scaling.mean())
-        && Math.abs(scaling.apply(value)) > 1;
-  }
-
-  static String moments(double mean, double deviation) {
-    return Double.isFinite(mean) && Double.isFinite(deviation)
-        ? Notes.rounded(mean) + " ± " + Notes.rounded(deviation)
-        : "numbers too large to compute with";
   }
 }

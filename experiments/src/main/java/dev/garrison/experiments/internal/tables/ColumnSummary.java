@@ -6,6 +6,7 @@ import com.google.common.math.Stats;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
+import dev.garrison.experiments.internal.cells.DurationUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -91,6 +92,24 @@ public record ColumnSummary(
       throw json.expected("a number from " + least + " to " + LARGEST);
     }
     return json.real();
+  }
+
+  /** The same in another unit of time, if it is a summary of durations. */
+  ColumnSummary in(DurationUnit wanted) {
+    return DurationUnit.named(unit)
+        .filter(own -> kind == Kind.NUMBER)
+        .map(own -> own.in(wanted))
+        .map(
+            factor ->
+                new ColumnSummary(
+                    name,
+                    kind,
+                    count,
+                    factor * mean,
+                    factor * deviation,
+                    wanted.inSchema(),
+                    categories))
+        .orElse(this);
   }
 
   /** Equal for the names that a site takes for the same. */

@@ -25,6 +25,7 @@ final class ColumnSurvey {
   private long filled;
   private long numbers;
   private long dates;
+  private long placeholderDates;
   private long words;
   private long plain;
   private long codeWords;
@@ -39,6 +40,7 @@ final class ColumnSurvey {
   ColumnSurvey(TableFile file, int position, Predicate<String> missing) {
     String name = file.names().get(position);
     asNumbers = new ValueParser(file, position, name, false);
+    asNumbers.durations().learn();
     asDates = new ValueParser(file, position, name, true);
     this.missing = missing;
     separator = file.separator();
@@ -71,6 +73,7 @@ final class ColumnSurvey {
       remember(value);
     } else if (!literal && asDates.observe(row).isValid()) {
       dates++;
+      placeholderDates += MissingValues.isPlaceholderDate(cell) ? 1 : 0;
     } else {
       codeWords += codeWords == words && CODE.matcher(cell).matches() ? 1 : 0;
       words++;
@@ -152,6 +155,10 @@ final class ColumnSurvey {
   /** The number of cells that are not missing. */
   long present() {
     return numbers + dates + words;
+  }
+
+  long placeholderDates() {
+    return placeholderDates;
   }
 
   /** Whether each cell is one more than the last. */

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.schema.MissingMarks;
+import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -212,6 +213,13 @@ final class Field {
   /** All words that stood for a missing value. */
   Set<String> markers() {
     return markers;
+  }
+
+  /** One of its numbers or dates, for a message. */
+  String show(double value) {
+    return kind == Kind.DATE
+        ? LocalDate.ofEpochDay((long) Math.floor(value)).toString()
+        : Notes.rounded(value);
   }
 
   Extremes extremes() {

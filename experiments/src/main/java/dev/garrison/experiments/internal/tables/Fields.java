@@ -72,9 +72,14 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
   String missingValuesWith(String cell) {
     return Notes.argument(
         "missing-values",
-        Stream.concat(all.stream().flatMap(field -> field.markers().stream()), Stream.of(cell))
+        Stream.concat(markers().stream(), Stream.of(cell))
             .distinct()
             .collect(Collectors.joining(",")));
+  }
+
+  /** The words that stood for missing cells so far. */
+  List<String> markers() {
+    return all.stream().flatMap(field -> field.markers().stream()).toList();
   }
 
   /** How many cells were missing in which columns; empty if none was. */

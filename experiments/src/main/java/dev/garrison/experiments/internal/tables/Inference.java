@@ -4,6 +4,8 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.SetMultimap;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.cells.DurationCell;
+import dev.garrison.experiments.internal.cells.DurationUnit;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
@@ -49,6 +51,7 @@ final class Inference {
 
   private long rows;
   private boolean summarizes;
+  private boolean sharded;
 
   Inference(TableFile file, TableRequest request, TableOptions options, Set<String> asWords) {
     this.asWords = asWords;
@@ -57,7 +60,9 @@ final class Inference {
     this.request = request;
     names = file.names();
     notes = file.notes();
-    missing = new MissingValues(request.missingValues(), file.format().literal());
+    missing =
+        new MissingValues(
+            request.missingValues(), file.format().literal(), options.followsMetadata());
     surveys =
         IntStream.range(0, names.size())
             .mapToObj(k -> new ColumnSurvey(file, k, missing.inNumbers()))
@@ -70,6 +75,12 @@ final class Inference {
     return fields();
   }
 
+  /** Like {@link #fields}, for a sample of shards. */
+  Fields fieldsOfShards() {
+    sharded = true;
+    return fields();
+  }
+
   /** Reads the file to its end. */
   Fields fields() {
     if (names.size() < 2) {
@@ -78,7 +89,7 @@ final class Inference {
     }
     // A misspelt name is refused before a long file is read
     int likelyLabel = resolve(names.size() - 1);
-    IntStream.range(0, names.size()).forEach(this::allowCommonUnit);
+    IntStream.range(0, names.size()).forEach(this::allowUnits);
     KeySearch search =
         new KeySearch(
             file,
@@ -97,7 +108,7 @@ final class Inference {
         if (kind == Kind.DROP) {
           ignored.add(names.get(k));
         } else {
-          all.add(field(k, kind, request.missing() != TableInputs.Missing.REFUSE));
+          all.add(field(k, kind, false));
         }
       }
     }
@@ -119,11 +130,15 @@ final class Inference {
   }
 
   /** A few different cells, like the terms of loans, do as well as categories. */
-  private void allowCommonUnit(int k) {
+  private void allowUnits(int k) {
     boolean asked = declared.get(k) == Kind.NUMBER;
     if (!file.format().literal() && (asked || (options.isThorough() && !declared.containsKey(k)))) {
       List<String> cells = firstWords(k);
-      Measures.commonUnit(cells)
+      boolean durations = options.followsMetadata() && DurationCell.areNoTimesOfDay(cells);
+      Optional<String> days = Optional.of(DurationUnit.DAYS.inSchema());
+      days.filter(unit -> durations)
+          .or(() -> Measures.commonUnit(cells))
+          .or(() -> days.filter(unit -> asked && DurationCell.areAll(cells)))
           .filter(unit -> asked || cells.size() > ENOUGH)
           .ifPresent(surveys.get(k).parser(Kind.NUMBER)::allowUnit);
     }
@@ -196,13 +211,17 @@ final class Inference {
 
   private List<Field> marks(List<Field> inputs) {
     return inputs.stream()
-        .filter(
-            input ->
-                input.kind() != Kind.CATEGORY
-                    && rows - surveys.get(input.position()).present() >= MARKED_FROM)
+        .filter(input -> input.kind() != Kind.CATEGORY && gaps(input) >= MARKED_FROM)
         .map(Field::mark)
         .filter(mark -> names.find(mark.name()).isEmpty())
         .toList();
+  }
+
+  private long gaps(Field input) {
+    ColumnSurvey survey = surveys.get(input.position());
+    boolean placeholders =
+        input.kind() == Kind.DATE && options.followsMetadata() && request.missingValues().isEmpty();
+    return rows - survey.present() + (placeholders ? survey.placeholderDates() : 0);
   }
 
   private List<Field> dateParts(List<Field> inputs) {
@@ -328,6 +347,12 @@ final class Inference {
                   column,
                   survey.apparentKind().argument(),
                   Notes.argument(survey.apparentKind().argument(), name)));
+    } else if (survey.kind() == Kind.CATEGORY
+        && firstWords(k).size() > ENOUGH
+        && DurationCell.areNoTimesOfDay(firstWords(k))) {
+      notes.warn(
+          "%s is read as categories; if it holds durations, say %s"
+              .formatted(column, Notes.argument("number", name)));
     } else if (kind(k) != survey.kind()) {
       notes.info(column + " mixes numbers with codes, and is read as categories");
       return kind(k);
@@ -425,15 +450,33 @@ final class Inference {
   }
 
   /**
-   * @param markers whether NA and its like are missing even among words
+   * Whether a column's strings all count as they are, since its file has nulls for missing ones. A
+   * new manifest must have the rows of an earlier one, so shards still drop rows for NA.
    */
-  private Field field(int k, Kind kind, boolean markers) {
+  private boolean hasOwnNulls(int k, boolean isLabel) {
+    return isTypedText(k)
+        && (options.followsMetadata()
+            || (sharded && !isLabel && request.missing() == TableInputs.Missing.MEAN));
+  }
+
+  private boolean isTypedText(int k) {
+    return file.statedKind(k).equals(Optional.of(Kind.CATEGORY));
+  }
+
+  private Field field(int k, Kind kind, boolean isLabel) {
+    boolean markers = isLabel || request.missing() != TableInputs.Missing.REFUSE;
     ColumnSurvey survey = surveys.get(k);
     if (kind != Kind.CATEGORY) {
-      return Field.ofValues(k, names.get(k), kind, missing.inNumbers(), survey.parser(kind), true);
+      return Field.ofValues(
+          k,
+          names.get(k),
+          kind,
+          kind == Kind.DATE ? missing.inDates() : missing.inNumbers(),
+          survey.parser(kind),
+          true);
     }
     Predicate<String> usual;
-    if (!markers || asWords.contains(names.get(k))) {
+    if (!markers || asWords.contains(names.get(k)) || hasOwnNulls(k, isLabel)) {
       usual = String::isEmpty;
     } else if (kind(k) == Kind.NUMBER && !declared.containsKey(k)) {
       usual = MissingValues::amongNumbers;
@@ -442,6 +485,17 @@ final class Inference {
           cell ->
               MissingValues.amongWords(cell)
                   && !(cell.equals("NA") && survey.holdsTwoLetterCodes());
+    }
+    if (isTypedText(k) && request.missingValues().isEmpty()) {
+      file.sample().stream()
+          .map(row -> row.cell(k))
+          .filter(cell -> !cell.isEmpty() && usual.test(cell))
+          .findFirst()
+          .ifPresent(
+              cell ->
+                  notes.warn(
+                      "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'"
+                          .formatted(names.get(k), Notes.quoted(cell))));
     }
     return Field.ofWords(
         k, names.get(k), missing.inWords(usual), new Vocabulary(file.format().literal()), true);

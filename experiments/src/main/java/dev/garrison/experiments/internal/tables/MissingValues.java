@@ -2,11 +2,14 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import java.time.LocalDate;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Says which cells stand for a missing value. An empty one always does. */
 final class MissingValues {
@@ -69,12 +72,23 @@ final class MissingValues {
 
   private final Optional<Vocabulary> given;
   private final boolean literal;
+  private final boolean placeholderDates;
 
   /**
    * @param given the user's spellings, in place of the usual ones
    */
   MissingValues(Optional<ImmutableList<String>> given, boolean literal) {
-    this(given, all -> new Vocabulary(all, literal), literal);
+    this(given, literal, false);
+  }
+
+  /**
+   * The same, but the usual spellings may include the {@linkplain #isPlaceholderDate ends of the
+   * calendar}.
+   */
+  MissingValues(Optional<ImmutableList<String>> given, boolean literal, boolean placeholderDates) {
+    this.given = given.map(all -> new Vocabulary(all, literal));
+    this.literal = literal;
+    this.placeholderDates = placeholderDates;
   }
 
   MissingValues(
@@ -82,6 +96,7 @@ final class MissingValues {
       Function<List<String>, Vocabulary> lookup,
       boolean literal) {
     this.given = given.map(lookup);
+    placeholderDates = false;
     this.literal = literal;
   }
 
@@ -89,6 +104,35 @@ final class MissingValues {
     return cell.isEmpty()
         || (!Character.isDigit(cell.charAt(cell.length() - 1))
             && AMONG_NUMBERS.contains(cell.toLowerCase(Locale.ROOT)));
+  }
+
+  /** Whether a cell is a date in the year 1 or 9999, which databases write for "none". */
+  static boolean isPlaceholderDate(String cell) {
+    if (!(cell.contains("9999") || cell.contains("0001")) || Numbers.read(cell).isValid()) {
+      return false;
+    }
+    double days = Dates.read(cell).any();
+    return days >= LocalDate.of(9999, 1, 1).toEpochDay()
+        || days < LocalDate.of(2, 1, 1).toEpochDay();
+  }
+
+  /** The list for a schema, if a placeholder date is among the cells that counted as missing. */
+  static Optional<ImmutableList<String>> withPlaceholderDates(List<String> seen) {
+    return seen.stream().anyMatch(MissingValues::isPlaceholderDate)
+        ? Optional.of(
+            Stream.of(seen, AMONG_WORDS, AMONG_NUMBERS)
+                .flatMap(Collection::stream)
+                .filter(cell -> !cell.isEmpty())
+                .distinct()
+                .collect(ImmutableList.toImmutableList()))
+        : Optional.empty();
+  }
+
+  /** For a column of dates. */
+  Predicate<String> inDates() {
+    return placeholderDates && given.isEmpty() && !literal
+        ? NO_NUMBER.or(MissingValues::isPlaceholderDate)
+        : inNumbers();
   }
 
   static boolean isLiteral(String cell) {

@@ -11,7 +11,10 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Finds the few numbers, such as a height of 17250, that scale the rest of a column to nothing. */
+/**
+ * Finds the few numbers or dates, such as a height of 17250, that scale the rest of a column to
+ * nothing.
+ */
 final class Outliers {
   /** An outlier lies this many times the others' range beyond them. */
   private static final int GAP = 8;
@@ -35,7 +38,7 @@ final class Outliers {
     for (int k = 0; k < fields.all().size(); k++) {
       Field field = fields.all().get(k);
       Optional<Range<Double>> usual =
-          field.kind() == Kind.NUMBER ? usual(rows.present(k)) : Optional.empty();
+          field.kind() != Kind.CATEGORY ? usual(rows.present(k)) : Optional.empty();
       if (usual.isEmpty()) {
         continue;
       }
@@ -46,9 +49,9 @@ final class Outliers {
               .formatted(
                   rows.lines().get(first),
                   field,
-                  Notes.rounded(rows.values().get(first)[k]),
-                  Notes.rounded(usual.get().lowerEndpoint()),
-                  Notes.rounded(usual.get().upperEndpoint()),
+                  field.show(rows.values().get(first)[k]),
+                  field.show(usual.get().lowerEndpoint()),
+                  field.show(usual.get().upperEndpoint()),
                   far.cardinality() > 1 ? " (" + far.cardinality() + " such cells)" : "");
       far.or(dropped);
       if (droppable.test(field) && canSpare(far, rows, fields)) {
@@ -56,7 +59,7 @@ final class Outliers {
         notes.warn(
             finding
                 + "; such rows are not trained on, so correct them, or keep them with "
-                + field.argument(Kind.NUMBER));
+                + field.argument(field.kind()));
       } else {
         notes.warn(
             finding

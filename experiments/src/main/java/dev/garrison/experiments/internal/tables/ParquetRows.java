@@ -21,6 +21,11 @@ final class ParquetRows implements RowSource {
     types = table.columns().values().asList();
     header =
         Optional.of(new Row(line, table.columns().keySet().stream().map(Words::tidy).toList()));
+    if (!table.unreadableNotes().isEmpty()) {
+      notes.warn(
+          "its notes on the columns cannot be read (%s), so units of durations and time zones may be lost; write it again"
+              .formatted(Notes.some(table.unreadableNotes())));
+    }
     if (types.size() > TableLimits.COLUMNS) {
       throw new UserException(
           "has more than the limit of %d columns; store such data as arrays (npz)"

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 
-/** Warns of a number like -999 that probably stands for a missing value. */
+/**
+ * Warns of a number like -999, or a date like 9999-12-31, that probably stands for a missing value.
+ */
 final class Placeholders {
   /** Among fewer different values, a negative one may be a code like the others. */
   private static final int MANY = 20;
@@ -19,12 +21,12 @@ final class Placeholders {
 
   private Placeholders() {}
 
-  /** Looks at the least and the greatest value of each column of numbers. */
+  /** Looks at the least and the greatest value of each column of numbers or dates. */
   static void check(Fields fields, List<double[]> rows, Notes notes) {
     double[] values = new double[rows.size()];
     for (int k = 0; k < fields.all().size(); k++) {
       Field field = fields.all().get(k);
-      if (field.kind() == Kind.NUMBER) {
+      if (field.kind() != Kind.CATEGORY) {
         int column = k;
         Arrays.setAll(values, row -> rows.get(row)[column]);
         DoubleSummaryStatistics all =
@@ -38,7 +40,8 @@ final class Placeholders {
   /** Zero is never named, since it is the commonest real value of counts and amounts. */
   private static void check(
       Fields fields, Field field, double[] values, double extreme, Notes notes) {
-    if (extreme == 0 || Double.isInfinite(extreme)) {
+    boolean date = field.kind() == Kind.DATE;
+    if ((extreme == 0 && !date) || Double.isInfinite(extreme)) {
       return;
     }
     // A mapping may have converted the value, but missing-values is compared with the cell
@@ -61,12 +64,15 @@ final class Placeholders {
     }
     double gap = Math.max(others.getMin() - extreme, extreme - others.getMax());
     boolean apart = different.size() > 1 && gap > others.getMax() - others.getMin();
-    boolean loneNegative = extreme <= -1 && others.getMin() >= 0 && different.size() == MANY;
+    boolean loneNegative =
+        !date && extreme <= -1 && others.getMin() >= 0 && different.size() == MANY;
     boolean recurs = different.size() > FEW && count >= Math.max(FEW, values.length / 100);
-    if ((apart || loneNegative)
-        && (recurs
-            || NINES.matcher(Long.toString((long) extreme)).matches()
-            || NINES.matcher(listed).matches())) {
+    boolean usual =
+        date
+            ? MissingValues.isPlaceholderDate(cell)
+            : NINES.matcher(Long.toString((long) extreme)).matches()
+                || NINES.matcher(listed).matches();
+    if ((apart || loneNegative) && (recurs || usual)) {
       notes.warn(
           "%s: %s fills %d of %d rows, and the others lie from %s to %s; if it stands for a missing value, say %s and missing:mean"
               .formatted(
@@ -74,8 +80,8 @@ final class Placeholders {
                   Escape.excerpt(cell),
                   count,
                   values.length,
-                  Notes.rounded(others.getMin()),
-                  Notes.rounded(others.getMax()),
+                  field.show(others.getMin()),
+                  field.show(others.getMax()),
                   fields.missingValuesWith(listed)));
     }
   }

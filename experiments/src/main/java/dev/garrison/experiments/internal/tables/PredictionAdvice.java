@@ -1,27 +1,36 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.drift.InputDrift;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Warns of new examples that can be read, but whose predictions would mislead. One thread. */
 final class PredictionAdvice {
   /** In deviations from the training mean. */
   private static final int FAR = 20;
 
+  /** Fewer rows say nothing about the scale of their column. */
+  private static final int FEWEST_ROWS = 5;
+
   private final TableFile file;
   private final Fields fields;
   private final List<Column> columns;
+  private final InputDrift drift;
   private final BitSet warnedOfRange = new BitSet();
   private final boolean standardized;
   private boolean warnedOfGap;
   private long previousLine;
 
-  PredictionAdvice(TableFile file, Fields fields, List<Column> columns) {
+  PredictionAdvice(TableFile file, Fields fields, Schema schema) {
     this.file = file;
     this.fields = fields;
-    this.columns = columns;
+    columns = Matching.table(schema, file.notes()).columns();
+    drift = ColumnMisfits.drift(schema, false);
     standardized =
         columns.stream()
             .anyMatch(
@@ -34,6 +43,7 @@ final class PredictionAdvice {
   /** Takes each example in turn, with its raw values. */
   void check(Row row, double[] raw) {
     checkGap(row);
+    drift.add(raw);
     for (int k = 0; k < raw.length; k++) {
       if (isFar(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
         warnedOfRange.set(k);
@@ -50,6 +60,15 @@ final class PredictionAdvice {
                 "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again"
                     .formatted(row.line(), field, Notes.quoted(field.cell(row))));
       }
+    }
+  }
+
+  /** After the last example, warns of the columns that are unlike those of training as a whole. */
+  void checkColumns() {
+    if (drift.rows() >= FEWEST_ROWS) {
+      Map<String, String> found = new LinkedHashMap<>(drift.farOff());
+      found.putAll(drift.changed());
+      found.forEach((column, how) -> file.notes().warn(InputDrift.warning(column, how)));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.SamplingUnits;
@@ -7,7 +8,6 @@ import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class PrivateTable {
   private final Executor log;
   private final Notes notes;
   private final Schema schema;
-  private final Map<String, String> misfits = new LinkedHashMap<>();
+  private final ColumnMisfits misfits = new ColumnMisfits();
   private final PrivateRows rows;
   private final PrivateRows testRows;
   private final int[] train;
@@ -158,7 +158,7 @@ public final class PrivateTable {
       Placeholders.check(fields, usable.values(), own);
       Outliers.check(fields, usable, own);
       file.warnOfUnusedValues();
-      ColumnMisfits.of(schema, fields, usable, own).forEach(misfits::putIfAbsent);
+      misfits.add(schema, fields, usable, own);
       return read;
     }
   }
@@ -171,7 +171,8 @@ public final class PrivateTable {
   public void checkFit(Optional<String> accept) {
     Set<String> accepted =
         accept.map(list -> SiteTable.columns(list, schema, notes)).orElse(Set.of());
-    Optional<String> problem = SiteTable.problem(misfits, accepted);
+    Optional<String> problem = SiteTable.problem(misfits.farOff(), accepted);
+    misfits.warnExceptOf(Sets.union(accepted, misfits.farOff().keySet()));
     if (!terms.ownSchema()) {
       problem.ifPresent(
           text ->

@@ -150,6 +150,7 @@ final class RawRows {
   /** One row's values; empty if it is dropped for a missing cell. */
   Optional<double[]> values(Row row) throws Mistake {
     file.checkWidth(row);
+    file.checkLength(row, fields);
     if (missing == TableInputs.Missing.MEAN && fields.label().lacks(row)) {
       unlabelled++;
       return Optional.empty();

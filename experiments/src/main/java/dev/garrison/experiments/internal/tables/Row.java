@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.cells.DurationCell;
 import java.util.Collections;
 import java.util.List;
 
@@ -30,6 +31,26 @@ record Row(long line, List<String> cells, List<String> written) {
             && (cells instanceof StoredCells || cell(position).equals(all.get(position)))
         ? all.number(position)
         : Double.NaN;
+  }
+
+  /**
+   * What the file stores in a cell, with its unit or zone; null if it is just text, or replaced.
+   */
+  Object typed(int position) {
+    return written instanceof StoredCells all
+            && position < all.size()
+            && (cells instanceof StoredCells || cell(position).equals(all.get(position)))
+        ? all.value(position)
+        : null;
+  }
+
+  /** A cell as it enters the row's hash, on which stored splits depend. */
+  String hashed(int position) {
+    return written instanceof StoredCells all
+            && all.value(position) instanceof DurationCell duration
+            && duration.source() == DurationCell.Source.INTERVAL
+        ? ""
+        : written.get(position);
   }
 
   int filled() {

@@ -38,6 +38,7 @@ final class RowSample {
   private final PeriodicCollection garbage = new PeriodicCollection();
   private final List<String> names;
   private final int size;
+  private final int label;
 
   /** The label, and the columns that are said to hold categories. */
   private final BitSet codes = new BitSet();
@@ -50,7 +51,8 @@ final class RowSample {
     names = names(first);
     size = Math.max(FEWEST_ROWS, Math.min(ROWS, CELLS / names.size()));
     names.forEach(name -> seen.add(new HashSet<>()));
-    codes.set(first.names().resolve("label", request.label(), names.size() - 1));
+    label = first.names().resolve("label", request.label(), names.size() - 1);
+    codes.set(label);
     Stream.ofNullable(request.kinds().get(Kind.CATEGORY))
         .flatMap(list -> first.names().split(list).stream())
         .forEach(name -> codes.set(first.names().resolve("category", name, names.size() - 1)));
@@ -111,6 +113,11 @@ final class RowSample {
 
   private boolean isWord(Row row, int k) {
     return Double.isNaN(row.stored(k)) && !Numbers.isLiteral(row.cell(k), first.separator());
+  }
+
+  /** States that the inputs which are said to hold categories were stored as strings. */
+  void takeCategoriesForStrings() {
+    codes.stream().filter(k -> k != label).forEach(k -> kinds.put(k, Kind.CATEGORY));
   }
 
   /** A new pass over the sample. */

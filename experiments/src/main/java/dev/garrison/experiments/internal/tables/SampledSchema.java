@@ -22,6 +22,7 @@ public final class SampledSchema {
    *
    * @param annotations of the request's schema
    * @param files at least one, below the root
+   * @param typed whether the inputs that are said to hold categories were stored as strings
    */
   public static String of(
       TableRequest request,
@@ -29,7 +30,8 @@ public final class SampledSchema {
       SchemaAnnotations annotations,
       Path root,
       List<Path> files,
-      Vote vote) {
+      Vote vote,
+      boolean typed) {
     Notes notes = new Notes(request.file());
     if (request.schema().isPresent()) {
       Schema schema = ImposedSchema.of(request, options, notes);
@@ -47,6 +49,7 @@ public final class SampledSchema {
         root,
         files,
         vote,
+        typed,
         (file, fields, rows) -> {
           SchemaFit fit = new SchemaFit(file, fields, request, rows.values(), rows.values(), true);
           Schema schema = fit.schema();
@@ -63,6 +66,7 @@ public final class SampledSchema {
         root,
         files,
         vote,
+        false,
         (file, fields, rows) -> Summarizer.of(file, fields, rows, request, 1));
   }
 
@@ -76,6 +80,7 @@ public final class SampledSchema {
       Path root,
       List<Path> files,
       Vote vote,
+      boolean typed,
       Fit<T> fit) {
     Notes notes = new Notes(request.file());
     if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
@@ -95,11 +100,14 @@ public final class SampledSchema {
     } else if (accepted.size() < files.size()) {
       sample = sample(request, root, accepted, Optional.empty());
     }
+    if (typed) {
+      sample.takeCategoriesForStrings();
+    }
     Inference inference;
     Fields fields;
     try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
       inference = new Inference(file, settled, options, Set.of());
-      fields = inference.fields();
+      fields = inference.fieldsOfShards();
     }
     try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
       file.checkConversions(fields);

@@ -88,7 +88,7 @@ final class SchemaFit {
             file.names().hasHeader(),
             ValueParser.shared(fields.parsers(), false).decimal(),
             ValueParser.shared(fields.parsers(), true).dateOrder(),
-            request.missingValues());
+            request.missingValues().or(() -> MissingValues.withPlaceholderDates(fields.markers())));
     return new Schema(
         new TableInputs(columns, fields.ignored(), request.missing(), notation), label(inputs));
   }
@@ -138,7 +138,10 @@ final class SchemaFit {
 
   /** What is stored with the {@link #schema}, which must have been made. */
   SchemaAnnotations annotations() {
-    return SchemaAnnotations.NONE.withUnits(fields.units()).withConstantWords(constantWords);
+    return SchemaAnnotations.NONE
+        .withUnits(fields.units())
+        .withConstantWords(constantWords)
+        .withFillsMerged(file.fillsMerged());
   }
 
   private Label label(int k) {

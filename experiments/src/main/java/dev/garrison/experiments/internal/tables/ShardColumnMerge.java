@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.math.Quantiles;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.drift.NumberDrift;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import java.util.Comparator;
@@ -139,7 +140,7 @@ public final class ShardColumnMerge extends ColumnMerge {
     if (spread > SummaryDifferences.RATIO * reach() || isShrunk(own, voted)) {
       return Optional.of(against(own, voted, "in the others"));
     }
-    return median > 0 && spread > ColumnMisfits.FAR * median
+    return median > 0 && spread > NumberDrift.FAR * median
         ? Optional.of(
             against(
                 own,
@@ -170,7 +171,7 @@ public final class ShardColumnMerge extends ColumnMerge {
         || isIndicator(own, scaling.mean())) {
       return Optional.empty();
     }
-    return own.spreadAround(scaling.mean()) > ColumnMisfits.FAR * scaling.deviation()
+    return own.spreadAround(scaling.mean()) > NumberDrift.FAR * scaling.deviation()
             || isShrunk(own, scaling)
         ? Optional.of(against(own, scaling, "in the schema"))
         : Optional.empty();
@@ -178,9 +179,9 @@ public final class ShardColumnMerge extends ColumnMerge {
 
   /** The first of some sorted shards looks shrunk too, but then the others are narrow as well. */
   private boolean isShrunk(ColumnSummary own, Scaling scaling) {
-    return ColumnMisfits.isShrunk(own.mean(), own.deviation(), scaling)
+    return NumberDrift.isShrunk(own.mean(), own.deviation(), scaling)
         && (2 * usualDeviation > scaling.deviation()
-            || ColumnMisfits.isShrunk(centre, usualDeviation, scaling));
+            || NumberDrift.isShrunk(centre, usualDeviation, scaling));
   }
 
   /** Zeros and ones have no unit. They are known by their variance, up to a summary's rounding. */
@@ -194,8 +195,8 @@ public final class ShardColumnMerge extends ColumnMerge {
   private static String against(ColumnSummary own, Scaling scaling, String where) {
     return "is far off the scale, with %s here and %s %s"
         .formatted(
-            ColumnMisfits.moments(own.mean(), own.deviation()),
-            ColumnMisfits.moments(scaling.mean(), scaling.deviation()),
+            NumberDrift.moments(own.mean(), own.deviation()),
+            NumberDrift.moments(scaling.mean(), scaling.deviation()),
             where);
   }
 }

@@ -3,6 +3,8 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import dev.garrison.experiments.internal.IsoDates;
+import dev.garrison.experiments.internal.cells.DurationCell;
+import dev.garrison.experiments.internal.cells.DurationUnit;
 import java.math.BigDecimal;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -28,6 +30,8 @@ final class SheetCells {
 
   private enum Shown {
     NUMBER,
+    WHOLE,
+    DURATION,
     CODE,
     DATE,
     TIME
@@ -83,6 +87,11 @@ final class SheetCells {
       return DateTimeFormatter.ISO_LOCAL_TIME.format(cell.asDate());
     } else if ((shown == Shown.DATE || shown == Shown.TIME) && Math.abs(value) < END_OF_DATES) {
       return IsoDates.of(cell.asDate(), false);
+    } else if ((shown == Shown.DURATION || shown == Shown.WHOLE) && Double.isFinite(value)) {
+      return new DurationCell(
+          value,
+          DurationUnit.DAYS,
+          shown == Shown.DURATION ? DurationCell.Source.STATED : DurationCell.Source.POSSIBLE);
     }
     return value;
   }
@@ -96,6 +105,8 @@ final class SheetCells {
       return (id >= 27 && id <= 36) || (id >= 50 && id <= 58) || (id >= 71 && id <= 77) || id == 81
           ? Shown.DATE
           : Shown.NUMBER;
+    } else if (format.equals("0")) {
+      return Shown.WHOLE;
     } else if (format.matches("00+")) {
       return Shown.CODE;
     }
@@ -105,7 +116,9 @@ final class SheetCells {
             .replaceAll("")
             .replaceAll("s\\.0+", "s");
     // Digits belong to a quantity with a unit, and a bracket to a duration like [h]:mm
-    if (CharMatcher.anyOf("0#?[").matchesAnyOf(bare)
+    if (bare.matches(".*\\[[hms]++\\].*")) {
+      return Shown.DURATION;
+    } else if (CharMatcher.anyOf("0#?[").matchesAnyOf(bare)
         || CharMatcher.anyOf("ymdhs").matchesNoneOf(bare)) {
       return Shown.NUMBER;
     }

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.Maps;
+import dev.garrison.experiments.internal.workbooks.SheetMarkup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 
@@ -45,7 +48,12 @@ final class SheetChoice {
   }
 
   /** The first of the visible sheets that fit best. */
-  static Sheet likeliest(List<Sheet> sheets, FileFormat.Expectation expected, Notes notes)
+  static Sheet likeliest(
+      Path path,
+      List<Sheet> sheets,
+      ReadingOptions options,
+      FileFormat.Expectation expected,
+      Notes notes)
       throws IOException {
     List<Sheet> visible =
         sheets.stream().filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE).toList();
@@ -58,7 +66,7 @@ final class SheetChoice {
         expected.names().stream().map(ColumnNames::key).collect(Collectors.toSet());
     Map<Sheet, Fit> fits = new LinkedHashMap<>();
     for (Sheet sheet : visible) {
-      fits.put(sheet, fit(sheet, wanted));
+      fits.put(sheet, fit(path, sheet, options, wanted));
     }
     Fit best = Collections.max(fits.values(), BETTER);
     Sheet chosen = Maps.filterValues(fits, best::equals).keySet().iterator().next();
@@ -72,6 +80,20 @@ final class SheetChoice {
       notes.info(text);
     }
     return chosen;
+  }
+
+  /** Only a sheet whose first rows the library refuses is worth a simplified copy. */
+  private static Fit fit(Path path, Sheet sheet, ReadingOptions options, Set<String> wanted)
+      throws IOException {
+    try {
+      return fit(sheet, wanted);
+    } catch (IllegalStateException refused) {
+      try (ReadableWorkbook copy =
+          new ReadableWorkbook(
+              new SheetMarkup(path, sheet).simplified().orElseThrow(() -> refused), options)) {
+        return fit(copy.getSheet(sheet.getIndex()).orElseThrow(), wanted);
+      }
+    }
   }
 
   private static Fit fit(Sheet sheet, Set<String> wanted) throws IOException {

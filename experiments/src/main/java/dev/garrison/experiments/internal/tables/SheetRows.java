@@ -3,7 +3,10 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
 import dev.garrison.experiments.internal.workbooks.MergedCells;
+import dev.garrison.experiments.internal.workbooks.SheetMarkup;
+import dev.garrison.experiments.internal.workbooks.UncomputedFormulas;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -28,28 +31,33 @@ final class SheetRows implements RowSource {
   private final Iterator<Line> lines;
   private final int width;
   private final boolean ragged;
-  private final Optional<MergedCells> merged;
+  private final MergedCells merged;
+  private final boolean fillsMerged;
+  private final Optional<UncomputedFormulas> formulas;
   private long number;
   private boolean warnedOfWidth;
+  private boolean warnedOfMerging;
 
   private SheetRows(
-      Path path,
       ReadableWorkbook workbook,
       Sheet sheet,
-      int skipped,
+      SheetMarkup markup,
+      TableFormat given,
       boolean privately,
       Notes notes)
       throws IOException {
     this.workbook = workbook;
     this.notes = notes;
     ragged = privately;
-    merged = privately ? Optional.of(new MergedCells(path, sheet)) : Optional.empty();
+    merged = markup.mergedCells();
+    fillsMerged = privately || given.fillsMerged();
+    formulas = Optional.of(new UncomputedFormulas()).filter(all -> markup.awaitsCalculation());
     SheetCells cells = new SheetCells(notes);
     Iterator<Line> all =
         sheet
             .openStream()
             .map(row -> line(row, cells))
-            .filter(line -> line.number() > skipped && !line.values().isEmpty())
+            .filter(line -> line.number() > given.skipLines() && !line.values().isEmpty())
             .iterator();
     List<Line> first = ImmutableList.copyOf(Iterators.limit(all, FIRST_ROWS));
     width = first.stream().mapToInt(line -> line.values().size()).max().orElse(0);
@@ -59,15 +67,22 @@ final class SheetRows implements RowSource {
   static RowSource open(
       Path path, boolean hasStyles, TableFormat given, FileFormat.Expectation expected, Notes notes)
       throws IOException {
-    ReadableWorkbook workbook =
-        new ReadableWorkbook(path.toFile(), new ReadingOptions(hasStyles, false));
+    ReadingOptions options = new ReadingOptions(hasStyles, false);
+    ReadableWorkbook workbook = new ReadableWorkbook(path.toFile(), options);
     try {
       List<Sheet> sheets = workbook.getSheets().toList();
       Sheet sheet =
           given.sheet().isPresent()
               ? SheetChoice.named(sheets, given.sheet().get(), notes)
-              : SheetChoice.likeliest(sheets, expected, notes);
-      return new SheetRows(path, workbook, sheet, given.skipLines(), expected.privately(), notes);
+              : SheetChoice.likeliest(path, sheets, options, expected, notes);
+      SheetMarkup markup = new SheetMarkup(path, sheet);
+      Optional<InputStream> simplified = markup.simplified();
+      if (simplified.isPresent()) {
+        workbook.close();
+        workbook = new ReadableWorkbook(simplified.get(), options);
+        sheet = workbook.getSheet(sheet.getIndex()).orElseThrow();
+      }
+      return new SheetRows(workbook, sheet, markup, given, expected.privately(), notes);
     } catch (IOException | RuntimeException e) {
       workbook.close();
       throw e;
@@ -82,14 +97,25 @@ final class SheetRows implements RowSource {
       notes.warn(
           "has hidden or filtered rows, which are read too; delete those that should not count");
     }
-    return new Line(
-        number, Arrays.asList(merged.map(ranges -> ranges.fill(number, values)).orElse(values)));
+    formulas.ifPresent(all -> all.add(row));
+    Object[] filled = merged.fill(number, values);
+    if (!fillsMerged && !warnedOfMerging && !merged.filledIn(number, values).isEmpty()) {
+      warnedOfMerging = true;
+      notes.warn(
+          "merged cells give their value only to their first row, so cells like %s count as missing; unmerge them and fill in each row, or say revision:4 if you train on this file"
+              .formatted(merged.filledIn(number, values)));
+    }
+    return new Line(number, Arrays.asList(fillsMerged ? filled : values));
   }
 
   @Override
   public Row next() {
     try {
       if (!lines.hasNext()) {
+        formulas
+            .map(UncomputedFormulas::addresses)
+            .filter(found -> !found.isEmpty())
+            .ifPresent(this::warnOfUncomputed);
         return null;
       }
       Line line = lines.next();
@@ -106,6 +132,12 @@ final class SheetRows implements RowSource {
     } catch (RuntimeException e) {
       throw WorkbookFormat.refusal(e, notes);
     }
+  }
+
+  private void warnOfUncomputed(List<String> addresses) {
+    notes.warn(
+        "formulas without a stored result, like %s, are read as the 0 that stands in for it; open the workbook in a spreadsheet program, recalculate it and save it"
+            .formatted(Notes.some(addresses)));
   }
 
   @Override

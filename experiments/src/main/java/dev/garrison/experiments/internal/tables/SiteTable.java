@@ -59,15 +59,17 @@ public final class SiteTable {
     Optional<SplitMemory> memory =
         home.filter(dir -> !splitIsChosen)
             .map(dir -> new SplitMemory(dir.resolve("split.json"), request));
-    TableLoader loader = new TableLoader(request, options, Set.of(), memory);
+    TableLoader loader = new TableLoader(request, options, memory);
     try {
       Table table = loader.load(annotations);
       Set<String> accepted =
           accept
               .map(list -> columns(list, table.schema(), new Notes(request.file())))
               .orElse(Set.of());
-      check(loader.misfits(), accepted, home.isPresent() && tolerated.isEmpty());
-      tolerated.ifPresent(Sets.difference(loader.misfits().keySet(), accepted)::forEach);
+      Map<String, String> farOff = loader.misfits().farOff();
+      loader.misfits().warnExceptOf(Sets.union(accepted, farOff.keySet()));
+      check(farOff, accepted, home.isPresent() && tolerated.isEmpty());
+      tolerated.ifPresent(Sets.difference(farOff.keySet(), accepted)::forEach);
       warnOfUnscaled(table, request);
       if (memory.isPresent()) {
         memory.get().save();

@@ -46,7 +46,7 @@ final class SplitKeys {
     long sum = 0;
     for (int k = 0; k < names.size(); k++) {
       if (!names.hasHeader() || !written.isNameless(k)) {
-        sum += hash(written.get(k), row.written().get(k));
+        sum += hash(written.get(k), row.hashed(k));
       }
     }
     return sum;

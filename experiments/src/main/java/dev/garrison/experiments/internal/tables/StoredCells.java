@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.cells.DurationCell;
 import java.math.BigDecimal;
 import java.util.AbstractList;
 import java.util.Arrays;
@@ -15,7 +16,9 @@ final class StoredCells extends AbstractList<String> {
   private final Object[] values;
   private final String[] texts;
 
-  /** Takes over values that are numbers, strings, or null for an empty cell. */
+  /**
+   * Takes over values that are numbers, strings, durations, zoned times, or null for an empty cell.
+   */
   StoredCells(Object[] values) {
     this.values = values;
     texts = new String[values.length];
@@ -28,7 +31,7 @@ final class StoredCells extends AbstractList<String> {
 
   /** NaN unless the cell is a finite number. */
   double number(int position) {
-    return values[position] instanceof Number number && Double.isFinite(number.doubleValue())
+    return bare(values[position]) instanceof Number number && Double.isFinite(number.doubleValue())
         ? number.doubleValue()
         : Double.NaN;
   }
@@ -36,9 +39,18 @@ final class StoredCells extends AbstractList<String> {
   @Override
   public String get(int position) {
     if (texts[position] == null) {
-      texts[position] = text(values[position]);
+      texts[position] = text(bare(values[position]));
     }
     return texts[position];
+  }
+
+  /** A cell as it was taken over. */
+  Object value(int position) {
+    return values[position];
+  }
+
+  private static Object bare(Object value) {
+    return value instanceof DurationCell duration ? duration.amount() : value;
   }
 
   private static String text(Object value) {

@@ -4,6 +4,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.drift.InputDrift;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -28,7 +29,7 @@ public final class StreamedTable {
   public StreamedTable(Schema schema, SchemaAnnotations annotations, TableFormat format) {
     this.schema = schema;
     this.annotations = annotations;
-    this.format = format;
+    this.format = format.fillingMerged(annotations.fillsMerged());
     inputs = (TableInputs) schema.inputs();
     encoder = new RowEncoder(Set.of(), inputs);
   }
@@ -94,6 +95,11 @@ public final class StreamedTable {
     return fields;
   }
 
+  /** A new check for the raw values that {@link #read} hands over. */
+  public InputDrift drift() {
+    return ColumnMisfits.drift(schema, true);
+  }
+
   /** Writes raw values into a batch as an example. */
   public void encode(double[] raw, Batch batch, int slot) {
     encoder.write(raw, batch.inputs(), slot * encoder.width());
@@ -111,6 +117,9 @@ public final class StreamedTable {
       Fields fields = fields(file);
       Rows rows = RawRows.read(file, fields, inputs.missing(), Optional.empty());
       fields.compareUnits(annotations);
+      ColumnMisfits misfits = new ColumnMisfits();
+      misfits.add(schema, fields, rows, notes);
+      misfits.warnExceptOf(Set.of());
       return new EncodedRows(rows, schema, annotations, notes);
     }
   }

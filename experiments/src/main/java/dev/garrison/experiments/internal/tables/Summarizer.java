@@ -50,7 +50,12 @@ final class Summarizer {
     }
     ColumnSummary label = columns.remove(columns.size() - 1);
     empty(file, fields, request).map(ColumnSummary::withheld).forEach(columns::add);
-    return new TableSummary(rows.size(), minCount, columns, label, request.missingValues());
+    return new TableSummary(
+        rows.size(),
+        minCount,
+        columns,
+        label,
+        request.missingValues().or(() -> MissingValues.withPlaceholderDates(fields.markers())));
   }
 
   /** A site can train with a column that it has left empty, so the merge has to hear of it. */

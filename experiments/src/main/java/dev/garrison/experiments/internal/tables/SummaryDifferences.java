@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.drift.NumberDrift;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -58,7 +59,7 @@ final class SummaryDifferences {
       return Optional.of("of another kind: " + describe(own));
     } else if (column instanceof Column.Numeric numeric) {
       return numbers(own, numeric.scaling())
-          .map(text -> text + ": " + ColumnMisfits.moments(own.mean(), own.deviation()));
+          .map(text -> text + ": " + NumberDrift.moments(own.mean(), own.deviation()));
     }
     Vocabulary known = new Vocabulary(((Column.Categorical) column).categories(), false);
     List<String> unknown =
@@ -78,8 +79,8 @@ final class SummaryDifferences {
   private static Optional<String> numbers(ColumnSummary own, Scaling scaling) {
     double shift = Math.abs(scaling.apply(own.mean()));
     double ratio = own.deviation() / scaling.deviation();
-    if (Math.max(shift, ratio) > ColumnMisfits.FAR
-        || ColumnMisfits.isShrunk(own.mean(), own.deviation(), scaling)) {
+    if (Math.max(shift, ratio) > NumberDrift.FAR
+        || NumberDrift.isShrunk(own.mean(), own.deviation(), scaling)) {
       return Optional.of("far off the scale");
     } else if (ratio == 0) {
       return Optional.of("constant");
@@ -114,6 +115,6 @@ final class SummaryDifferences {
   }
 
   private static String moments(Kind kind, double mean, double deviation) {
-    return ColumnMisfits.moments(mean, deviation) + (kind == Kind.DATE ? " days since 1970" : "");
+    return NumberDrift.moments(mean, deviation) + (kind == Kind.DATE ? " days since 1970" : "");
   }
 }

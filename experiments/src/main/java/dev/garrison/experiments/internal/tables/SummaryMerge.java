@@ -59,7 +59,7 @@ public final class SummaryMerge {
       int f,
       BiFunction<List<ColumnSummary>, Integer, ColumnMerge> merges) {
     this.merges = merges;
-    this.sites = ImmutableMap.copyOf(sites);
+    this.sites = TableSummary.inCommonUnits(sites);
     this.f = f;
     int n = sites.size() + malformed;
     if (n <= 2L * f) {

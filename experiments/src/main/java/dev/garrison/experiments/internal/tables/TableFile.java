@@ -1,7 +1,10 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.cells.RowNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,7 +86,7 @@ final class TableFile implements AutoCloseable {
           new ColumnNames(Optional.of(mapping.header(top.width(), notes)), top.width(), notes);
     } else if (lacksIndexName(top)) {
       notes.warn(
-          "line %d has one name too few, so each row's first cell is taken for its number, as R writes it; otherwise add the name"
+          "line %d has one name too few, so each row's first cell is taken for its name or number, as R writes it; otherwise add the name"
               .formatted(top.line()));
       Row padded = new Row(top.line(), Stream.concat(Stream.of(""), top.cells().stream()).toList());
       written = new ColumnNames(Optional.of(padded), padded.width(), notes);
@@ -226,15 +229,21 @@ final class TableFile implements AutoCloseable {
     return written;
   }
 
-  /** As from R's write.table. Between commas, the extra cell could come from a decimal comma. */
+  /** As from R's write.table: each row has one more cell than the header, and its own first one. */
   private boolean lacksIndexName(Row top) {
     return header.isPresent()
         && !format.literal()
-        && Character.isWhitespace(separator())
-        && sample.stream()
-            .allMatch(row -> row.width() == top.width() + 1 && row.cell(0).matches("[1-9]\\d*"))
+        && records instanceof Records text
+        && sample.stream().allMatch(row -> row.width() == top.width() + 1)
         && sample.stream().anyMatch(row -> !row.cell(top.width()).isEmpty())
-        && sample.stream().map(row -> row.cell(0)).distinct().count() == sample.size();
+        && sample.stream().map(row -> row.cell(0)).distinct().count() == sample.size()
+        && RowNames.explainExtraCell(
+            top.cells(), Lists.transform(sample, Row::cells), separator(), text.beginning());
+  }
+
+  /** Whether it is a workbook whose merged cells give their value to each of their rows. */
+  boolean fillsMerged() {
+    return format.fillsMerged() && records instanceof SheetRows;
   }
 
   /**
@@ -385,6 +394,24 @@ final class TableFile implements AutoCloseable {
           () ->
               "expected %d cells, as in the first line, got %d; correct it (a cell with a separator in it needs quotes)"
                   .formatted(names.size(), row.width()));
+    }
+  }
+
+  /** Refuses a row whose used cells are longer than a line of text may be. */
+  void checkLength(Row row, Fields fields) throws Mistake {
+    if (isText() || isPrivate()) {
+      return;
+    }
+    long length = 0;
+    for (Field field : fields.all()) {
+      length += field.parser().isEmpty() && !field.isComputed() ? field.cell(row).length() : 0;
+      if (length > TableLimits.ROW_LENGTH) {
+        throw new Mistake(
+            row,
+            () ->
+                "%s makes the row longer than the limit of %d characters; shorten it, or train with %s"
+                    .formatted(field, TableLimits.ROW_LENGTH, field.argument(Kind.DROP)));
+      }
     }
   }
 

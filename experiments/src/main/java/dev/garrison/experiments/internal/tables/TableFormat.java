@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param skipLines at the top of the file
  * @param literal whether only plain numbers are understood, and nothing is tidied or left out
  * @param sheet of a workbook, by name or position
+ * @param fillsMerged whether each row of a workbook's merged cell has its value
  */
 public record TableFormat(
     Optional<Character> separator,
@@ -29,7 +30,8 @@ public record TableFormat(
     Optional<Charset> encoding,
     int skipLines,
     boolean literal,
-    @Internal Optional<String> sheet) {
+    @Internal Optional<String> sheet,
+    @Internal boolean fillsMerged) {
   /** Nothing is said. */
   public static final TableFormat AUTO = parse("");
 
@@ -43,6 +45,25 @@ public record TableFormat(
       int skipLines,
       boolean literal) {
     this(separator, header, decimal, dates, encoding, skipLines, literal, Optional.empty());
+  }
+
+  /** With merged cells that give their value only to their first row. */
+  @Internal
+  public TableFormat(
+      Optional<Character> separator,
+      Optional<Boolean> header,
+      Notation.Decimal decimal,
+      Notation.DateOrder dates,
+      Optional<Charset> encoding,
+      int skipLines,
+      boolean literal,
+      Optional<String> sheet) {
+    this(separator, header, decimal, dates, encoding, skipLines, literal, sheet, false);
+  }
+
+  TableFormat fillingMerged(boolean fills) {
+    return new TableFormat(
+        separator, header, decimal, dates, encoding, skipLines, literal, sheet, fills);
   }
 
   /** The given arguments among those that only some formats have. */
@@ -128,6 +149,7 @@ public record TableFormat(
         encoding,
         skipLines,
         literal,
-        sheet);
+        sheet,
+        fillsMerged);
   }
 }

@@ -32,7 +32,8 @@ final class TableLoader {
   private final Notes notes;
   private final Mapping mapping;
   private final Optional<SplitMemory> memory;
-  private final Map<String, String> misfits = new LinkedHashMap<>();
+  private final ColumnMisfits misfits = new ColumnMisfits();
+  private final boolean atSite;
   private final Set<String> asWords;
   private final List<Runnable> heldBack = new ArrayList<>();
   private final List<Field> used = new ArrayList<>();
@@ -42,14 +43,21 @@ final class TableLoader {
   private record Parts(Rows train, Rows test) {}
 
   TableLoader(TableRequest request, TableOptions options, Set<String> asWords) {
-    this(request, options, asWords, Optional.empty());
+    this(request, options, asWords, Optional.empty(), false);
   }
 
-  TableLoader(
+  /** For a site, which reports the {@link #misfits} itself. */
+  TableLoader(TableRequest request, TableOptions options, Optional<SplitMemory> memory) {
+    this(request, options, Set.of(), memory, true);
+  }
+
+  private TableLoader(
       TableRequest request,
       TableOptions options,
       Set<String> asWords,
-      Optional<SplitMemory> memory) {
+      Optional<SplitMemory> memory,
+      boolean atSite) {
+    this.atSite = atSite;
     this.memory = memory;
     mapping = Mapping.of(options.mapping());
     this.asWords = asWords;
@@ -80,8 +88,8 @@ final class TableLoader {
     return mistakes;
   }
 
-  /** What is wrong with each column that does not fit the schema, by its name. */
-  Map<String, String> misfits() {
+  /** The columns that do not fit the schema. */
+  ColumnMisfits misfits() {
     return misfits;
   }
 
@@ -135,7 +143,8 @@ final class TableLoader {
 
   private Table imposed(SchemaAnnotations annotations) {
     Schema schema = ImposedSchema.of(request, options, notes);
-    try (TableFile file = Matching.open(request.file(), request.format(), schema, mapping, notes)) {
+    try (TableFile file =
+        Matching.open(request.file(), format(annotations), schema, mapping, notes)) {
       Fields fields = new Matching(file, schema, annotations).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
@@ -143,10 +152,15 @@ final class TableLoader {
       fields.compareUnits(annotations);
       file.warnOfUnusedValues();
       Outliers.check(fields, rows, notes);
-      misfits.putAll(ColumnMisfits.of(schema, fields, rows, notes));
+      misfits.add(schema, fields, rows, notes);
       ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows, notes);
       // These rows, or those of other sites, may have other words to learn from
-      return table(schema, annotations.withConstantWords(Set.of()), split(split, fields, rows));
+      return table(
+          schema,
+          annotations
+              .withConstantWords(Set.of())
+              .withFillsMerged(annotations.fillsMerged() || file.fillsMerged()),
+          split(split, fields, rows));
     }
   }
 
@@ -193,10 +207,16 @@ final class TableLoader {
         Outliers.without(
             fields,
             parts.train(),
-            field -> options.isThorough() && inference.guessed(field.position()).isPresent(),
+            field ->
+                (field.kind() == Kind.DATE ? options.followsMetadata() : options.isThorough())
+                    && inference.guessed(field.position()).isPresent(),
             notes);
     Outliers.check(fields, parts.test(), notes);
     return new Parts(train, parts.test());
+  }
+
+  private TableFormat format(SchemaAnnotations annotations) {
+    return request.format().fillingMerged(options.followsMetadata() || annotations.fillsMerged());
   }
 
   private TableFile open() {
@@ -205,7 +225,12 @@ final class TableLoader {
             .filter(name -> request.format().literal() || !name.equals("last"))
             .toList();
     return TableFile.open(
-        request.file(), request.format(), label, options.revision() > 1, mapping, notes);
+        request.file(),
+        format(SchemaAnnotations.NONE),
+        label,
+        options.revision() > 1,
+        mapping,
+        notes);
   }
 
   private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
@@ -260,7 +285,8 @@ final class TableLoader {
     Rows test = parts.test();
     if (request.testFile().isPresent()) {
       try (TableFile file =
-          Matching.open(request.testFile().get(), request.format(), schema, mapping, testNotes)) {
+          Matching.open(
+              request.testFile().get(), format(annotations), schema, mapping, testNotes)) {
         Fields fields = new Matching(file, schema, annotations).fields(true);
         fields.allowAnyWord(annotations.constantWords());
         test = read(file, fields, inputs.missing());
@@ -268,9 +294,12 @@ final class TableLoader {
         if (!request.testFile().get().equals(request.file())) {
           review(fields).ofTestFile(parts.train(), test);
         }
-        ColumnMisfits.of(schema, fields, test, testNotes).forEach(misfits::putIfAbsent);
+        misfits.add(schema, fields, test, testNotes);
         fields.compareUnits(annotations);
       }
+    }
+    if (!atSite) {
+      misfits.warnExceptOf(Set.of());
     }
     String summary =
         notes.about(

@@ -48,9 +48,9 @@ public record TableOptions(
             value = "2",
             earlier = "1",
             min = 1,
-            max = 3,
+            max = 4,
             help =
-                "of the reader; 1 keeps constant columns and takes a header with numbers for an example; 3 also reads units and codes, marks missing numbers, and does not train on gross outliers")
+                "of the reader; 1 keeps constant columns and takes a header with numbers for an example; 3 also reads units and codes, marks missing numbers, and does not train on gross outliers; 4 also fills merged cells, keeps typed strings like NA, reads durations, and takes dates like 9999-12-31 as missing")
         int revision,
     @Internal
         @Arg(
@@ -107,9 +107,16 @@ public record TableOptions(
     this(split, splitBy, calendar, identifiers, mapping, revision, Optional.empty());
   }
 
-  /** Whether it is the reading of the short form. */
+  /** Whether it reads units and codes, marks missing numbers, and leaves out gross outliers. */
   boolean isThorough() {
     return revision > 2;
+  }
+
+  /**
+   * Whether it fills merged cells, keeps typed strings, and knows durations and placeholder dates.
+   */
+  boolean followsMetadata() {
+    return revision > 3;
   }
 
   TableOptions withCalendar() {

@@ -35,7 +35,7 @@ public final class TableReader implements AutoCloseable {
     file.checkConversions(fields);
     fields.allowAnyWord(annotations.constantWords());
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));
-    advice = new PredictionAdvice(file, fields, Matching.table(schema, file.notes()).columns());
+    advice = new PredictionAdvice(file, fields, schema);
     raw = new double[fields.all().size()];
   }
 
@@ -43,6 +43,12 @@ public final class TableReader implements AutoCloseable {
   @Internal
   public static boolean readsFolder(Path folder) {
     return FileFormat.of(folder).isPresent();
+  }
+
+  /** Whether a file or folder is read as Parquet. */
+  @Internal
+  public static boolean isParquet(Path path) {
+    return FileFormat.of(path).filter(ParquetFormat.class::isInstance).isPresent();
   }
 
   /** Opens a file, or a pipe, and finds out how it is written. */
@@ -63,7 +69,14 @@ public final class TableReader implements AutoCloseable {
   public static TableReader open(
       Path path, Schema schema, SchemaAnnotations annotations, TableFormat format) {
     return reading(
-        Matching.open(path, format, schema, Mapping.NONE, new Notes(path)), schema, annotations);
+        Matching.open(
+            path,
+            format.fillingMerged(annotations.fillsMerged()),
+            schema,
+            Mapping.NONE,
+            new Notes(path)),
+        schema,
+        annotations);
   }
 
   /**
@@ -76,7 +89,8 @@ public final class TableReader implements AutoCloseable {
       SchemaAnnotations annotations,
       String arguments,
       Optional<Path> saved) {
-    return reading(file(path, schema, arguments, saved), schema, annotations);
+    return reading(
+        file(path, schema, arguments, saved, annotations.fillsMerged()), schema, annotations);
   }
 
   /** Reads rows that come from another program. */
@@ -86,7 +100,8 @@ public final class TableReader implements AutoCloseable {
     return reading(TableFile.of(rows.source(), TableFormat.AUTO, notes), schema, annotations);
   }
 
-  private static TableFile file(Path path, Schema schema, String arguments, Optional<Path> saved) {
+  private static TableFile file(
+      Path path, Schema schema, String arguments, Optional<Path> saved, boolean fillsMerged) {
     Map<String, String> given = TableFormat.arguments(arguments);
     Optional<String> named = Optional.ofNullable(given.remove("mapping"));
     if (named.isEmpty() && saved.isPresent()) {
@@ -99,7 +114,11 @@ public final class TableReader implements AutoCloseable {
                 ? saved
                 : named.filter(file -> !file.equals("none")).map(UserPath::parse));
     return Matching.open(
-        path, TableFormat.of(given), schema, mapping.forInputsOf(schema), new Notes(path));
+        path,
+        TableFormat.of(given).fillingMerged(fillsMerged),
+        schema,
+        mapping.forInputsOf(schema),
+        new Notes(path));
   }
 
   /**
@@ -116,7 +135,7 @@ public final class TableReader implements AutoCloseable {
       String arguments,
       List<String> keep,
       ObjDoubleConsumer<List<String>> each) {
-    try (TableFile file = file(path, schema, arguments, Optional.empty())) {
+    try (TableFile file = file(path, schema, arguments, Optional.empty(), true)) {
       List<Integer> kept = positions(file, keep);
       Optional<Field> label = new Matching(file, schema, SchemaAnnotations.NONE).label();
       for (Row row = file.next(); row != null; row = file.next()) {
@@ -158,6 +177,7 @@ public final class TableReader implements AutoCloseable {
       if (row == null) {
         fields.tell(file.notes(), true);
         fields.compareUnits(annotations);
+        advice.checkColumns();
         return count;
       }
       try {
@@ -204,6 +224,7 @@ public final class TableReader implements AutoCloseable {
 
   private void parse(Row row) throws Mistake {
     file.checkWidth(row);
+    file.checkLength(row, fields);
     for (int k = 0; k < raw.length; k++) {
       Field field = fields.all().get(k);
       raw[k] = field.lacks(row) ? Double.NaN : field.read(row);

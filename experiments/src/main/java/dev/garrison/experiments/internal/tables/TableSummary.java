@@ -2,20 +2,27 @@ package dev.garrison.experiments.internal.tables;
 
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
 import com.google.gson.FormattingStyle;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
+import dev.garrison.experiments.internal.cells.DurationUnit;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A table's counts, moments and frequent categories, which a site hands over. Immutable. */
 public final class TableSummary {
@@ -92,6 +99,31 @@ public final class TableSummary {
                 .map(column -> GSON.toJson(column.toJson()))
                 .collect(Collectors.joining(",\n    ")),
             GSON.toJson(label.toJson()));
+  }
+
+  /** The summaries, with each column's durations in the unit that most of them have. */
+  static ImmutableMap<String, TableSummary> inCommonUnits(Map<String, TableSummary> all) {
+    ListMultimap<String, String> units = ArrayListMultimap.create();
+    all.values().stream()
+        .flatMap(one -> Stream.concat(one.columns.values().stream(), Stream.of(one.label)))
+        .filter(column -> DurationUnit.named(column.unit()).isPresent())
+        .forEach(column -> units.put(column.key(), column.unit()));
+    UnaryOperator<ColumnSummary> convert =
+        column ->
+            ColumnMerge.elected(units.get(column.key()).stream(), 0)
+                .flatMap(DurationUnit::named)
+                .map(column::in)
+                .orElse(column);
+    return ImmutableMap.copyOf(
+        Maps.transformValues(
+            all,
+            one ->
+                new TableSummary(
+                    one.rows,
+                    one.minCount,
+                    one.columns.values().stream().map(convert).toList(),
+                    convert.apply(one.label),
+                    one.missingValues)));
   }
 
   /** The inputs by their keys, in the file's order. */

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,6 +37,14 @@ final class TimeZones {
       offset = zone.get();
     }
     warnOfBare(offset, "other cells");
+  }
+
+  /** Takes the offset of a time whose file states its zone. */
+  void add(ZoneOffset stated) {
+    // Before standard time, offsets had seconds, which no cell can state
+    if (offset.isEmpty() && stated.getTotalSeconds() != 0 && stated.getTotalSeconds() % 60 == 0) {
+      offset = stated.getId();
+    }
   }
 
   /** The first offset from UTC that is not zero, like {@code +09:00}; empty if there was none. */

@@ -1,6 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.cells.DurationColumn;
+import dev.garrison.experiments.internal.cells.DurationUnit;
+import dev.garrison.experiments.internal.cells.ZonedCell;
 import dev.garrison.experiments.schema.Notation;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -22,6 +25,7 @@ final class ValueParser {
   private final int position;
   private final Optional<Mapping.Entry> mapping;
   private final TimeZones zones;
+  private final DurationColumn durations = new DurationColumn();
   private String measure = "";
   private Convention proven = Convention.OPEN;
   private Convention suggested = Convention.OPEN;
@@ -66,13 +70,19 @@ final class ValueParser {
         .reduce(Convention.OPEN, Convention::and);
   }
 
-  /** Also reads numbers that are followed by this unit of measurement. */
+  /** Also reads numbers that are followed by this unit of measurement, or durations in any. */
   void allowUnit(String allowed) {
-    measure = date ? "" : allowed;
+    Optional<DurationUnit> time = DurationUnit.named(allowed);
+    measure = date || time.isPresent() ? "" : allowed;
+    time.filter(known -> !date && conversion.isEmpty()).ifPresent(durations::expect);
+  }
+
+  DurationColumn durations() {
+    return durations;
   }
 
   boolean allowsUnit() {
-    return !measure.isEmpty();
+    return !measure.isEmpty() || durations.unit().isPresent();
   }
 
   private Readings read(String cell) {
@@ -82,7 +92,9 @@ final class ValueParser {
             : file.format().literal()
                 ? Readings.of(Numbers.literal(cell, file.separator()))
                 : Numbers.read(cell);
-    if (readings.isValid() || measure.isEmpty()) {
+    if (!readings.isValid() && durations.unit().isPresent()) {
+      return Readings.of(durations.parse(cell));
+    } else if (readings.isValid() || measure.isEmpty()) {
       return readings;
     }
     Readings measured = Measures.read(cell);
@@ -122,8 +134,13 @@ final class ValueParser {
     double value = row.stored(position);
     if (date || Double.isNaN(value)) {
       value = written(row, row.cell(position));
+      if (durations.unit().isPresent() && Numbers.read(row.cell(position)).isValid()) {
+        value = durations.value(null, value);
+      }
     } else {
       checkPercent(Readings.of(value));
+      // A mapping's factor is meant for the stored numbers
+      value = conversion.isPresent() ? value : durations.value(row.typed(position), value);
     }
     return conversion.isPresent() ? conversion.get().applyAsDouble(value) : value;
   }
@@ -136,7 +153,9 @@ final class ValueParser {
     checkUnit(row, cell, readings.unit());
     checkPercent(readings);
     checkYear(cell);
-    if (date) {
+    if (date && row.typed(position) instanceof ZonedCell zoned) {
+      zones.add(zoned.offset());
+    } else if (date) {
       zones.add(cell);
     }
     if (ordered.isDecided()) {
@@ -226,11 +245,17 @@ final class ValueParser {
 
   /** The unit of the cells so far, or their offset from UTC; empty if they have none. */
   String unit() {
+    if (durations.recorded().isPresent()) {
+      return durations.recorded().get().inSchema();
+    }
     return date ? zones.offset() : conversion.isPresent() && measure.isEmpty() ? "" : unit;
   }
 
   /** What a valid cell holds, for a message. */
   String expected() {
+    if (durations.unit().isPresent()) {
+      return "a duration like 2 days 03:04:05";
+    }
     return date
         ? "a date"
         : measure.isEmpty() ? "a number" : "a number in " + Escape.excerpt(measure);
@@ -242,6 +267,7 @@ final class ValueParser {
       zones.compare(expected);
       return;
     }
+    durations.doubt().ifPresent(doubt -> file.notes().warn("column " + column + ": " + doubt));
 
     if (conversion.isPresent()
         || unit.equals(expected)

@@ -1,24 +1,11 @@
 package dev.garrison.experiments.internal.workbooks;
 
 import dev.garrison.core.internal.Internal;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.dhatim.fastexcel.reader.CellAddress;
-import org.dhatim.fastexcel.reader.Sheet;
 
 /**
  * Gives a merged cell's value to each of its rows. pandas merges the equal neighbours in an index,
@@ -35,50 +22,18 @@ public final class MergedCells {
 
   private final Map<Integer, Span> open = new HashMap<>();
 
-  /** Takes a pass of its own, since a sheet lists the ranges after its rows. */
-  public MergedCells(Path workbook, Sheet sheet) throws IOException {
-    try (ZipFile zip = new ZipFile(workbook.toFile(), StandardCharsets.ISO_8859_1)) {
-      List<String> parts = new ArrayList<>();
-      forEach(
-          zip,
-          ".*workbook\\d*\\.xml\\.rels",
-          "Relationship",
-          link -> {
-            if (sheet.getId().equals(link.getAttributeValue(null, "Id"))) {
-              parts.add(link.getAttributeValue(null, "Target").replaceFirst("^/", ""));
-            }
-          });
-      for (String part : parts) {
-        forEach(
-            zip,
-            "(.*/)?" + Pattern.quote(part),
-            "mergeCell",
-            range -> add(range.getAttributeValue(null, "ref")));
-      }
-    } catch (XMLStreamException e) {
-      throw new IOException(e);
-    }
+  /** Takes ranges like {@code A2:A21}. */
+  MergedCells(List<String> ranges) {
+    ranges.forEach(this::add);
   }
 
-  private static void forEach(
-      ZipFile zip, String part, String element, Consumer<XMLStreamReader> action)
-      throws IOException, XMLStreamException {
-    ZipEntry entry =
-        zip.stream()
-            .filter(one -> one.getName().replace('\\', '/').matches("(?i)" + part))
-            .findFirst()
-            .orElseThrow(() -> new IOException("a part is missing"));
-    XMLInputFactory factory = XMLInputFactory.newFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-    try (InputStream in = zip.getInputStream(entry)) {
-      XMLStreamReader xml = factory.createXMLStreamReader(in);
-      while (xml.hasNext()) {
-        if (xml.next() == XMLStreamReader.START_ELEMENT && xml.getLocalName().equals(element)) {
-          action.accept(xml);
-        }
-      }
-    }
+  /** The address of the first cell that the latest row has from a range, or "" if it has none. */
+  public String filledIn(long row, Object[] values) {
+    return open.keySet().stream()
+        .filter(k -> values.length > 0 && (k >= values.length || values[k] == null))
+        .min(Integer::compare)
+        .map(k -> new CellAddress(Math.toIntExact(row - 1), k).toString())
+        .orElse("");
   }
 
   private void add(String range) {

@@ -43,7 +43,7 @@ final class ChosenReading {
           splits(spec) ? Set.of("revision", "task") : Set.of("revision", "task", "split-by");
       Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
     } else if (isFree(given)) {
-      args.putIfAbsent("revision", "3");
+      args.putIfAbsent("revision", "4");
     }
     return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
   }

@@ -1,0 +1,17 @@
+package dev.garrison.experiments.internal.cells;
+
+import dev.garrison.core.internal.Internal;
+import java.time.ZoneOffset;
+
+/**
+ * A time in UTC, from a file that also names the zone in which it was recorded.
+ *
+ * @param offset of that zone at this time
+ */
+@Internal
+public record ZonedCell(String text, ZoneOffset offset) {
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,16 @@
+package dev.garrison.experiments.internal.output;
+
+import dev.garrison.core.internal.Internal;
+
+/** A column of a table that is written. */
+@Internal
+public record OutputColumn(String name, Type type) {
+  /** What the text of its cells stands for. */
+  public enum Type {
+    TEXT,
+    BOOLEAN,
+    LONG,
+    FLOAT,
+    DOUBLE
+  }
+}

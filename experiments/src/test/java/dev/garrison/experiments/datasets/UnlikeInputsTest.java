@@ -1,0 +1,146 @@
+package dev.garrison.experiments.datasets;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.shards.ManifestMaker;
+import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.testing.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UnlikeInputsTest {
+  private static final ImmutableMap<String, ToDoubleFunction<Random>> SHAPES =
+      ImmutableMap.of(
+          "centred", Random::nextGaussian,
+          "weight", random -> 75 + 15 * random.nextGaussian(),
+          "waiting", Random::nextExponential,
+          "income", random -> Math.exp(1.5 * random.nextGaussian()),
+          "gain", random -> random.nextInt(12) == 0 ? 5000 * random.nextExponential() : 0,
+          "flag", random -> random.nextInt(50) == 0 ? 1 : 0);
+
+  @TempDir Path folder;
+
+  private Path table(String shape, long seed, int rows, DoubleUnaryOperator change) {
+    Random random = new Random(seed);
+    return Tables.write(
+        folder,
+        "x,day,plan,y",
+        rows,
+        k ->
+            String.format(
+                    Locale.ROOT,
+                    "%.9f,%s,%s,%d",
+                    change.applyAsDouble(SHAPES.get(shape).applyAsDouble(random)),
+                    LocalDate.ofEpochDay(19_000 + (rows == 600 ? k : 700)),
+                    "p" + random.nextInt(3),
+                    random.nextInt(2))
+                .replace("-0.000000000", "0"));
+  }
+
+  private CsvTable trained(String shape, long seed) {
+    return Tables.read(table(shape, seed, 600, value -> value), "calendar:true,decimal:point");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "centred,0.001,0,has shrunk",
+    "centred,0.1,0,has shrunk",
+    "centred,1,3,has shifted",
+    "centred,5,0,has spread",
+    "centred,0,0,is constant",
+    "weight,2.2,0,has shifted",
+    "weight,0.001,0,is far off",
+    "weight,0,75,is constant",
+    "income,0.001,0,has shrunk",
+    "income,0.1,0,has shrunk",
+    "gain,0.001,0,has shrunk",
+    "gain,0,0,is constant",
+    "flag,0,1,is constant"
+  })
+  void predictionsAndTestFilesNameTheColumn(
+      String shape, double factor, double shift, String finding) {
+    Path changed = table(shape, 2, 500, value -> factor * value + shift);
+    Tables.assertSays(
+        "column x: " + finding, TypedFiles.encode(trained(shape, 1), changed).notes());
+    Tables.assertSays(
+        changed.getFileName() + ": column x: " + finding,
+        Tables.read(table(shape, 1, 600, value -> value), "decimal:point,test-file:" + changed)
+            .notes());
+  }
+
+  @Test
+  void aCategoryThatHasBecomeConstantIsNamed() {
+    Path file = Tables.write(folder, "x,day,plan", 100, k -> k % 5 - 2 + ",2023-01-01,p1");
+    Tables.assertSays(
+        "column plan: is constant, with only \"p1\"",
+        TypedFiles.encode(trained("centred", 1), file).notes());
+  }
+
+  @Test
+  void laterRowsOfTheSameKindSeldomGetAWarning() {
+    List<String> warnings = new ArrayList<>();
+    for (String shape : SHAPES.keySet()) {
+      for (long seed = 10; seed < 14; seed++) {
+        CsvTable table = trained(shape, seed);
+        for (int rows : List.of(1, 5, 20, 100, 400)) {
+          TypedFiles.encode(table, table(shape, 1000 * seed + rows, rows, value -> value))
+              .notes()
+              .stream()
+              .filter(note -> note.contains("special selection"))
+              .forEach(warnings::add);
+        }
+      }
+    }
+    // Of 120 files
+    assertTrue(warnings.size() <= 2, warnings::toString);
+  }
+
+  @Test
+  void aSiteGoesOnWithAWarningUnlessItAcceptsTheColumn() throws IOException {
+    Path schema =
+        Files.writeString(folder.resolve("schema.json"), TypedFiles.json(trained("weight", 1)));
+    PluginSpec data = PluginSpec.parse("csv,file:" + table("weight", 2, 200, value -> 2.2 * value));
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of());
+        Printed log = new Printed()) {
+      new SiteData(registry, data.set("accept", "x")).read(schema);
+      assertFalse(log.err().contains("has shifted"));
+      new SiteData(registry, data).read(schema);
+      Tables.assertSays("column x: has shifted", log.err().lines().toList());
+    }
+  }
+
+  @Test
+  void shardsUnderASchemaAreJudgedTogether() throws IOException {
+    Path schema =
+        Files.writeString(folder.resolve("schema.json"), TypedFiles.json(trained("weight", 1)));
+    Path shards = Files.createDirectory(folder.resolve("shards"));
+    Files.move(table("weight", 2, 200, value -> 75), shards.resolve("a.csv"));
+    PluginSpec data = PluginSpec.parse("csv,file:" + shards + ",schema:" + schema);
+    try (Printed log = new Printed()) {
+      ManifestMaker.of(data);
+      Tables.assertSays("column x: is constant", log.err().lines().toList());
+    }
+    Files.move(table("weight", 3, 200, value -> value), shards.resolve("b.csv"));
+    try (Printed log = new Printed()) {
+      ManifestMaker.of(data);
+      assertFalse(log.err().contains("column x"));
+    }
+  }
+}
