@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.internal.output.OutputEndings;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
@@ -92,6 +93,13 @@ final class PreparedRun implements AutoCloseable {
         && ModelWithGradient.lacksOutputs(parts.experiment().model())) {
       throw HostFlags.PREDICTIONS.refusal("this model tells its loss and no outputs; leave it out");
     }
+    config
+        .outputs()
+        .predictions()
+        .ifPresent(
+            file ->
+                OutputEndings.warnUnlessCsv(
+                    HostFlags.PREDICTIONS.name(), file, "name a .csv file"));
     ModelFiles.check(config.outputs(), parts.experiment());
     Optional<String> initialWeights =
         restored ? RunStart.recorded(latest.get(), config) : RunStart.initialize(trainer, parts);

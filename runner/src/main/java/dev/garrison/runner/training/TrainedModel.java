@@ -7,6 +7,8 @@ import dev.garrison.experiments.inference.internal.ExampleEncoder;
 import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.inference.internal.InferenceSession;
+import dev.garrison.experiments.internal.output.CsvWriter;
+import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.internal.tables.TypedRows;
 import dev.garrison.experiments.schema.Schema;
@@ -125,8 +127,15 @@ public final class TrainedModel implements AutoCloseable {
   /** The same with some columns of a table in front, as the option {@code --keep} names them. */
   public long writeCsv(Path input, String tableFormat, List<String> keep, Appendable out)
       throws IOException {
+    return write(input, tableFormat, keep, new CsvWriter(out));
+  }
+
+  /** The same in any format. */
+  @Internal
+  public long write(Path input, String tableFormat, List<String> keep, TableWriter out)
+      throws IOException {
     try (Examples examples = encoder.open(input, tableFormat, mapping)) {
-      return stream(examples, new PredictionCsv(schema.label(), examples, keep, out));
+      return stream(examples, new PredictionRows(schema.label(), examples, keep, out));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

@@ -13,6 +13,13 @@ import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Durable;
+import dev.garrison.experiments.internal.output.CsvWriter;
+import dev.garrison.experiments.internal.output.KeptTypes;
+import dev.garrison.experiments.internal.output.OutputColumn;
+import dev.garrison.experiments.internal.output.OutputEndings;
+import dev.garrison.experiments.internal.output.ParquetWriter;
+import dev.garrison.experiments.internal.output.TableWriter;
+import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.internal.DurableFiles;
@@ -20,6 +27,7 @@ import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.training.TrainedModel;
+import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.commons.cli.Options;
@@ -41,7 +50,7 @@ public final class Predict {
   private static final String HEADER =
       "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data. Several models, or those of an ensemble, vote.\n\nOptions:";
   private static final String FOOTER =
-      "\nThe CSV has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/running.md. A vote has lead and certified in place of the probabilities, or low and high for a regression. See docs/certified.md.";
+      "\nThe output has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/running.md. A vote has lead and certified in place of the probabilities, or low and high for a regression. See docs/certified.md.";
 
   private Predict() {}
 
@@ -75,7 +84,10 @@ public final class Predict {
   private static Options options() {
     OptionSet all = OptionSet.withHelp();
     all.one("input", "PATH", "a table, an .npz or .npy file, an image, or a folder of images");
-    all.one(OUTPUT, "FILE", "the CSV file to write; default: standard output");
+    all.one(
+        OUTPUT,
+        "FILE",
+        "the file to write, as Parquet if it is named so and otherwise as CSV; default: standard output");
     all.one(
         "table",
         "ARGS",
@@ -104,16 +116,17 @@ public final class Predict {
     try (TrainedModel model = load(dir, arguments.has("trusted"))) {
       write(
           arguments,
+          input,
+          Files.exists(dir.resolve(SiteData.MAPPING)),
           out ->
-              model.writeCsv(
-                  input, arguments.text("table").orElse(""), arguments.all("keep"), out));
+              model.write(input, arguments.text("table").orElse(""), arguments.all("keep"), out));
     }
   }
 
   private static void vote(Arguments arguments, VoteRequest request) throws IOException {
     Path input = input(arguments, request.folders());
     try (VotedPrediction vote = new VotedPrediction(request)) {
-      write(arguments, out -> vote.write(input, out));
+      write(arguments, input, false, out -> vote.write(input, out));
       vote.summary()
           .forEach((arguments.path(OUTPUT).isPresent() ? System.out : System.err)::println);
     }
@@ -138,21 +151,56 @@ public final class Predict {
   }
 
   @FunctionalInterface
-  private interface Csv {
+  private interface Rows {
     /** Returns the number of examples. */
-    long writeTo(Writer out) throws IOException;
+    long writeTo(TableWriter out) throws IOException;
   }
 
-  private static void write(Arguments arguments, Csv csv) throws IOException {
+  @FunctionalInterface
+  private interface Contents {
+    /** Returns the number of examples. */
+    long writeTo(Path file) throws IOException;
+  }
+
+  private static void write(Arguments arguments, Path input, boolean mapped, Rows table)
+      throws IOException {
     Optional<Path> output = arguments.path(OUTPUT);
     if (output.isPresent()) {
-      long rows = replace(output.get(), csv);
+      long rows;
+      if (OutputEndings.isParquet(output.get())) {
+        // A mapping may put any text into a column of numbers
+        boolean typed =
+            arguments.has("keep")
+                && !mapped
+                && !arguments.text("table").orElse("").contains("mapping:");
+        Map<String, OutputColumn.Type> kept = typed ? KeptTypes.of(input) : Map.of();
+        rows = replace(output.get(), file -> writeParquet(table, kept, file));
+      } else {
+        OutputEndings.warnUnlessCsv(OUTPUT, output.get(), "name a .csv or a .parquet file");
+        rows = replace(output.get(), file -> writeCsv(table, file));
+      }
       System.out.println(
           "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
     } else {
       Writer out = new BufferedWriter(new OutputStreamWriter(new StandardOutput(), UTF_8));
-      csv.writeTo(out);
+      table.writeTo(new CsvWriter(out));
       out.flush();
+    }
+  }
+
+  private static long writeCsv(Rows table, Path file) throws IOException {
+    try (Writer out = Files.newBufferedWriter(file)) {
+      return table.writeTo(new CsvWriter(out));
+    }
+  }
+
+  private static long writeParquet(Rows table, Map<String, OutputColumn.Type> kept, Path file)
+      throws IOException {
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+      ParquetWriter writer = new ParquetWriter(out, kept);
+      long rows = table.writeTo(writer);
+      writer.finish();
+      return rows;
     }
   }
 
@@ -177,7 +225,7 @@ public final class Predict {
   }
 
   /** Replaces a file once all rows are written. */
-  private static long replace(Path output, Csv csv) throws IOException {
+  private static long replace(Path output, Contents contents) throws IOException {
     Path temporary =
         DurableFiles.temporary(
             output.resolveSibling("predict-" + UUID.randomUUID()).toAbsolutePath());
@@ -187,10 +235,7 @@ public final class Predict {
       if (!Files.isDirectory(temporary.getParent())) {
         Durable.createFolders(temporary.getParent());
       }
-      long rows;
-      try (Writer out = Files.newBufferedWriter(temporary)) {
-        rows = csv.writeTo(out);
-      }
+      long rows = contents.writeTo(temporary);
       DurableFiles.publish(temporary, output);
       return rows;
     } catch (IOException e) {

@@ -2,6 +2,8 @@ package dev.garrison.tools.predict.internal;
 
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.internal.output.OutputColumn;
+import dev.garrison.experiments.internal.output.OutputColumn.Type;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.vote.BoundedMedian;
@@ -9,6 +11,7 @@ import dev.garrison.runner.internal.vote.Plurality;
 import dev.garrison.runner.internal.vote.VoteScores;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Turns each example's votes into cells of the output, and keeps the totals. One thread. */
 final class VoteTable {
@@ -24,10 +27,15 @@ final class VoteTable {
     scores = new VoteScores(task.schema().label(), request.f());
   }
 
-  List<String> header() {
+  List<OutputColumn> header() {
     return classes.isEmpty()
-        ? List.of("prediction", "low", "high")
-        : List.of("prediction", "lead", "certified");
+        ? Stream.of("prediction", "low", "high")
+            .map(name -> new OutputColumn(name, Type.DOUBLE))
+            .toList()
+        : List.of(
+            new OutputColumn("prediction", Type.TEXT),
+            new OutputColumn("lead", Type.LONG),
+            new OutputColumn("certified", Type.BOOLEAN));
   }
 
   /** The label is NaN for an example without one. */

@@ -5,8 +5,8 @@ import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.inference.internal.InputLabels;
+import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.runner.internal.vote.VoteSize;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,8 +42,8 @@ final class VotedPrediction implements Closeable {
     Runtime.getRuntime().addShutdownHook(cleaner);
   }
 
-  /** Writes the CSV, and returns its number of examples. */
-  long write(Path given, Appendable out) throws IOException {
+  /** Writes the table, and returns its number of examples. */
+  long write(Path given, TableWriter out) throws IOException {
     Path input = rereadable(given);
     BallotCollector collector = new BallotCollector(request, input, scratch);
     collector.collect();
@@ -71,13 +71,7 @@ final class VotedPrediction implements Closeable {
     VoteSize.check(request.models(), request.f(), task.schema().label())
         .ifPresent(LogManager.getLogger()::warn);
     VoteTable table = new VoteTable(request, task);
-    for (String name : kept) {
-      if (table.header().contains(name)) {
-        throw UserException.option(
-            "keep", name, "the output has a column of that name; rename it in the input");
-      }
-    }
-    out.append(line(kept, table.header()));
+    out.begin(kept, table.header());
     writeRows(input, task, ballots, table, out);
     summary = table.summary();
     return rows;
@@ -93,7 +87,7 @@ final class VotedPrediction implements Closeable {
   }
 
   private void writeRows(
-      Path input, CommonTask task, List<Ballot> ballots, VoteTable table, Appendable out)
+      Path input, CommonTask task, List<Ballot> ballots, VoteTable table, TableWriter out)
       throws IOException {
     double[] votes = new double[request.models()];
     Arrays.fill(votes, Double.NaN);
@@ -112,7 +106,7 @@ final class VotedPrediction implements Closeable {
               for (int k = 0; k < readers.size(); k++) {
                 votes[k] = readers.get(k).next();
               }
-              out.append(line(cells, table.cells(votes, label)));
+              out.row(Stream.concat(cells.stream(), table.cells(votes, label).stream()).toList());
             } catch (IOException e) {
               throw new UncheckedIOException(e);
             }
@@ -120,10 +114,6 @@ final class VotedPrediction implements Closeable {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-  }
-
-  private static String line(List<String> kept, List<String> own) {
-    return Escape.csvRow(Stream.concat(kept.stream(), own.stream()).toList()) + "\n";
   }
 
   /** Copies a pipe, and whatever another process would not find under the same name. */
@@ -144,7 +134,7 @@ final class VotedPrediction implements Closeable {
     return copy;
   }
 
-  /** The lines for the user, once the CSV is written. */
+  /** The lines for the user, once the table is written. */
   List<String> summary() {
     return summary;
   }
