@@ -183,6 +183,13 @@ class Classifier:
             for name in self.head:
                 self.model.get_base_model().get_submodule(name).requires_grad_()
 
+    def preprocessor(self) -> Any:
+        return self.tokenizer if self.takes_texts else self.processor
+
+    def save_options(self) -> dict[str, Any]:
+        buffers = self.model.state_dict().keys() & dict(self.model.named_buffers())
+        return {"frozen": buffers, "processor": self.preprocessor()}
+
     def read(self, path: Path) -> list[Example]:
         return (read_examples if self.takes_texts else read_images)(path, self.labels, self.options)
 
@@ -241,19 +248,17 @@ def init(labels: list[str], options: argparse.Namespace) -> None:
     """Writes the initial file for the server."""
     classifier = Classifier(labels, options)
     classifier.add_adapter(options)
-    model = classifier.model
-    buffers = model.state_dict().keys() & dict(model.named_buffers())
-    garrison.torch.save(model, options.file, frozen=buffers, labels=labels)
+    garrison.torch.save(classifier.model, options.file, labels=labels, **classifier.save_options())
 
 
 def join(labels: list[str], options: argparse.Namespace) -> None:
     """Trains at a site, and writes the joint adapter to HOME/adapter."""
     classifier = Classifier(labels, options)
-    examples = classifier.read(options.train)
+    examples = classifier.read(Path(options.train.replace("{site}", str(garrison.site_number()))))
     held_out = classifier.read(options.test) if options.test else []
     classifier.add_adapter(options)
     model = classifier.model
-    torch.manual_seed(options.seed)
+    torch.manual_seed(options.seed + garrison.site_number())
 
     def evaluate(tensors: dict[str, Any]) -> dict[str, float]:
         garrison.torch.set_tensors(model, tensors)
@@ -268,6 +273,7 @@ def join(labels: list[str], options: argparse.Namespace) -> None:
         privacy_budget=options.privacy_budget,
         labels=labels,
         require_final_model=True,
+        save_options=classifier.save_options(),
     )
     if options.privacy_budget:
         garrison.torch.train_privately(site, model, examples, losses, collate=classifier.collate)
@@ -278,9 +284,9 @@ def join(labels: list[str], options: argparse.Namespace) -> None:
             rate = round.learning_rate or classifier.default_rate()
             loss = classifier.train(examples, steps, rate)
             round.send(model, loss)
-    garrison.torch.export(model, options.home / "adapter")
-    (options.home / "adapter/origin.txt").write_text(garrison.home.model_origin(options.home))
-    print(f"the adapter is in {options.home / 'adapter'}")
+    garrison.torch.export(model, site.home / "adapter", processor=classifier.preprocessor())
+    (site.home / "adapter/origin.txt").write_text(garrison.home.model_origin(site.home))
+    print(f"the adapter is in {site.home / 'adapter'}")
 
 
 def predict(labels: list[str], options: argparse.Namespace) -> None:
@@ -343,9 +349,9 @@ def parser() -> argparse.ArgumentParser:
             add("adapter", help="the server's export, or HOME/adapter")
             add("texts", nargs="*", help="texts, or files of images")
             continue
-        add("invitation", type=Path)
-        add("--home", type=Path, required=True, help="the site's private folder")
-        add("--train", type=Path, required=True, help="CSV file or folder of images to train on")
+        add("invitation", type=Path, nargs="?", help="default: a rehearsal's, or the environment's")
+        add("--home", type=Path, help="the site's private folder")
+        add("--train", required=True, help="CSV file or folder of images; {site} is its number")
         add("--seed", type=int, default=1, help="of batches and dropout, except under privacy")
         add("--local-attack", help="lie for a drill, as in blind-inversion,factor:10")
         add("--privacy-budget", help="as in epsilon:8,delta:1e-5")

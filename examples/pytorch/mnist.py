@@ -1,5 +1,6 @@
 """An ordinary MNIST loop as a site. The lines marked + are Garrison's.
 
+python mnist.py DATA                           is a site of a rehearsal, or of GARRISON_INVITATION
 python mnist.py init FILE                      writes the initial tensors for the server
 python mnist.py INVITATION HOME DATA K [lie]   trains on the K-th fifth of the IDX files in DATA
 """
@@ -11,7 +12,7 @@ from typing import Any
 
 import numpy as np
 import torch
-from garrison import Site  # +
+from garrison import Site, site_count, site_number  # +
 from garrison.torch import get_tensors, save, set_tensors  # +
 from torch import nn
 from torch.nn.functional import cross_entropy
@@ -36,9 +37,9 @@ def test(model: nn.Module, x: torch.Tensor, y: torch.Tensor) -> tuple[float, flo
     return cross_entropy(logits, y).item(), (logits.argmax(1) == y).float().mean().item()
 
 
-def train(invitation: str, home: str, data: str, k: str, lie: str = "") -> None:
-    torch.manual_seed(int(k))
-    (x, y), held_out = (read(data, part, slice(int(k), None, 5)) for part in ("train", "t10k"))
+def train(invitation: str | None, home: str | None, data: str, k: int, n: int, lie: bool) -> None:
+    torch.manual_seed(k)
+    (x, y), held_out = (read(data, part, slice(k, None, n)) for part in ("train", "t10k"))
     model = net()
     optimizer = torch.optim.SGD(model.parameters(), lr=0.1)
 
@@ -65,10 +66,12 @@ def train(invitation: str, home: str, data: str, k: str, lie: str = "") -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) == 3 and sys.argv[1] == "init":
+    if len(sys.argv) == 2 and Path(sys.argv[1]).is_dir():
+        train(None, None, sys.argv[1], site_number(), site_count(), False)  # +
+    elif len(sys.argv) == 3 and sys.argv[1] == "init":
         torch.manual_seed(0)
         save(net(), sys.argv[2])  # +
     elif len(sys.argv) == 5 or sys.argv[5:] == ["lie"]:
-        train(*sys.argv[1:])
+        train(sys.argv[1], sys.argv[2], sys.argv[3], int(sys.argv[4]), 5, len(sys.argv) == 6)
     else:
         sys.exit(__doc__)

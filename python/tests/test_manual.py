@@ -49,9 +49,10 @@ def follow(federation, page, script, beginning=""):
 def test_a_trainer_script_joins(federation):
     output = follow(federation, "existing-code.md", "train.py", TRAINER)
     assert result(output)["step"] == "10"
-    for name in ("trained", "exported"):
-        model = AutoModelForSequenceClassification.from_pretrained(federation.folder / name)
-        assert model(torch.tensor([[1, 3], [2, 3]])).logits.argmax(1).tolist() == [0, 1]
+    assert "Site site-3 is opposed or oversized" in output
+    export = federation.folder / "rehearsal/export"
+    model = AutoModelForSequenceClassification.from_pretrained(export)
+    assert model(torch.tensor([[1, 3], [2, 3]])).logits.argmax(1).tolist() == [0, 1]
 
 
 def test_a_private_site_trains_within_its_budget(federation):

@@ -4,6 +4,7 @@ import math
 import os
 import time
 from collections.abc import Generator, Iterable, Iterator, Mapping
+from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -168,6 +169,11 @@ class Site:
     def has_final_model(self) -> bool:
         """Whether the loop has ended with the run's final model."""
         return self._has_final_model
+
+    @property
+    def home(self) -> Path:
+        """The site's private folder, also if the environment or a rehearsal has chosen it."""
+        return self._home.path
 
     @property
     def tensors(self) -> Tensors:
