@@ -1,10 +1,12 @@
 package dev.garrison.experiments.datasets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.splits.HeldOut;
+import dev.garrison.experiments.internal.validation.Folds;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -134,6 +136,22 @@ class TableSplitTest {
     assertEquals(40, Collections.min(groups(split.test(), k -> 7 * k % 50)));
     Dataset held = split.train().subset(HeldOut.of(split.train(), 0.1, new Seed(1)).held());
     assertEquals(Set.of(36, 37, 38, 39), groups(held, k -> 7 * k % 50));
+  }
+
+  @Test
+  void crossValidationFollowsTheSplit() {
+    Folds periods = Folds.of(patients(50, "split:latest").split().train(), 4, new Seed(1));
+    assertEquals(4, periods.count());
+    for (int fold = 0; fold < 4; fold++) {
+      assertEquals(Set.of(3 - fold), groups(periods.validation(fold, 99), k -> k / 10));
+    }
+    Folds grouped = Folds.of(patients(90, "split-by:patient").split().train(), 4, new Seed(1));
+    for (int fold = 0; fold < 4; fold++) {
+      assertTrue(
+          Collections.disjoint(
+              groups(grouped.training(fold), k -> k / 3),
+              groups(grouped.validation(fold, 99), k -> k / 3)));
+    }
   }
 
   @Test

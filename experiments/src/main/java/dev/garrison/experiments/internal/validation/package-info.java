@@ -1,2 +1,2 @@
-/** The examples and the loss by which a run chooses its best model. */
+/** The examples and the losses by which a model is chosen: validation and cross-validation. */
 package dev.garrison.experiments.internal.validation;

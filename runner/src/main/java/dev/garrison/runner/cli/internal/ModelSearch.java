@@ -59,7 +59,7 @@ final class ModelSearch {
       double gain = net.score() - Math.max(linear.score(), classes ? linear.baseline() : 0);
       boolean matters =
           classes ? Math.round(gain * net.rows()) >= LEAST_ANSWERS : gain > LEAST_GAIN;
-      return matters && net.leadOver(linear) > CLEAR_LEAD ? net : linear;
+      return matters && net.answers().leads(linear.answers(), CLEAR_LEAD) ? net : linear;
     }
   }
 
@@ -78,7 +78,7 @@ final class ModelSearch {
     if (!applies(data)) {
       return Optional.empty();
     }
-    CrossValidation folds = folds(data);
+    Trials folds = folds(data);
     if (!folds.isPossible()) {
       return Optional.empty();
     }
@@ -115,11 +115,11 @@ final class ModelSearch {
     return data.shape().features() + data.classes();
   }
 
-  private CrossValidation folds(DataSummary data) {
-    return new CrossValidation(registry, Flags.WORKER_THREADS.get(given), data);
+  private Trials folds(DataSummary data) {
+    return Trials.crossValidated(registry, Flags.WORKER_THREADS.get(given), data);
   }
 
-  private Contest contest(DataSummary data, CrossValidation folds) {
+  private Contest contest(DataSummary data, Trials folds) {
     boolean balanced = data.classes() > 0 && Flags.CLASS_WEIGHTS.get(given).equals("balanced");
     List<Trial> trials =
         folds.of(
@@ -144,7 +144,7 @@ final class ModelSearch {
             ? "a small net"
             : "a linear model, since a net is not clearly better",
         contest.linear().rows(),
-        contest.classes() ? "accuracy" : "r2",
+        contest.linear().metric(),
         contest.linear().score(),
         contest.net().score());
   }
@@ -191,7 +191,7 @@ final class ModelSearch {
     return Optional.empty();
   }
 
-  private Recipe forRareClass(DataSummary data, CrossValidation folds, Trial plain) {
+  private Recipe forRareClass(DataSummary data, Trials folds, Trial plain) {
     Recipe recipe = plain.recipe();
     if (data.classes() == 0
         || data.rarestShare() * data.classes() >= RARE

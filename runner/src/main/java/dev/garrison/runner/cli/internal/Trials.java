@@ -15,19 +15,17 @@ import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.experiments.internal.Draws;
+import dev.garrison.experiments.internal.validation.Answers;
+import dev.garrison.experiments.internal.validation.Folds;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Tries recipes on folds of the training rows, briefly and with one honest worker, which takes a
- * small part of a run's time. A group stays in one fold. The test rows are never read. Any thread.
+ * Tries recipes briefly and with one honest worker, which takes a small part of a run's time. Any
+ * thread.
  */
-final class CrossValidation {
+final class Trials {
   private static final int FOLDS = 5;
   private static final int STEPS = 400;
   private static final int MOST_ROWS = 20_000;
@@ -44,47 +42,29 @@ final class CrossValidation {
 
   private final PluginRegistry registry;
   private final int threads;
-  private final DataShape shape;
-  private final List<Fold> folds = new ArrayList<>();
+  private final List<Fold> folds;
 
   /** Takes the run's number of threads, since a process's first session fixes it for all. */
-  CrossValidation(PluginRegistry registry, int threads, DataSummary data) {
+  private Trials(PluginRegistry registry, int threads, List<Fold> folds) {
     this.registry = registry;
     this.threads = threads;
-    shape = data.shape();
-    Dataset rows = data.train();
-    int[] order = IntStream.range(0, rows.size()).toArray();
-    Draws.shuffle(order, SEED.random());
-    int[] places = deal(rows, order);
+    this.folds = folds;
+  }
+
+  /** On folds of the training rows. The test rows are never read. */
+  static Trials crossValidated(PluginRegistry registry, int threads, DataSummary data) {
+    Folds all = Folds.of(data.train(), FOLDS, SEED);
     double wanted =
         Math.min(
             MOST_ROWS,
             Math.max(ENOUGH_ROWS, data.classes() == 2 ? ENOUGH_RARE / data.rarestShare() : 0));
-    for (int k = 0; k < FOLDS && wanted > 0; k++) {
-      int fold = k;
-      int[] kept = IntStream.of(order).filter(row -> places[row] != fold).toArray();
-      int[] held =
-          IntStream.of(order).filter(row -> places[row] == fold).limit(MOST_ROWS).toArray();
-      if (kept.length > 0 && held.length > 0) {
-        folds.add(new Fold(rows.subset(kept), rows.subset(held)));
-        wanted -= held.length;
-      }
+    List<Fold> folds = new ArrayList<>();
+    for (int k = 0; all.count() > 1 && k < all.count() && wanted > 0; k++) {
+      Fold fold = new Fold(all.training(k), all.validation(k, MOST_ROWS));
+      folds.add(fold);
+      wanted -= fold.held().size();
     }
-  }
-
-  /** Each row's fold. Dealing the groups out by their labels gives every fold its share of each. */
-  private static int[] deal(Dataset rows, int[] order) {
-    Map<Long, Integer> groups = new HashMap<>();
-    int[] places = new int[order.length];
-    IntStream.of(order)
-        .boxed()
-        .sorted(Comparator.comparingDouble(rows::target))
-        .forEachOrdered(
-            row ->
-                places[row] =
-                    groups.computeIfAbsent(
-                        rows.splitKey(row).orElse(row), key -> groups.size() % FOLDS));
-    return places;
+    return new Trials(registry, threads, folds);
   }
 
   /** False if all rows are in one group. */
@@ -99,7 +79,8 @@ final class CrossValidation {
 
   private Trial of(Recipe recipe) {
     Model model = registry.create(Model.KIND, PluginSpec.parse(recipe.model()), Bindings.none());
-    Trial trial = new Trial(recipe, shape.classes());
+    DataShape shape = folds.get(0).train().shape();
+    Answers answers = new Answers();
     Batch batch = new Batch(shape, folds.get(0).train().size() < ENOUGH_ROWS ? 128 : 256);
     try (Replica replica =
             new Replica(model, shape, new ReplicaOptions(threads, false, 0, 0), OneDnn.AUTO);
@@ -108,15 +89,11 @@ final class CrossValidation {
         float[] weights = replica.initialParameters(SEED);
         fit(weights, recipe, fold.train(), lane, batch);
         try (Parameters fitted = Parameters.copyOf(weights)) {
-          replica.evaluate(
-              fitted,
-              fold.held(),
-              batch.size(),
-              (rows, outputs) -> trial.add(rows.targets(), outputs));
+          answers.add(replica, fitted, fold.held(), batch.size());
         }
       }
     }
-    return trial;
+    return new Trial(recipe, shape.isClassification(), answers);
   }
 
   private static void fit(
