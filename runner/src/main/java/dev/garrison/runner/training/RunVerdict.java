@@ -4,12 +4,15 @@ import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.internal.scores.Counts;
+import dev.garrison.runner.internal.scores.LatestScore;
 import dev.garrison.runner.internal.scores.LossTrend;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
@@ -40,6 +43,9 @@ final class RunVerdict {
   /** They quote cells, so the records of sites and of private runs have none. */
   private final Optional<TableFindings> findings;
 
+  private final List<String> doubts;
+  private final boolean ofTable;
+  private final boolean constantRate;
   private Map<String, Double> importance = Map.of();
   private final LossTrend trend = new LossTrend();
   private Optional<String> note = Optional.empty();
@@ -63,11 +69,27 @@ final class RunVerdict {
         Flags.PRIVACY.isGiven(parts.config().options()) || parts.experiment() instanceof Federated
             ? Optional.empty()
             : TableFindings.of(parts.experiment().train());
+    doubts = findings.map(found -> doubts(found, parts)).orElse(List.of());
+    ofTable = parts.experiment().schema().inputs() instanceof TableInputs;
+    constantRate = parts.config().learningRate().name().equals("fixed");
     mayBeCount =
         findings.isPresent()
             && Counts.of(parts.experiment().schema()).isPresent()
             && Stream.of("task", "schema")
                 .noneMatch(parts.config().experiment().args()::containsKey);
+  }
+
+  /** The advice to test on the latest rows gets the score of the short form's trial. */
+  private static List<String> doubts(TableFindings found, TrainerParts parts) {
+    LatestScore score = parts.registry().provided().values().getInstance(LatestScore.class);
+    Optional<String> advice = found.review().timeOrder().map(LeakReview.TimeOrder::doubt);
+    return found.doubts().stream()
+        .map(
+            doubt ->
+                score != null && advice.equals(Optional.of(doubt))
+                    ? doubt + "; " + score.clause()
+                    : doubt)
+        .toList();
   }
 
   /** Keeps the warnings about the earlier steps of a run that resumes. */
@@ -91,7 +113,7 @@ final class RunVerdict {
 
   /** Takes the final scores. A run that stopped early gets no advice to train longer. */
   void conclude(Scorecard scores, boolean complete) {
-    note = complete ? trend.note() : Optional.empty();
+    note = complete ? trend.note(constantRate) : Optional.empty();
     card = scores;
   }
 
@@ -104,8 +126,10 @@ final class RunVerdict {
 
   /** What the user should do about these scores. */
   private Stream<String> advice(Scorecard scores) {
-    return Stream.concat(
-        findings.stream().flatMap(found -> found.doubts().stream()), remedy(scores).stream());
+    return Streams.concat(
+        doubts.stream(),
+        scores.test().filter(test -> ofTable).flatMap(Scores::nearlyPerfect).stream(),
+        remedy(scores).stream());
   }
 
   /**

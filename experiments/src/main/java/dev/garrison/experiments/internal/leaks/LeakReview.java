@@ -101,7 +101,7 @@ public final class LeakReview {
       adviseLatest(
           "neighbouring rows have similar inputs and labels",
           Optional.empty(),
-          "if the rows are in time order, from the earliest on",
+          "if they form groups, give split-by their column, and if they are in time order",
           split);
     }
   }

@@ -87,7 +87,7 @@ final class ChosenOptions {
     choose(
         Flags.OPTIMIZER,
         adam(best.weightDecay()) + ",undecayed:" + Math.max(1, data.shape().classes()));
-    chooseRate(best.rate(), best.steps() / best.halvings());
+    chooseRate(best.rate(), best.halfLife(given));
     if (best.l1() > 0) {
       choose(Flags.L1_REGULARIZE, rounded(best.l1()));
     }
@@ -207,9 +207,11 @@ final class ChosenOptions {
   }
 
   private void chooseRate(double rate, int halfLife) {
-    choose(
-        Flags.LEARNING_RATE,
-        "exponential,initial-rate:" + rounded(rate) + ",decay-rate:0.5,decay-step:" + halfLife);
+    choose(Flags.LEARNING_RATE, schedule(rounded(rate), halfLife));
+  }
+
+  static String schedule(String initialRate, int halfLife) {
+    return "exponential,initial-rate:" + initialRate + ",decay-rate:0.5,decay-step:" + halfLife;
   }
 
   private double weightDecay(boolean linear) {
@@ -242,7 +244,12 @@ final class ChosenOptions {
     }
     boolean usual =
         Flags.in(Scope.LENGTH).stream().noneMatch(given::has)
-            && Stream.<RunOption<?>>of(Flags.ATTACK, Flags.LOCAL_ATTACK, Flags.TRAINER, Flags.CODEC)
+            && Stream.<RunOption<?>>of(
+                    Flags.ATTACK,
+                    Flags.LOCAL_ATTACK,
+                    Flags.TRAINER,
+                    Flags.CODEC,
+                    Flags.LEARNING_RATE)
                 .noneMatch(option -> option.isGiven(given));
     return recipe.filter(best -> usual).map(best -> (long) best.steps());
   }
@@ -292,7 +299,7 @@ final class ChosenOptions {
     return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
   }
 
-  private static String rounded(double value) {
+  static String rounded(double value) {
     return new BigDecimal(value, new MathContext(2)).stripTrailingZeros().toPlainString();
   }
 }

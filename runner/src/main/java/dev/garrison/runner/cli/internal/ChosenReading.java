@@ -6,6 +6,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.options.internal.Flags;
@@ -40,8 +41,12 @@ final class ChosenReading {
     Map<String, String> args = new LinkedHashMap<>(spec.args());
     if (earlier.isPresent()) {
       Set<String> keys =
-          splits(spec) ? Set.of("revision", "task") : Set.of("revision", "task", "split-by");
+          splits(spec)
+              ? Set.of("revision", "task")
+              : Set.of("revision", "task", "split", "split-by");
       Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
+      return CodeColumns.inherit(
+          new PluginSpec(spec.name(), ImmutableMap.copyOf(args)), earlier.get().data());
     } else if (isFree(given)) {
       args.putIfAbsent("revision", "4");
     }
@@ -88,6 +93,35 @@ final class ChosenReading {
               .formatted(Escape.excerpt(key.orElseThrow().column())));
     }
     return split.orElse(data);
+  }
+
+  /** The data with each row's copies on one side of every split, if rows repeat. */
+  static DataSummary keepCopiesTogether(
+      PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
+    Map<String, String> args = data.experiment().args();
+    if (data.review().filter(LeakReview::partsCopies).isEmpty()
+        || !isFree(given)
+        || args.containsKey("split")) {
+      return data;
+    }
+    // A few large groups may leave far too few test rows, or too many. The run then warns
+    Optional<DataSummary> split =
+        data.with(registry, "split", "inputs")
+            .filter(other -> 2 * other.test().size() >= data.test().size())
+            .filter(other -> other.test().size() <= 2 * data.test().size());
+    if (split.isPresent()) {
+      notes.accept(
+          "a split that keeps rows with equal inputs together, since rows repeat more often than chance explains, and a model would be scored on rows that it has seen"
+              + (splits(data.experiment()) ? "" : "; split:random undoes this choice"));
+    }
+    return split.orElse(data);
+  }
+
+  /** Keeps that choice of an earlier run. */
+  static PluginSpec keepCopiesTogether(PluginSpec spec, EarlierRun earlier) {
+    return "inputs".equals(earlier.data().args().get("split")) && !spec.args().containsKey("split")
+        ? spec.set("split", "inputs")
+        : spec;
   }
 
   private static boolean isLeftOut(DataSummary data, String column) {

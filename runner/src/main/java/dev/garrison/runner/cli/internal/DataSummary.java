@@ -7,6 +7,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
@@ -22,11 +23,17 @@ import org.apache.logging.log4j.LogManager;
  * @param experiment reads the data
  * @param schema of the examples
  * @param train the training examples
- * @param classes how many classes occur among them; 0 for a regression
+ * @param test the test examples, on which no choice may depend
+ * @param classes how many classes occur among the training examples; 0 for a regression
  * @param rarestShare the share of the rarest of those; 1 for a regression
  */
 record DataSummary(
-    PluginSpec experiment, Schema schema, Dataset train, int classes, double rarestShare) {
+    PluginSpec experiment,
+    Schema schema,
+    Dataset train,
+    Dataset test,
+    int classes,
+    double rarestShare) {
 
   /** Logs nothing, since the run reads the data again and has the same notes. */
   static DataSummary read(PluginRegistry registry, PluginSpec spec) {
@@ -42,6 +49,7 @@ record DataSummary(
         spec,
         read.schema(),
         train,
+        read.test(),
         present.length,
         IntStream.of(present).min().orElse(train.size()) / (double) train.size());
   }
@@ -51,17 +59,22 @@ record DataSummary(
    * it.
    */
   Optional<DataSummary> with(PluginRegistry registry, String key, String value) {
+    return tryRead(registry, experiment.set(key, value));
+  }
+
+  /** The same for any arguments. */
+  static Optional<DataSummary> tryRead(PluginRegistry registry, PluginSpec spec) {
     try {
-      return Optional.of(read(registry, PluginSpec.parse(experiment.set(key, value).toString())));
+      return Optional.of(read(registry, PluginSpec.parse(spec.toString())));
     } catch (UserException e) {
-      LogManager.getLogger().debug("{}:{} is no choice", key, value, e);
+      LogManager.getLogger().debug("{} is no choice", spec, e);
       return Optional.empty();
     }
   }
 
   /** The same under arguments that give the same examples. */
   DataSummary named(PluginSpec spec) {
-    return new DataSummary(spec, schema, train, classes, rarestShare);
+    return new DataSummary(spec, schema, train, test, classes, rarestShare);
   }
 
   DataShape shape() {
@@ -74,6 +87,10 @@ record DataSummary(
 
   Optional<TableFindings> findings() {
     return TableFindings.of(train);
+  }
+
+  Optional<LeakReview> review() {
+    return findings().map(TableFindings::review);
   }
 
   boolean hasDates() {

@@ -3,6 +3,8 @@ package dev.garrison.runner.cli.internal;
 import com.google.errorprone.annotations.FormatMethod;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.runner.internal.scores.Counts;
@@ -20,11 +22,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Lets cross-validation choose a table's task, model and class weights. The simpler choice stands
- * unless another is clearly better. After a change here, run benchmarks/peers/short_form.py.
+ * Lets cross-validation choose a table's codes, task, model and class weights. The simpler choice
+ * stands unless another is clearly better. After a change here, run benchmarks/peers/short_form.py.
  */
 final class ModelSearch {
-  /** A net must lead by so many standard errors, and by so many right answers or so much R². */
+  /**
+   * A net, or more categories, must lead by so many standard errors, and by so many right answers
+   * or so much R².
+   */
   private static final double CLEAR_LEAD = 1.5;
 
   private static final int LEAST_ANSWERS = 5;
@@ -53,13 +58,9 @@ final class ModelSearch {
   /** The data as they are to be read, and what to train on them. */
   record Choice(DataSummary data, Recipe recipe) {}
 
-  private record Contest(Trial linear, Trial net, boolean classes) {
+  private record Contest(DataSummary data, Trial linear, Trial net) {
     Trial winner() {
-      // On noise, a net that has shrunk to a constant beats the linear model
-      double gain = net.score() - Math.max(linear.score(), classes ? linear.baseline() : 0);
-      boolean matters =
-          classes ? Math.round(gain * net.rows()) >= LEAST_ANSWERS : gain > LEAST_GAIN;
-      return matters && net.answers().leads(linear.answers(), CLEAR_LEAD) ? net : linear;
+      return clearlyBeats(net, linear) ? net : linear;
     }
   }
 
@@ -74,41 +75,93 @@ final class ModelSearch {
   }
 
   /** Empty if the data or the user's options leave nothing to try. */
-  Optional<Choice> choose(DataSummary data) {
-    if (!applies(data)) {
+  Optional<Choice> choose(DataSummary read) {
+    if (read.findings().isEmpty()) {
       return Optional.empty();
     }
-    Trials folds = folds(data);
-    if (!folds.isPossible()) {
+    Optional<String> obstacle = obstacle(read);
+    if (obstacle.isPresent() || !folds(read).isPossible()) {
+      notes.accept(
+          "no trials, since "
+              + obstacle.orElse("all training rows are in one group")
+              + (Flags.MODEL.isGiven(given) || read.experiment().args().containsKey("model")
+                  ? ""
+                  : "; the model is a default one, and --model mlp gives a net"));
       return Optional.empty();
     }
-    Contest contest = contest(data, folds);
+    Contest plain = contest(read);
+    Contest contest = withCodes(plain).orElse(plain);
+    DataSummary data = contest.data();
     return asCount(data, contest.winner())
         .or(
             () -> {
               tell(contest);
-              return Optional.of(new Choice(data, forRareClass(data, folds, contest.winner())));
+              return Optional.of(new Choice(data, forRareClass(data, contest.winner())));
             });
   }
 
   /**
-   * No privacy budget would cover the trials, and peers with their own tables must choose alike.
+   * Why there can be no trials. No privacy budget would cover them, and peers with their own tables
+   * must choose alike. A learning rate is no reason: the trials have their own.
    */
-  private boolean applies(DataSummary data) {
-    return data.findings().isPresent()
-        && data.canValidate()
-        && width(data) <= TOO_WIDE
-        && Abilities.ofTrainer(given).allows(Feature.SERVER_RULE)
-        && Stream.of("model", "objective").noneMatch(data.experiment().args()::containsKey)
-        && Stream.<RunOption<?>>of(
-                Flags.MODEL,
-                Flags.OPTIMIZER,
-                Flags.LEARNING_RATE,
-                Flags.LOCAL_STEPS,
-                Flags.PRIVACY,
-                HostFlags.PEERS,
-                HostFlags.INIT_FROM)
-            .noneMatch(option -> option.isGiven(given));
+  private Optional<String> obstacle(DataSummary data) {
+    if (!data.canValidate()) {
+      return Optional.of("there are too few rows");
+    } else if (width(data) > TOO_WIDE) {
+      return Optional.of("there are over %d inputs and classes".formatted(TOO_WIDE));
+    } else if (!Abilities.ofTrainer(given).allows(Feature.SERVER_RULE)) {
+      return Optional.of("this trainer has no server's optimizer");
+    }
+    return Stream.concat(
+            Stream.of("model", "objective")
+                .filter(data.experiment().args()::containsKey)
+                .map(key -> "the " + key),
+            Stream.<RunOption<?>>of(
+                    Flags.MODEL,
+                    Flags.OPTIMIZER,
+                    Flags.LOCAL_STEPS,
+                    Flags.PRIVACY,
+                    HostFlags.PEERS,
+                    HostFlags.INIT_FROM)
+                .filter(option -> option.isGiven(given))
+                .map(option -> "--" + option.name()))
+        .findFirst()
+        .map(name -> name + " is given");
+  }
+
+  /** The contest with numbered codes as categories, if that is clearly better. */
+  private Optional<Contest> withCodes(Contest plain) {
+    List<String> codes = CodeColumns.of(plain.data());
+    Trial before = plain.winner();
+    Optional<Contest> coded =
+        Optional.of(codes)
+            .filter(some -> !some.isEmpty())
+            .map(some -> CodeColumns.asCategories(plain.data().experiment(), some))
+            .flatMap(spec -> DataSummary.tryRead(registry, spec))
+            // The answers are compared row by row
+            .filter(data -> data.examples() == plain.data().examples() && width(data) <= TOO_WIDE)
+            .map(this::contest)
+            .filter(contest -> contest.winner().rows() == before.rows())
+            .filter(contest -> clearlyBeats(contest.winner(), before));
+    coded.ifPresent(
+        contest ->
+            note(
+                "categories for the numbers in %s, which take the %s from %.3f to %.3f; the scores then hold only for numbers that occur in training, and %s undoes this choice",
+                Escape.excerpt(String.join(", ", codes)),
+                before.metric(),
+                before.score(),
+                contest.winner().score(),
+                ReaderArgument.of("number", String.join("+", codes))));
+    return coded;
+  }
+
+  private static boolean clearlyBeats(Trial complex, Trial simple) {
+    // On noise, a net that has shrunk to a constant beats the linear model
+    double gain =
+        complex.score() - Math.max(simple.score(), simple.classes() ? simple.baseline() : 0);
+    boolean matters =
+        simple.classes() ? Math.round(gain * complex.rows()) >= LEAST_ANSWERS : gain > LEAST_GAIN;
+    return matters && complex.answers().leads(simple.answers(), CLEAR_LEAD);
   }
 
   private static int width(DataSummary data) {
@@ -119,22 +172,23 @@ final class ModelSearch {
     return Trials.crossValidated(registry, Flags.WORKER_THREADS.get(given), data);
   }
 
-  private Contest contest(DataSummary data, Trials folds) {
+  private Contest contest(DataSummary data) {
     boolean balanced = data.classes() > 0 && Flags.CLASS_WEIGHTS.get(given).equals("balanced");
     List<Trial> trials =
-        folds.of(
-            Stream.of(
-                    Recipe.linear(data),
-                    Recipe.net(data, 1, 0.05),
-                    Recipe.net(data, 1, 0.01),
-                    Recipe.net(data, 10, 0.06))
-                .limit(width(data) > WIDE ? 2 : 4)
-                .map(recipe -> recipe.withBalance(balanced))
-                .toList());
+        folds(data)
+            .of(
+                Stream.of(
+                        Recipe.linear(data),
+                        Recipe.net(data, 1, 0.05),
+                        Recipe.net(data, 1, 0.01),
+                        Recipe.net(data, 10, 0.06))
+                    .limit(width(data) > WIDE ? 2 : 4)
+                    .map(recipe -> recipe.withBalance(balanced))
+                    .toList());
     return new Contest(
+        data,
         trials.get(0),
-        trials.stream().skip(1).min(Comparator.comparingDouble(Trial::error)).orElseThrow(),
-        data.classes() > 0);
+        trials.stream().skip(1).min(Comparator.comparingDouble(Trial::error)).orElseThrow());
   }
 
   private void tell(Contest contest) {
@@ -170,7 +224,7 @@ final class ModelSearch {
       return Optional.empty();
     }
     DataSummary counts = read.get();
-    Contest contest = contest(counts, folds(counts));
+    Contest contest = contest(counts);
     Trial regression = contest.winner();
     Scaling units = ((Label.Value) counts.schema().label()).scaling();
     double rounded =
@@ -191,7 +245,7 @@ final class ModelSearch {
     return Optional.empty();
   }
 
-  private Recipe forRareClass(DataSummary data, Trials folds, Trial plain) {
+  private Recipe forRareClass(DataSummary data, Trial plain) {
     Recipe recipe = plain.recipe();
     if (data.classes() == 0
         || data.rarestShare() * data.classes() >= RARE
@@ -203,9 +257,12 @@ final class ModelSearch {
       return recipe;
     }
     List<Trial> trials =
-        folds.of(
-            List.of(
-                recipe.withBalance(true), recipe.loosened().withBalance(true), recipe.loosened()));
+        folds(data)
+            .of(
+                List.of(
+                    recipe.withBalance(true),
+                    recipe.loosened().withBalance(true),
+                    recipe.loosened()));
     Optional<Trial> better =
         trials.stream()
             .filter(one -> one.score() >= plain.score() - MOST_COST)

@@ -1,6 +1,10 @@
 package dev.garrison.runner.cli.internal;
 
 import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
+import dev.garrison.core.OptionValues;
+import dev.garrison.runner.options.internal.Flags;
+import java.util.stream.Stream;
 
 /**
  * A model for a table, and how it is trained.
@@ -63,6 +67,20 @@ record Recipe(
    */
   Recipe withBalance(boolean wanted) {
     return new Recipe(model, weightDecay, l1, rate, steps, wanted ? 7 : halvings, wanted);
+  }
+
+  /**
+   * The steps in which the rate halves. A net that is given more steps gets a slower decay, or they
+   * would hardly move it; but not so slow that it stops early before it has settled.
+   */
+  int halfLife(OptionValues given) {
+    int usual = steps / halvings;
+    long length =
+        Stream.of(Flags.MAX_STEP.name(), Flags.MAX_STEPS.name(), Flags.UNTIL_STEP.name())
+            .mapToLong(name -> given.whole(name, 0))
+            .max()
+            .orElseThrow();
+    return isNet() ? (int) Longs.constrainToRange(length / 7, usual, 4L * usual) : usual;
   }
 
   boolean isNet() {

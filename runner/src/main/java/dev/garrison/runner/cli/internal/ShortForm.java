@@ -18,6 +18,7 @@ import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.internal.Libraries;
+import dev.garrison.runner.internal.scores.LatestScore;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -46,7 +47,7 @@ public final class ShortForm {
       ImmutableSet.of("drop", "category", "number", "date", "missing-values");
 
   private final List<String> choices = new ArrayList<>();
-  private final Bindings readings = Bindings.none().with(TableCache.class, new TableCache());
+  private Bindings readings = Bindings.none().with(TableCache.class, new TableCache());
   private final String path;
   private final OptionValues given;
 
@@ -105,7 +106,9 @@ public final class ShortForm {
             () -> PluginRegistry.load(Kinds.ALL, Flags.plugins(given)).providing(readings))) {
       PluginSpec typed = data(registry);
       Optional<EarlierRun> earlier = EarlierRun.find(options, typed);
-      PluginSpec spec = ChosenReading.complete(typed, options, earlier);
+      PluginSpec completed = ChosenReading.complete(typed, options, earlier);
+      PluginSpec spec =
+          earlier.map(run -> ChosenReading.keepCopiesTogether(completed, run)).orElse(completed);
       if (HostFlags.CHECK_DATA.isGiven(given)) {
         return options.with(Flags.EXPERIMENT.name(), spec).words();
       }
@@ -113,15 +116,22 @@ public final class ShortForm {
       DataSummary data =
           HostFlags.CLIENT.isGiven(given) ? reading.get() : Libraries.tensorFlowDuring(reading);
       Optional<ModelSearch.Choice> best = Optional.empty();
+      OptionValues adapted = options;
       if (earlier.isPresent()) {
+        adapted = GivenRate.after(options, earlier.get());
         choices.add("the reading and the model of the earlier run");
       } else {
         data = ChosenReading.splitByKey(registry, data, options, choices::add);
+        data = ChosenReading.keepCopiesTogether(registry, data, options, choices::add);
         best = new ModelSearch(registry, options, choices::add).choose(data);
+        if (best.isPresent()) {
+          adapted = GivenRate.under(options, best.get().recipe(), choices::add);
+          LatestTrial.of(registry, options, data).ifPresent(this::report);
+        }
       }
       return new ChosenOptions(
               registry,
-              options,
+              adapted,
               best.map(ModelSearch.Choice::data).orElse(data),
               best.map(ModelSearch.Choice::recipe),
               earlier)
@@ -130,13 +140,20 @@ public final class ShortForm {
     }
   }
 
+  private void report(LatestScore score) {
+    readings = readings.with(LatestScore.class, score);
+    choices.add(
+        "a split that ignores time, although neighbours in time are alike; split:latest tests on the latest rows, and "
+            + score.clause());
+  }
+
   /** What {@link #expand} chose by looking at the data, and why; a line each. */
   @Internal
   public List<String> choices() {
     return List.copyOf(choices);
   }
 
-  /** For the run's registry, so that it need not read again what {@link #expand} has read. */
+  /** For the run's registry, so that it need not read or try again what {@link #expand} has. */
   @Internal
   public Bindings readings() {
     return readings;

@@ -67,6 +67,11 @@ final class Trials {
     return new Trials(registry, threads, folds);
   }
 
+  /** On the test rows, for a score that is only reported. */
+  static Trials tested(PluginRegistry registry, int threads, DataSummary data) {
+    return new Trials(registry, threads, List.of(new Fold(data.train(), data.test())));
+  }
+
   /** False if all rows are in one group. */
   boolean isPossible() {
     return !folds.isEmpty();

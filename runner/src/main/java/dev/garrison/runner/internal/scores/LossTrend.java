@@ -1,6 +1,7 @@
 package dev.garrison.runner.internal.scores;
 
 import com.google.common.math.StatsAccumulator;
+import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,16 @@ public final class LossTrend {
    * Says so if the last quarter of the steps has a clearly lower loss than the one before. Says
    * nothing if the test loss is past its minimum, since more steps might only overfit.
    */
-  public synchronized Optional<String> note() {
+  public Optional<String> note() {
+    return note(true);
+  }
+
+  /**
+   * The same, but advises a larger rate only if the rate is constant. Under a schedule, the loss
+   * also falls because the rate does, and a larger one may ruin the model.
+   */
+  @Internal
+  public synchronized Optional<String> note(boolean constantRate) {
     if (steps < LEAST_STEPS || testLossRose) {
       return Optional.empty();
     }
@@ -69,8 +79,10 @@ public final class LossTrend {
             && fall > STANDARD_ERRORS * error;
     return falling
         ? Optional.of(
-            "the training loss was still falling at the end, by %s%% in the last quarter of the steps; more steps or a larger --lr may give a better model"
-                .formatted(Math.round(100 * fall / before.mean())))
+            "the training loss was still falling at the end, by %s%% in the last quarter of the steps; more steps%s may give a better model"
+                .formatted(
+                    Math.round(100 * fall / before.mean()),
+                    constantRate ? " or a larger --lr" : ""))
         : Optional.empty();
   }
 

@@ -96,6 +96,12 @@ public record Scores(
     return new Verdict(this).doubts();
   }
 
+  /** Says so if they are too good for most real tables. */
+  @Internal
+  public Optional<String> nearlyPerfect() {
+    return new Verdict(this).nearlyPerfect();
+  }
+
   /** Everything but the {@link #evaluation}, by its key in {@code eval}. */
   public Map<String, Double> named() {
     Map<String, Double> named = new LinkedHashMap<>(values);

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Decides whether a model is useless: it beats no constant answer, or never predicts a class. */
+/**
+ * Decides whether a model is useless, since it beats no constant answer or never predicts a class,
+ * and whether its scores are in doubt.
+ */
 final class Verdict {
   /** A lead of fewer standard errors may be chance. */
   private static final double STANDARD_ERRORS = 2;
@@ -17,6 +20,12 @@ final class Verdict {
 
   /** Fewer groups, such as two hospitals, can hardly prove any lead, so they only raise a doubt. */
   private static final int ENOUGH_GROUPS = 10;
+
+  /** An accuracy or R². */
+  private static final double NEARLY_PERFECT = 0.99;
+
+  /** Such an accuracy must also leave only this share of a constant answer's mistakes. */
+  private static final double MISTAKES_LEFT = 0.25;
 
   private final Scores scores;
   private final Metric metric;
@@ -78,6 +87,18 @@ final class Verdict {
     classes(one -> one.correct() == 0)
         .ifPresent(names -> doubts.add("the model finds no example of " + names));
     return doubts;
+  }
+
+  Optional<String> nearlyPerfect() {
+    Metric shown = metric == Metric.ACCURACY ? metric : Metric.R2;
+    double score = scores.value(shown).orElse(Double.NaN);
+    return score >= NEARLY_PERFECT
+            && !hasOneLabel()
+            && (shown == Metric.R2 || 1 - score <= MISTAKES_LEFT * (1 - baseline))
+        ? Optional.of(
+            "the %s of %s is nearly perfect, which is rare for real data; check that the label is not computed from the inputs, that each input is known before the label, and that test rows are not copies or neighbours of training rows"
+                .formatted(shown.label(), shown.format(score)))
+        : Optional.empty();
   }
 
   private boolean trails() {

@@ -23,6 +23,8 @@ class LossTrendTest {
     trend.step(Double.NaN);
     trend.evaluated(1);
     assertTrue(trend.note().orElseThrow().contains("by 18%"));
+    assertTrue(trend.note(true).orElseThrow().contains("more steps or a larger --lr may"));
+    assertTrue(trend.note(false).orElseThrow().contains("more steps may"));
     trend.evaluated(1.1);
     assertEquals(Optional.empty(), trend.note());
   }

@@ -142,6 +142,14 @@ class ScoresTest {
   }
 
   @Test
+  void aNearlyPerfectScoreIsNotedUnlessAConstantAnswerComesClose() {
+    assertTrue(binary(50, 0, 1, 49).nearlyPerfect().orElseThrow().contains("accuracy of 0.9900"));
+    assertEquals(Optional.empty(), binary(49, 1, 1, 49).nearlyPerfect());
+    assertEquals(Optional.empty(), binary(987, 0, 8, 5).nearlyPerfect());
+    assertEquals(Optional.empty(), binary(10, 0, 0, 0).nearlyPerfect());
+  }
+
+  @Test
   void doubtfulModelsGetANoteAndGoodOnesNone() {
     Map.of(
             "ahead in balanced accuracy",

@@ -1,0 +1,41 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.leaks.LeakReview;
+import dev.garrison.runner.internal.scores.LatestScore;
+import dev.garrison.runner.options.internal.Flags;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tries what the short form would do under {@code split:latest}. No choice depends on it. */
+final class LatestTrial {
+  private LatestTrial() {}
+
+  /** Empty unless the reader advises that split, and trials are possible. */
+  static Optional<LatestScore> of(PluginRegistry registry, OptionValues given, DataSummary data) {
+    return data.review()
+        .flatMap(LeakReview::timeOrder)
+        .flatMap(order -> DataSummary.tryRead(registry, latest(data.experiment(), order)))
+        .flatMap(new ModelSearch(registry, given, unsaid -> {})::choose)
+        .map(
+            choice ->
+                Trials.tested(registry, Flags.WORKER_THREADS.get(given), choice.data())
+                    .of(List.of(choice.recipe()))
+                    .get(0))
+        .filter(trial -> Double.isFinite(trial.score()))
+        .map(trial -> new LatestScore(trial.metric(), trial.score(), trial.rows()));
+  }
+
+  private static PluginSpec latest(PluginSpec spec, LeakReview.TimeOrder order) {
+    Map<String, String> args = new LinkedHashMap<>(spec.args());
+    args.put("split", "latest");
+    args.remove("split-by");
+    order.column().ifPresent(column -> args.put("split-by", column));
+    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+  }
+}
