@@ -6,9 +6,11 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A length of time. Wherever its unit is of no interest, it counts as its bare amount.
@@ -20,7 +22,7 @@ public record DurationCell(Number amount, DurationUnit unit, Source source) {
   /** As pandas, Python and databases print them. */
   private static final Pattern TEXT =
       Pattern.compile(
-          "(?:(-?\\d{1,9}) days?(?:,? |$))?(?:([-+]?)(\\d{1,9}):([0-5]\\d):([0-5]\\d(?:\\.\\d{1,9})?))?");
+          "(?:(-?\\d{1,9})\\hdays?(?:,?\\h|$))?(?:([-+]?)(\\d{1,9}):([0-5]\\d):([0-5]\\d(?:\\.\\d{1,9})?))?");
 
   private static final Pattern ISO =
       Pattern.compile(
@@ -73,6 +75,17 @@ public record DurationCell(Number amount, DurationUnit unit, Source source) {
   /** The same, unless they could as well be times of day. */
   public static boolean areNoTimesOfDay(List<String> cells) {
     return areAll(cells) && !cells.stream().allMatch(cell -> cell.matches("([01]?\\d|2[0-4]):.*"));
+  }
+
+  /** The first of many cells that keeps them from being durations, if nearly all others are. */
+  public static Optional<String> stray(List<String> cells) {
+    Map<Boolean, List<String>> byFit =
+        cells.stream().collect(Collectors.partitioningBy(cell -> parse(cell).isPresent()));
+    return byFit.get(false).stream()
+        .findFirst()
+        .filter(
+            cell ->
+                10 * byFit.get(false).size() <= cells.size() && areNoTimesOfDay(byFit.get(true)));
   }
 
   /** Its length in some unit. Equal durations give equal bits, however they are stored. */

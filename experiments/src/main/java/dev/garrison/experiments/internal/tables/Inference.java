@@ -322,6 +322,9 @@ final class Inference {
   private Kind guess(int k) {
     file.checkFlat(k);
     ColumnSurvey survey = surveys.get(k);
+    if (survey.kind() == Kind.CATEGORY && !file.format().literal()) {
+      adviseOnDurations(k);
+    }
     if (asWords.contains(names.get(k))) {
       return Kind.CATEGORY;
     } else if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
@@ -347,12 +350,6 @@ final class Inference {
                   column,
                   survey.apparentKind().argument(),
                   Notes.argument(survey.apparentKind().argument(), name)));
-    } else if (survey.kind() == Kind.CATEGORY
-        && firstWords(k).size() > ENOUGH
-        && DurationCell.areNoTimesOfDay(firstWords(k))) {
-      notes.warn(
-          "%s is read as categories; if it holds durations, say %s"
-              .formatted(column, Notes.argument("number", name)));
     } else if (kind(k) != survey.kind()) {
       notes.info(column + " mixes numbers with codes, and is read as categories");
       return kind(k);
@@ -370,6 +367,21 @@ final class Inference {
               .formatted(column, Notes.argument("category", name)));
     }
     return survey.kind();
+  }
+
+  private void adviseOnDurations(int k) {
+    List<String> cells = firstWords(k);
+    Optional<String> stray = DurationCell.stray(cells);
+    if (cells.size() > ENOUGH && (stray.isPresent() || DurationCell.areNoTimesOfDay(cells))) {
+      notes.warn(
+          "column %s is read as words; if it holds durations, %ssay %s"
+              .formatted(
+                  names.get(k),
+                  stray
+                      .map(cell -> "correct cells like " + Notes.quoted(cell) + " and ")
+                      .orElse(""),
+                  Notes.argument("number", names.get(k))));
+    }
   }
 
   private void tellOfIdentifier(int k) {
