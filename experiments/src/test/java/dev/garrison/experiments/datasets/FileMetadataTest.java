@@ -164,7 +164,8 @@ class FileMetadataTest {
 
   @Test
   void durationsAsTextNeedTheFourthRevisionOrTheAdvice() {
-    Path file = Tables.write(folder, "stay,y", 48, k -> "%d days 06:00:00,%d".formatted(k, k % 2));
+    Path file =
+        Tables.write(folder, "stay,y", 48, k -> "%d\u00a0days 06:00:00,%d".formatted(k, k % 2));
     Tables.assertSays(
         "if it holds durations, say number:stay", Tables.read(file, "revision:3").notes());
     for (String arguments : List.of("revision:4", "number:stay")) {
@@ -172,6 +173,19 @@ class FileMetadataTest {
       Tables.assertSays(null, table.notes());
       assertEquals(List.of(0.25f, 1.25f), encode(table, file).inputs().subList(0, 2));
     }
+  }
+
+  @Test
+  void aWordAmongDurationsIsNamed() {
+    Path file =
+        Tables.write(
+            folder,
+            "stay,x,y",
+            48,
+            k -> (k == 5 ? "long" : k + " days 06:00:00") + "," + k % 5 + "," + k % 2);
+    Tables.assertSays(
+        "correct cells like \"long\" and say number:stay",
+        Tables.read(file, THOROUGH + ",identifiers:drop").notes());
   }
 
   @Test
@@ -441,6 +455,7 @@ class FileMetadataTest {
         ((TableInputs) table.schema().inputs()).columns().stream().map(Column::name).toList());
     assertEquals(new Label.Classes("y", ImmutableList.of("no", "yes")), table.schema().label());
     Tables.assertSays("one name too few", table.notes());
+    assertFalse(table.notes().toString().contains("version 0.1"));
   }
 
   @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.garrison.runner.training;
 
 import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.internal.output.OutputColumn;
-import dev.garrison.experiments.internal.output.OutputColumn.Type;
 import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.schema.Label;
 import java.io.IOException;
@@ -33,10 +32,13 @@ final class PredictionRows implements Consumer<Prediction> {
     files = examples.files().iterator();
     List<String> classes = label instanceof Label.Classes named ? named.names() : List.of();
     List<OutputColumn> own = new ArrayList<>();
-    own.add(new OutputColumn("prediction", classes.isEmpty() ? Type.DOUBLE : Type.TEXT));
-    classes.forEach(name -> own.add(new OutputColumn("probability_" + name, Type.FLOAT)));
+    own.add(
+        new OutputColumn(
+            "prediction", classes.isEmpty() ? OutputColumn.Type.DOUBLE : OutputColumn.Type.TEXT));
+    classes.forEach(
+        name -> own.add(new OutputColumn("probability_" + name, OutputColumn.Type.FLOAT)));
     if (files.hasNext()) {
-      own.add(new OutputColumn("file", Type.TEXT));
+      own.add(new OutputColumn("file", OutputColumn.Type.TEXT));
     }
     out.begin(examples.keep(keep), own);
   }

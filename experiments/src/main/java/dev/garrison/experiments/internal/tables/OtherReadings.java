@@ -54,6 +54,10 @@ record OtherReadings(TableRequest request, TableFile file, Inference inference, 
 
   /** Warns where the same command gave other examples under version 0.1. */
   void warnOfLiteral() {
+    // That version refused such a file
+    if (file.hasRowNames()) {
+      return;
+    }
     Optional<String> first =
         Stream.concat(
                 fields.all().stream().flatMap(field -> difference(field).stream()),

@@ -43,6 +43,7 @@ final class TableFile implements AutoCloseable {
   private boolean narrow = true;
   private Row last;
   private boolean differsFromLiteral;
+  private boolean rowNames;
   private long skipped;
   private long firstSkipped = Long.MAX_VALUE;
 
@@ -85,6 +86,7 @@ final class TableFile implements AutoCloseable {
       written =
           new ColumnNames(Optional.of(mapping.header(top.width(), notes)), top.width(), notes);
     } else if (lacksIndexName(top)) {
+      rowNames = true;
       notes.warn(
           "line %d has one name too few, so each row's first cell is taken for its name or number, as R writes it; otherwise add the name"
               .formatted(top.line()));
@@ -435,6 +437,11 @@ final class TableFile implements AutoCloseable {
   /** Whether the literal reading takes a header for an example, or the reverse. */
   boolean differsFromLiteral() {
     return differsFromLiteral;
+  }
+
+  /** Whether its first column has no cell in the header. */
+  boolean hasRowNames() {
+    return rowNames;
   }
 
   /** Whether it is read under a privacy budget. */

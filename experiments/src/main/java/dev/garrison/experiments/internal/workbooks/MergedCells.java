@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.dhatim.fastexcel.reader.CellAddress;
 
 /**
@@ -13,6 +14,8 @@ import org.dhatim.fastexcel.reader.CellAddress;
  */
 @Internal
 public final class MergedCells {
+  private static final Pattern RANGE = Pattern.compile("[A-Z]{1,3}\\d{1,7}:[A-Z]{1,3}\\d{1,7}");
+
   private record Place(long row, int column) {}
 
   private record Span(Object value, long lastRow) {}
@@ -22,9 +25,12 @@ public final class MergedCells {
 
   private final Map<Integer, Span> open = new HashMap<>();
 
-  /** Takes ranges like {@code A2:A21}. */
+  /** Takes ranges like {@code A2:A21}. Anything else merges no rows. */
   MergedCells(List<String> ranges) {
-    ranges.forEach(this::add);
+    ranges.stream()
+        .map(range -> String.valueOf(range).replace("$", ""))
+        .filter(RANGE.asMatchPredicate())
+        .forEach(this::add);
   }
 
   /** The address of the first cell that the latest row has from a range, or "" if it has none. */
@@ -38,12 +44,10 @@ public final class MergedCells {
 
   private void add(String range) {
     int colon = range.indexOf(':');
-    if (colon > 0) {
-      CellAddress first = new CellAddress(range.substring(0, colon));
-      lastRows.put(
-          new Place(first.getRow() + 1L, first.getColumn()),
-          new CellAddress(range.substring(colon + 1)).getRow() + 1L);
-    }
+    CellAddress first = new CellAddress(range.substring(0, colon));
+    lastRows.put(
+        new Place(first.getRow() + 1L, first.getColumn()),
+        new CellAddress(range.substring(colon + 1)).getRow() + 1L);
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.garrison.tools.predict.internal;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.internal.output.OutputColumn;
-import dev.garrison.experiments.internal.output.OutputColumn.Type;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.vote.BoundedMedian;
@@ -30,12 +29,12 @@ final class VoteTable {
   List<OutputColumn> header() {
     return classes.isEmpty()
         ? Stream.of("prediction", "low", "high")
-            .map(name -> new OutputColumn(name, Type.DOUBLE))
+            .map(name -> new OutputColumn(name, OutputColumn.Type.DOUBLE))
             .toList()
         : List.of(
-            new OutputColumn("prediction", Type.TEXT),
-            new OutputColumn("lead", Type.LONG),
-            new OutputColumn("certified", Type.BOOLEAN));
+            new OutputColumn("prediction", OutputColumn.Type.TEXT),
+            new OutputColumn("lead", OutputColumn.Type.LONG),
+            new OutputColumn("certified", OutputColumn.Type.BOOLEAN));
   }
 
   /** The label is NaN for an example without one. */
