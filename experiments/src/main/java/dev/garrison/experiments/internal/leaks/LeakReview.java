@@ -30,6 +30,9 @@ public final class LeakReview {
   /** The columns that have a warning already, or by which the rows are split. */
   private final Set<String> explained = new HashSet<>();
 
+  /** Ends each remedy that gives {@code split-by} a column of groups. */
+  private String replacedByGroups = "";
+
   private boolean partsCopies;
   private Optional<TimeOrder> timeOrder = Optional.empty();
   private List<String> codes = List.of();
@@ -44,6 +47,7 @@ public final class LeakReview {
    * @param hasKey whether the reader has warned of a person's key, which explains similar rows
    */
   public void checkSplit(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
+    replacedByGroups = split.inPlaceOfGroups();
     int[] train = split.division().kept();
     int[] test = split.division().held();
     RepeatedRows.in(table).ifPresent(repeats -> checkCopies(table, split, repeats));
@@ -53,7 +57,7 @@ public final class LeakReview {
       checkTime(table, split, times, hasKey);
     }
     if (!hasKey && !partsCopies) {
-      NearCopies.doubt(table, train, test).ifPresent(doubts::add);
+      NearCopies.doubt(table, train, test).ifPresent(doubt -> doubts.add(doubt + replacedByGroups));
     }
   }
 
@@ -158,7 +162,7 @@ public final class LeakReview {
     doubts.addAll(LabelLeaks.doubts(table, explained));
     NumberedCodes found = NumberedCodes.in(table, explained);
     codes = found.named();
-    warnings.addAll(found.warnings());
+    found.warnings().forEach(warning -> warnings.add(warning + replacedByGroups));
   }
 
   /** Why the scores may be too good, each with its remedy. */

@@ -98,7 +98,7 @@ final class NearCopies {
                     .filter(column -> namesGroups(column, matches))
                     .findFirst()
                     .map(column -> column.argument("split-by"))
-                    .orElse("split-by:NAME, where that column says which")));
+                    .orElse("a column that says which, and split-by:NAME")));
   }
 
   private Optional<Match> match(List<double[]> columns, int probe) {

@@ -23,6 +23,11 @@ public record TestSplit(
     return method.equals(Optional.of("latest"));
   }
 
+  /** Ends a remedy that gives {@code split-by} a column of groups. */
+  String inPlaceOfGroups() {
+    return isLatest() || method.equals(Optional.of("random")) ? inPlaceOf(true) : "";
+  }
+
   /** Ends a remedy that replaces the method, and perhaps the column. */
   String inPlaceOf(boolean ofColumn) {
     String given =

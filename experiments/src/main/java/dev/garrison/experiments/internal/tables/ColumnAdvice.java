@@ -116,7 +116,7 @@ final class ColumnAdvice {
         .ifPresent(
             word ->
                 notes.info(
-                    "%s: %s is one of the %s; if it stands for a missing value, say %s"
+                    "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean"
                         .formatted(
                             field, Notes.quoted(word), noun, fields.missingValuesWith(word))));
   }
