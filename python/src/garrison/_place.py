@@ -48,6 +48,11 @@ def rehearsal_folder() -> Path | None:
     return Path(named) if named else None
 
 
+def rehearsal_is_over() -> bool:
+    """Whether a rehearsal's server has ended, and it is this site's turn to finish."""
+    return (folder := rehearsal_folder()) is not None and (folder / "turn").exists()
+
+
 def invitation_and_home(
     invitation: PathName | None, home: PathName | None
 ) -> tuple[PathName, PathName]:

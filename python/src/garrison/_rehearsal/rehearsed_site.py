@@ -25,7 +25,7 @@ class RehearsedSite:
 
     def begin(self) -> None:
         """Lets the rehearsal start its next process. The first site gives the initial weights."""
-        if (self._folder / "turn").exists():
+        if _place.rehearsal_is_over():
             raise GarrisonError("the rehearsal's run is over; have the script join only once")
         initial = self._folder.with_name("initial.safetensors")
         if not initial.exists():
@@ -42,5 +42,5 @@ class RehearsedSite:
     def end(self) -> None:
         """Waits until no other site runs the rest of its script, which may save the model."""
         report(self._folder, "done")
-        while not (self._folder / "turn").exists():
+        while not _place.rehearsal_is_over():
             time.sleep(_POLL)

@@ -9,7 +9,7 @@ from contextlib import closing, suppress
 import grpc
 
 from garrison._errors import GarrisonError
-from garrison._place import rehearsal_folder
+from garrison._place import rehearsal_folder, rehearsal_is_over
 from garrison._sites.network import wire
 from garrison._sites.network.call import Call
 from garrison._sites.network.identity import Identity
@@ -62,6 +62,11 @@ class Dialler:
                 if any(map(is_proxys_refusal, failures)):
                     raise GarrisonError(f"max_wait has passed: {details}")
                 raise GarrisonError(f"{details}; check the server, or raise max_wait")
+            if rehearsal_is_over():
+                raise GarrisonError(
+                    "the run ended without this site; leave --min-sites and --step-timeout to the"
+                    " rehearsal, so that it waits for every site"
+                )
             if wait == _FIRST_WAIT or details != said:
                 said = details
                 LOG.warning("%s; dialling again", details)

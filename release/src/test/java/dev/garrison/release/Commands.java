@@ -61,6 +61,10 @@ final class Commands {
       switch (verb) {
         case "train", "help", "version" -> {}
         case "deploy" -> help.put(verb, text("deploy.DeployHelp"));
+        case "site" -> {
+          help.put(verb, printed(type(PROGRAMS.get(verb)), null));
+          help.put("site rehearse", script(desk, "site rehearse"));
+        }
         case "cloud" -> addCloud(help);
         case "benchmark" -> addBenchmarks(help);
         case "reproduce" -> addStudies(help, desk);

@@ -29,6 +29,9 @@ final class Rehearsal {
   private static final String LOOPBACK = "127.0.0.1";
   private static final long POLL_MILLIS = 50;
 
+  /** Shells add this to a signal's number to get the exit status. */
+  private static final int SIGNALLED = 128;
+
   /** A site's script has ended badly. */
   private static final class Crash extends Exception {
     private static final long serialVersionUID = 1;
@@ -97,7 +100,11 @@ final class Rehearsal {
       }
     }
     int status = serve(serverWords);
-    if (status != 0 && !stop.isAsked()) {
+    if (status > Program.INTERRUPTED && !stop.isAsked()) {
+      throw new IOException(
+          "the server was killed by signal %d; the same command resumes"
+              .formatted(status - SIGNALLED));
+    } else if (status != 0 && !stop.isAsked()) {
       return status;
     } else if (!folder.isComplete() || !finishSites()) {
       return interrupted();
