@@ -40,7 +40,7 @@ public enum StoredFormat {
   SITE_DATA(1),
   /** A server's {@code status.json}. */
   STATUS(1),
-  /** A schema's JSON. Annotations need version 2, and marks of missing cells 3. */
+  /** A schema's JSON. Annotations need version 2, and marks or filled merged cells 3. */
   SCHEMA(3),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),

@@ -1,5 +1,6 @@
 package dev.garrison.tools.data;
 
+import com.google.common.collect.Maps;
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.OutputPlace;
@@ -13,6 +14,7 @@ import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.cells.DurationUnit;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.internal.DurableFiles;
@@ -25,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -93,11 +96,23 @@ public final class Data {
     request.schema().ifPresent(file -> write(experiment.schema(), experiment.annotations(), file));
   }
 
+  /** Release 0.4.0 recorded no units of durations, and no time zones of Parquet files. */
+  private static List<SchemaAnnotations> earlierForms(SchemaAnnotations annotations) {
+    Map<String, String> units =
+        Maps.filterValues(annotations.units(), unit -> DurationUnit.named(unit).isEmpty());
+    return List.of(
+        SchemaAnnotations.NONE,
+        annotations,
+        annotations.withUnits(units),
+        annotations.withUnits(
+            Maps.filterValues(units, unit -> !unit.matches("[-+]\\d\\d:\\d\\d"))));
+  }
+
   /** Replaces no other content, which may be an edited schema or the table itself. */
   static void write(Schema schema, SchemaAnnotations annotations, Path file) {
     byte[] json = annotations.toJson(schema).getBytes(StandardCharsets.UTF_8);
     try {
-      for (SchemaAnnotations known : List.of(SchemaAnnotations.NONE, annotations)) {
+      for (SchemaAnnotations known : earlierForms(annotations)) {
         String text = known.toEmbeddedJson(schema);
         byte[] earlier = text.getBytes(StandardCharsets.UTF_8);
         if (!Arrays.equals(json, earlier)
