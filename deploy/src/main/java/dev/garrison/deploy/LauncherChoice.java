@@ -71,7 +71,7 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
       throw UserException.option(
           LAUNCHER,
           text,
-          "Spark places nodes itself; give the runner's options to spark-submit garrison-spark.jar, see docs/schedulers.md");
+          "Spark places nodes itself; give the runner's options to spark-submit garrison-spark.jar, see docs/spark.md");
     }
     if (text.matches("[^,]*[/ ].*")) {
       return Optional.of(new PluginSpec("command", ImmutableMap.of("words", text)));

@@ -1,5 +1,6 @@
 package dev.garrison.deploy.task;
 
+import com.google.gson.JsonArray;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Escape;
@@ -21,7 +22,7 @@ public final class ManifestMain {
   /**
    * Writes a file, and ends the process with its status.
    *
-   * @param words {@code schema FILE DATA}, {@code part FILE DATA}, {@code dissent FILE DATA} or
+   * @param words {@code schema FILE DATA}, {@code parts FILE DATA...}, {@code dissent FILE DATA} or
    *     {@code merge FILE PART...}
    */
   public static void main(String[] words) {
@@ -35,10 +36,17 @@ public final class ManifestMain {
                         Manifest.merge(Stream.of(words).skip(2).map(Path::of).toList()).toJson();
                     case "schema" -> ManifestMaker.ofTyped(PluginSpec.parse(words[2])).schemaJson();
                     case "dissent" -> dissent(PluginSpec.parse(words[2]));
-                    default -> ManifestMaker.of(PluginSpec.parse(words[2])).toJson();
+                    default -> parts(Stream.of(words).skip(2));
                   });
               return 0;
             }));
+  }
+
+  /** A JSON array of the manifests' texts. Starting a JVM for each would take longer. */
+  private static String parts(Stream<String> data) {
+    JsonArray parts = new JsonArray();
+    data.forEach(one -> parts.add(ManifestMaker.of(PluginSpec.parse(one)).toJson()));
+    return parts.toString();
   }
 
   private static String dissent(PluginSpec data) {
