@@ -71,9 +71,11 @@
     <progressbar.version>0.10.2</progressbar.version>
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <!-- The oldest Spark that the jar runs on, and its Scala -->
-    <spark.version>3.5.9</spark.version>
+    <!-- The oldest Spark that the jar runs on, and what comes with it -->
+    <spark.version>3.5.10</spark.version>
     <scala.version>2.13.8</scala.version>
+    <spark.hadoop.version>3.3.4</spark.hadoop.version>
+    <spark.jackson.version>2.15.2</spark.jackson.version>
     <sshd.version>2.20.1</sshd.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 

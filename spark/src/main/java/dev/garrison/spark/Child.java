@@ -2,13 +2,18 @@ package dev.garrison.spark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
@@ -29,9 +34,15 @@ final class Child implements AutoCloseable {
   /**
    * @param command with {@code --end-with-stdin}, unless it ends by itself
    * @param variables beside those of this process
+   * @param lines gets its output
    */
-  Child(List<String> command, Map<String, String> variables) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+  Child(List<String> command, Map<String, String> variables, Consumer<String> lines)
+      throws IOException {
+    this(new ProcessBuilder(command).redirectErrorStream(true), variables, lines);
+  }
+
+  private Child(ProcessBuilder builder, Map<String, String> variables, Consumer<String> lines)
+      throws IOException {
     // A node has no use for Spark's secret
     builder.environment().remove("_SPARK_AUTH_SECRET");
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -47,19 +58,62 @@ final class Child implements AutoCloseable {
                       .merge("JAVA_TOOL_OPTIONS", option, (users, ours) -> ours + " " + users));
     }
     process = builder.start();
-    reader = new Thread(this::forward, "output of " + process.pid());
+    BufferedReader output =
+        builder.redirectErrorStream() ? process.inputReader(UTF_8) : process.errorReader(UTF_8);
+    reader = new Thread(() -> forward(output, lines), "output of " + process.pid());
     reader.setDaemon(true);
     reader.start();
   }
 
-  private void forward() {
-    process
-        .inputReader(UTF_8)
+  /** Runs a program that ends by itself, and kills it if the task or the thread is interrupted. */
+  static Child run(List<String> command, Consumer<String> lines) throws IOException {
+    Child child = new Child(command, Map.of(), lines);
+    TaskContext task = TaskContext.get();
+    try (child) {
+      try {
+        while (!child.awaitBriefly()) {
+          if (task != null && task.isInterrupted()) {
+            throw new InterruptedException();
+          }
+        }
+      } catch (InterruptedException e) {
+        child.kill();
+        throw (IOException) new InterruptedIOException("cancelled").initCause(e);
+      }
+    }
+    return child;
+  }
+
+  /** Starts a program whose {@link #answers} are what it writes to {@code /dev/fd/3}. */
+  static Child answering(List<String> command, Consumer<String> lines) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "exec \"$@\" 3>&1 1>&2", "sh");
+    builder.command().addAll(command);
+    return new Child(builder, Map.of(), lines);
+  }
+
+  OutputStream input() {
+    return process.getOutputStream();
+  }
+
+  InputStream answers() {
+    return process.getInputStream();
+  }
+
+  /** Ends a program that has nothing to save. It still has to be closed. */
+  void kill() {
+    // Unlike the process's own method, this leaves its streams open for their readers
+    process.toHandle().destroyForcibly();
+  }
+
+  private void forward(BufferedReader output, Consumer<String> lines) {
+    output
         .lines()
         .forEach(
             line -> {
-              System.out.println(line);
-              if (line.startsWith("result: ") || line.startsWith("error: ")) {
+              lines.accept(line);
+              if (line.startsWith("result: ")
+                  || line.startsWith("error: ")
+                  || line.startsWith("stopped: ")) {
                 outcome = line;
               } else if (line.startsWith("info: ") || line.startsWith("warn: ")) {
                 notes.offer(line);

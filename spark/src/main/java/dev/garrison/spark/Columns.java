@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.StructField;
 
 /**
@@ -14,8 +15,11 @@ import org.apache.spark.sql.types.StructField;
  *
  * @param strings the positions of those that hold strings
  * @param label its position
+ * @param features an estimator's inputs, whose rows {@link Cells} spells. A submitted job has none,
+ *     and keeps its own spelling, since its stored runs know their shards by their hashes
  */
-record Columns(List<String> names, List<Integer> strings, int label) implements Serializable {
+record Columns(List<String> names, List<Integer> strings, int label, List<Feature> features)
+    implements Serializable {
   private static final int MOST_CATEGORIES = 1000;
 
   /** So many different numbers show that a column is neither a constant nor a flag. */
@@ -26,17 +30,13 @@ record Columns(List<String> names, List<Integer> strings, int label) implements 
       "boolean|byte|short|integer|long|float|double|decimal.*|date|timestamp.*|void";
 
   /** Refuses those that are no plain cells. */
-  static Columns of(StructField[] fields, String label) {
+  static Columns of(StructField[] fields, String label, List<Feature> features) {
     List<String> names = Stream.of(fields).map(StructField::name).toList();
     List<Integer> strings = new ArrayList<>();
     for (int k = 0; k < fields.length; k++) {
-      String type = fields[k].dataType().typeName();
-      if (type.matches(STRING)) {
+      checkPlain(fields[k], features.isEmpty() ? "spark.garrison.sql" : "featuresCols");
+      if (fields[k].dataType().typeName().matches(STRING)) {
         strings.add(k);
-      } else if (!type.matches(PLAIN)) {
-        throw new Refusal(
-            "column %s is of type %s; flatten it, cast it or leave it out in spark.garrison.sql"
-                .formatted(names.get(k), type));
       }
     }
     int position =
@@ -50,7 +50,22 @@ record Columns(List<String> names, List<Integer> strings, int label) implements 
                         new Refusal(
                             "spark.garrison.label: the table has no column \"%s\"; name one of %s"
                                 .formatted(label, String.join(", ", names))));
-    return new Columns(names, strings, position);
+    return new Columns(names, strings, position, features);
+  }
+
+  /** Refuses a column that has no plain cells, and names the setting that can leave it out. */
+  static void checkPlain(StructField field, String setting) {
+    String type = field.dataType().typeName();
+    if (!type.matches(STRING + "|" + PLAIN)) {
+      throw new Refusal(
+          "column %s is of type %s; flatten it, cast it or leave it out in %s"
+              .formatted(field.name(), type, setting));
+    }
+  }
+
+  /** The cells of one of Spark's rows, as a {@link ShardRow} has them. */
+  String text(Row row) {
+    return features.isEmpty() ? ShardRow.text(row) : Cells.text(row, features);
   }
 
   /** A column as Garrison's arguments name it. */

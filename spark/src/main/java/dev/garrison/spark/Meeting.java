@@ -10,24 +10,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.spark.SparkFiles;
 
 /**
  * One rank's copy of the folder in which the ranks of {@code bin/garrison-task} meet. Spark's
- * machines share no folder, so {@link Relay} carries the files. None of them has a secret.
+ * machines share no folder, so the {@link Desk} carries the files. None of them has a secret.
  *
  * @param parent the folder of {@code --rendezvous}
  */
-record Meeting(Path parent) {
+record Meeting(Path parent) implements AutoCloseable {
   private static final String JOB = "spark";
   private static final int LONGEST = 1 << 13;
 
   /** A new one among Spark's files, which Spark deletes. */
   static Meeting create() throws IOException {
-    Meeting meeting =
-        new Meeting(
-            Files.createTempDirectory(Path.of(SparkFiles.getRootDirectory()), "meeting-")
-                .toAbsolutePath());
+    Meeting meeting = new Meeting(Folders.create("meeting-"));
     Files.createDirectory(
         meeting.folder(),
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -50,10 +46,17 @@ record Meeting(Path parent) {
    * @param host what Spark calls this machine
    * @param further variables
    */
-  Child start(int rank, int size, String host, List<String> words, Map<String, String> further)
+  Child start(
+      Installation programs,
+      int rank,
+      int size,
+      String host,
+      List<String> words,
+      Map<String, String> further)
       throws IOException {
     List<String> all =
-        new ArrayList<>(List.of("/bin/sh", Archive.home().resolve("bin/garrison-task").toString()));
+        new ArrayList<>(
+            List.of("/bin/sh", programs.home().resolve("bin/garrison-task").toString()));
     all.addAll(words);
     all.addAll(List.of("--rendezvous", parent.toString(), "--end-with-stdin"));
     Map<String, String> variables = new HashMap<>(further);
@@ -67,7 +70,7 @@ record Meeting(Path parent) {
             JOB,
             "GARRISON_HOST",
             host));
-    return new Child(all, variables);
+    return new Child(all, variables, programs::forward);
   }
 
   /** The files' texts; an empty one for a file that is not there. */
@@ -97,6 +100,11 @@ record Meeting(Path parent) {
             StandardCopyOption.ATOMIC_MOVE);
       }
     }
+  }
+
+  @Override
+  public void close() throws IOException {
+    Folders.delete(parent);
   }
 
   private Path folder() {

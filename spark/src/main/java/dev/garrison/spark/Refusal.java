@@ -1,7 +1,7 @@
 package dev.garrison.spark;
 
 /** A mistake of the user's, in one line. */
-final class Refusal extends RuntimeException {
+final class Refusal extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   Refusal(String message) {

@@ -7,19 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Spliterators;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.apache.spark.SparkFiles;
 
 /** A private folder for one task's rows, which is deleted when it is closed. */
-record ShardFolder(Path path) implements AutoCloseable {
+record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   private static final String NOTATION =
       ",header:true,separator:comma,decimal:point,encoding:utf-8";
 
@@ -29,8 +29,8 @@ record ShardFolder(Path path) implements AutoCloseable {
    */
   record Made(String text, List<String> notes, String error) implements Serializable {
     /** On the driver. */
-    String orRefuse() {
-      notes.forEach(System.err::println);
+    String orRefuse(Consumer<String> say) {
+      notes.forEach(say);
       if (!error.isEmpty()) {
         throw new Refusal(error);
       }
@@ -38,10 +38,8 @@ record ShardFolder(Path path) implements AutoCloseable {
     }
   }
 
-  static ShardFolder create() throws IOException {
-    return new ShardFolder(
-        Files.createTempDirectory(Path.of(SparkFiles.getRootDirectory()), "shards-")
-            .toAbsolutePath());
+  static ShardFolder create(Installation programs) throws IOException {
+    return new ShardFolder(Folders.create("shards-"), programs);
   }
 
   /** Writes each row to the CSV file that it names. The rows of one file follow each other. */
@@ -54,7 +52,7 @@ record ShardFolder(Path path) implements AutoCloseable {
           Files.newBufferedWriter(path.resolve(name), StandardOpenOption.CREATE_NEW)) {
         out.write(ShardRow.line(columns.names()));
         do {
-          out.write(ShardRow.line(ShardRow.cells(row)));
+          out.write(ShardRow.line(row));
           row = rows.hasNext() ? rows.next() : null;
         } while (row != null && file.apply(row).equals(name));
       }
@@ -92,22 +90,34 @@ record ShardFolder(Path path) implements AutoCloseable {
     return make("dissent", List.of(table(columns, seen, task, false)));
   }
 
-  /** The manifest of the shards here. */
-  Made part(String schema) throws IOException {
+  /** The manifests of the shards here, as a JSON array. */
+  Made parts(String schema) throws IOException {
+    List<Path> shards;
+    try (Stream<Path> files = Files.list(path)) {
+      shards = files.sorted().toList();
+    }
+    Path given = Files.writeString(path.resolve("given.json"), schema);
     return make(
-        "part",
-        List.of(
-            table() + ",schema:(" + Files.writeString(path.resolve("given.json"), schema) + ")"));
+        "parts", shards.stream().map(shard -> table(shard) + ",schema:(" + given + ")").toList());
   }
 
-  /** Joins the parts, and returns the manifest's file. */
-  Path merge(List<Made> parts) throws IOException {
-    List<String> files = new ArrayList<>();
-    for (Made part : parts) {
-      files.add(
-          Files.writeString(path.resolve(files.size() + ".json"), part.orRefuse()).toString());
+  /** Joins the parts in the order of their workers, and returns the manifest's file. */
+  Path merge(List<Made> parts, int workers, Consumer<String> say) throws IOException {
+    Map<Integer, String> byWorker = new TreeMap<>();
+    for (Made some : parts) {
+      for (String part : Json.strings(Json.parse(some.orRefuse(say)))) {
+        String name = Json.parse(part).path("shards").path(0).path("name").asText();
+        byWorker.put(Integer.valueOf(name.replaceAll("\\D", "")), part);
+      }
     }
-    return Files.writeString(path.resolve("manifest.json"), make("merge", files).orRefuse());
+    if (byWorker.size() < workers) {
+      throw new Refusal("Spark's table: a worker gets no row; add rows, or take fewer workers");
+    }
+    List<String> files = new ArrayList<>();
+    for (String part : byWorker.values()) {
+      files.add(Files.writeString(path.resolve(files.size() + ".json"), part).toString());
+    }
+    return Files.writeString(path.resolve("manifest.json"), make("merge", files).orRefuse(say));
   }
 
   private String table(Columns columns, Columns.Seen seen, String task, boolean dropsIdentifiers) {
@@ -124,34 +134,38 @@ record ShardFolder(Path path) implements AutoCloseable {
                 k -> seen.identifies(k) ? "drop" : "category",
                 Collectors.mapping(columns::argument, Collectors.joining("+"))))
         .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
-    return table() + arguments;
+    return table(path) + arguments;
   }
 
-  private String table() {
-    return "csv,file:(" + path + ")" + NOTATION;
+  private static String table(Path place) {
+    return "csv,file:(" + place + ")" + NOTATION;
+  }
+
+  /** The options of a run as JSON, under their full names. */
+  Made options(List<String> words) throws IOException {
+    return make("OptionsMain", "options", words);
   }
 
   private Made make(String what, List<String> operands) throws IOException {
+    return make("ManifestMain", what, operands);
+  }
+
+  private Made make(String main, String what, List<String> operands) throws IOException {
     Path file = path.resolve(what + ".json");
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                "bash",
-                "-p",
-                Archive.home().resolve("bin/launch").toString(),
-                "deploy",
-                "dev.garrison.deploy.task.ManifestMain",
-                what,
-                file.toString()));
+        programs.command("dev.garrison.deploy.task." + main, what, file.toString());
     command.addAll(operands);
-    Child child = new Child(command, Map.of());
-    child.close();
+    // The driver logs the notes
+    Child child = Child.run(command, programs.embedded() ? line -> {} : programs::forward);
     List<String> notes = child.notes().stream().map(this::anonymous).toList();
     return switch (child.status()) {
       case 0 -> new Made(Files.readString(file), notes, "");
       case 2 ->
           new Made(
-              "", notes, anonymous(child.outcome()).replaceFirst("^(error: )?", "Spark's table: "));
+              "",
+              notes,
+              anonymous(child.outcome())
+                  .replaceFirst("^(error: )?", what.equals("options") ? "" : "Spark's table: "));
       default ->
           throw new IOException(
               "making the %s ended with status %d %s"
@@ -175,10 +189,6 @@ record ShardFolder(Path path) implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (Stream<Path> all = Files.walk(path)) {
-      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    Folders.delete(path);
   }
 }

@@ -19,7 +19,7 @@ import org.apache.spark.sql.Row;
  */
 final class ShardRow {
   private static final int DIGITS = 16;
-  private static final String BETWEEN = "\0";
+  static final String BETWEEN = "\0";
 
   private ShardRow() {}
 
@@ -49,6 +49,10 @@ final class ShardRow {
     return List.of(row.substring(DIGITS).split(BETWEEN, -1));
   }
 
+  static long hash(String row) {
+    return HexFormat.fromHexDigitsToLong(row, 0, DIGITS);
+  }
+
   static int worker(String row, int workers) {
     return (int) (Long.parseLong(row, DIGITS / 2, DIGITS, 16) % workers);
   }
@@ -56,6 +60,11 @@ final class ShardRow {
   /** Whether it is in the share of rows that come last. */
   static boolean isHeldOut(String row, double share) {
     return (double) Long.parseLong(row, 0, DIGITS / 2, 16) >= (1 - share) * 0x1p32;
+  }
+
+  /** A row's cells as a line of CSV. */
+  static String line(String row) {
+    return '"' + row.substring(DIGITS).replace("\"", "\"\"").replace(BETWEEN, "\",\"") + "\"\n";
   }
 
   /** A line of CSV. */

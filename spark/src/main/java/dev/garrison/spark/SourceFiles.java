@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -33,14 +35,19 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
   private static final int MOST_ROWS = 5000;
   private static final int CELLS = 5_000_000;
 
-  static SourceFiles check(Dataset<Row> table, Columns columns, TableSettings settings) {
+  static SourceFiles check(
+      Dataset<Row> table, Columns columns, TableSettings settings, Installation programs) {
     int count = table.inputFiles().length;
-    if (settings.badFiles().equals("ignore")) {
+    String setting = programs.embedded() ? "badFiles" : "spark.garrison.badFiles";
+    if (settings.badFiles().equals("ignore")
+        // An estimator's table often has no files, or one
+        || (programs.embedded() && count < FEWEST_FILES && settings.badFiles().equals("warn"))) {
       return new SourceFiles(table, List.of());
     } else if (count < FEWEST_FILES || count > MOST_FILES) {
       return unchecked(
           table,
           settings,
+          setting,
           "that takes from %d to %d files, and it has %d"
               .formatted(FEWEST_FILES, MOST_FILES, count));
     }
@@ -51,7 +58,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
     } catch (Exception e) {
       // Scala throws this without declaring it
       if (e instanceof SparkThrowable) {
-        return unchecked(table, settings, "its rows come from several sources");
+        return unchecked(table, settings, setting, "its rows come from several sources");
       }
       throw e;
     }
@@ -59,13 +66,14 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
     String task = settings.task();
     ShardFolder.Made found =
         traced
-            .mapToPair(row -> new Tuple2<>(row.getString(0), ShardRow.text(row.getStruct(1))))
-            .aggregateByKey(new Sample(size), 1, Sample::add, Sample::merge)
-            .mapPartitions(samples -> List.of(compare(samples, columns, task)).iterator())
+            .mapToPair(row -> new Tuple2<>(row.getString(0), row.getStruct(1)))
+            .aggregateByKey(
+                new Sample(size), 1, (sample, row) -> sample.add(row, columns), Sample::merge)
+            .mapPartitions(samples -> List.of(compare(samples, columns, task, programs)).iterator())
             .collect()
             .get(0);
     if (!found.error().isEmpty()) {
-      return unchecked(table, settings, found.error());
+      return unchecked(table, settings, setting, found.error());
     } else if (found.text().isEmpty()) {
       return new SourceFiles(table, List.of());
     }
@@ -73,7 +81,9 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
     Object[] bad = found.text().lines().toArray();
     if (settings.badFiles().equals("warn")) {
       warnings.add(
-          "warn: the rows of these files reach every worker, so --f does not protect against them; correct them, or set spark.garrison.badFiles=drop");
+          "warn: the rows of these files reach every worker, so --f does not protect against them; correct them, or set "
+              + setting
+              + "=drop");
       return new SourceFiles(table, warnings);
     }
     warnings.add("warn: %d of the table's %d files are dropped".formatted(bad.length, count));
@@ -81,10 +91,11 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
         table.filter(functions.not(functions.input_file_name().isin(bad))), warnings);
   }
 
-  private static SourceFiles unchecked(Dataset<Row> table, TableSettings settings, String why) {
+  private static SourceFiles unchecked(
+      Dataset<Row> table, TableSettings settings, String setting, String why) {
     String problem = "the table's files cannot be compared (" + why + ")";
     if (settings.badFiles().equals("drop")) {
-      throw new Refusal("spark.garrison.badFiles: " + problem + "; leave the setting out");
+      throw new Refusal(setting + ": " + problem + "; leave the setting out");
     }
     return new SourceFiles(
         table, List.of("warn: " + problem + ", and any bad rows reach every worker"));
@@ -92,8 +103,9 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
 
   /** Returns the files that disagree as its text, and a note on each. */
   private static ShardFolder.Made compare(
-      Iterator<Tuple2<String, Sample>> samples, Columns columns, String task) throws IOException {
-    try (ShardFolder folder = ShardFolder.create()) {
+      Iterator<Tuple2<String, Sample>> samples, Columns columns, String task, Installation programs)
+      throws IOException {
+    try (ShardFolder folder = ShardFolder.create(programs)) {
       Map<String, String> sources = new HashMap<>();
       Columns.Seen seen = columns.new Seen();
       while (samples.hasNext()) {
@@ -137,8 +149,12 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
       this.size = size;
     }
 
-    Sample add(String text) {
-      keep(ShardRow.of(text, seen++));
+    Sample add(Row row, Columns columns) {
+      // Most rows are not kept, and making their text would take longer than reading them
+      long hash = new SplittableRandom(((long) row.hashCode() << 32) + seen++).nextLong();
+      if (rows.size() < size || Long.compareUnsigned(hash, ShardRow.hash(rows.last())) < 0) {
+        keep(HexFormat.of().toHexDigits(hash) + columns.text(row));
+      }
       return this;
     }
 

@@ -62,7 +62,7 @@ public final class Sweep {
   }
 
   private static void work(String command) throws IOException, InterruptedException {
-    Child run = new Child(List.of("/bin/sh", "-c", command), Map.of());
+    Child run = new Child(List.of("/bin/sh", "-c", command), Map.of(), System.out::println);
     try (run) {
       while (!run.awaitBriefly() && !TaskContext.get().isInterrupted()) {}
     }

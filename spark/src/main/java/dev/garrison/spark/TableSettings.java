@@ -76,6 +76,12 @@ record TableSettings(
             badFiles));
   }
 
+  TableSettings {
+    if (testFile.filter(Folders::isUrl).isPresent()) {
+      throw new Refusal("testFile: is a URL; copy the file to the driver, and name its path");
+    }
+  }
+
   private static int workers(List<String> words, int nodes) {
     String line = String.join(" ", words);
     return Stream.of(WORKERS, CONFIGURED)

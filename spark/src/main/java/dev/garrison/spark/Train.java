@@ -1,30 +1,20 @@
 package dev.garrison.spark;
 
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
-import org.apache.spark.SparkEnv;
-import org.apache.spark.TaskContext;
-import org.apache.spark.api.java.JavaFutureAction;
+import org.apache.spark.SparkThrowable;
 import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
 import sun.misc.Signal;
 
-/**
- * One run on Spark. The driver runs the parameter server. Each node is an ordinary task, which
- * Spark starts again by itself when it fails; a barrier stage would restart them all. Parameters
- * and proposals do not pass through Spark.
- */
+/** The application for {@code spark-submit} that makes one run. */
 public final class Train {
   private static final String NODES = "spark.garrison.nodes";
-  private static final int END_SECONDS = 15;
 
   private Train() {}
 
@@ -48,52 +38,42 @@ public final class Train {
 
   private static int run(List<String> words) throws IOException, InterruptedException {
     SparkConf conf = new SparkConf();
-    Archive.check(conf);
+    if (conf.contains("spark.remote") || conf.contains("spark.local.connect")) {
+      throw Query.connect();
+    }
+    Installation.check(conf);
     int nodes = nodes(conf);
     Optional<TableSettings> table = TableSettings.of(conf::get, words, nodes);
+    Folders.refuseUrl(String.join(" ", words));
     if (conf.get("spark.submit.deployMode", "").equals("cluster")) {
       Folders.checkLasting(String.join(" ", words));
     }
-    boolean encrypted =
-        conf.getBoolean("spark.network.crypto.enabled", false)
-            || conf.getBoolean("spark.ssl.rpc.enabled", false);
-    if (!(conf.getBoolean("spark.authenticate", false) && encrypted)
-        && !words.contains("--insecure")) {
+    if (!Desk.missingSettings(conf).isEmpty() && !words.contains("--insecure")) {
       throw new Refusal(
           "anybody could ask this driver for a certificate; set spark.authenticate and"
               + " spark.network.crypto.enabled, or give --insecure on one machine");
     }
-    conf.set("spark.plugins", conf.get("spark.plugins", "") + "," + Relay.class.getName())
-        .set("spark.speculation", "false")
+    conf.set("spark.speculation", "false")
         .setIfMissing("spark.stage.maxConsecutiveAttempts", "100")
         .setIfMissing("spark.task.maxFailures", "100");
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
+      Slots.shortage(spark.sc(), nodes)
+          .ifPresent(
+              why ->
+                  System.err.printf(
+                      "warn: %s; the other nodes' workers are missing until slots are free, so lower %s or add cores%n",
+                      why, NODES));
       if (table.isEmpty()) {
-        return train(
-            spark,
-            nodes,
-            words,
-            tickets ->
-                List.of(
-                    spark
-                        .parallelize(tickets, nodes)
-                        .foreachAsync(ticket -> serve(ticket, nodes, words, Map.of()))));
+        return train(spark, nodes, words, Optional.empty());
       }
-      SparkTable data = SparkTable.prepare(table.get());
-      List<String> all =
-          Stream.concat(words.stream(), Stream.of("--dataset", data.dataset())).toList();
-      int status =
-          train(
-              spark,
-              nodes,
-              all,
-              tickets ->
-                  tickets.stream()
-                      .map(ticket -> startWithShards(spark, data, ticket, nodes, all))
-                      .toList());
-      // Spark's own log has buried them by now
-      data.warnings().forEach(System.err::println);
-      return status;
+      try (SparkTable data = prepare(spark, table.get())) {
+        List<String> all =
+            Stream.concat(words.stream(), Stream.of("--dataset", data.dataset())).toList();
+        int status = train(spark, nodes, all, Optional.of(data));
+        // Spark's own log has buried them by now
+        data.warnings().forEach(System.err::println);
+        return status;
+      }
     }
   }
 
@@ -107,94 +87,49 @@ public final class Train {
     return Integer.parseInt(nodes);
   }
 
-  /**
-   * Each such node is a job of its own. Spark recomputes lost rows by repeating their stage, and
-   * would otherwise start the healthy nodes again too.
-   */
-  private static JavaFutureAction<Void> startWithShards(
-      JavaSparkContext spark,
-      SparkTable table,
-      Relay.Ticket ticket,
-      int nodes,
-      List<String> words) {
-    Columns columns = table.columns();
-    int workers = table.shards().getNumPartitions();
-    // The ticket goes as data, since every executor can fetch a task's code
-    return spark
-        .parallelize(List.of(ticket), 1)
-        .zipPartitions(
-            table.ofNode(ticket.node(), nodes),
-            (own, rows) -> {
-              try (ShardFolder folder = ShardFolder.create()) {
-                folder.writeShards(columns, rows, workers);
-                serve(own.next(), nodes, words, folder.variables());
-              }
-              return Collections.<String>emptyIterator();
-            })
-        .foreachAsync(nothing -> {});
+  private static SparkTable prepare(JavaSparkContext spark, TableSettings settings)
+      throws IOException {
+    try {
+      Dataset<Row> table = Query.run(spark.sc(), settings.statements());
+      Columns columns = Columns.of(table.schema().fields(), settings.label(), List.of());
+      return new Sharding(settings, Installation.SUBMITTED, 0, true, System.err::println)
+          .prepare(table, columns);
+    } catch (Exception e) {
+      // Scala throws these without declaring them
+      if (e instanceof SparkThrowable) {
+        throw new Refusal(
+            "Spark cannot read the table: %s; check spark.garrison.table, spark.garrison.sql and spark.sql.catalogImplementation"
+                .formatted(e.getMessage().strip().lines().findFirst().orElse("")));
+      }
+      throw e;
+    }
   }
 
   private static int train(
-      JavaSparkContext spark,
-      int nodes,
-      List<String> words,
-      Function<List<Relay.Ticket>, List<JavaFutureAction<Void>>> startNodes)
+      JavaSparkContext spark, int nodes, List<String> words, Optional<SparkTable> table)
       throws IOException, InterruptedException {
-    Meeting meeting = Meeting.create();
-    Relay.Desk desk = new Relay.Desk(meeting, nodes);
-    Relay.open(desk);
-    List<JavaFutureAction<Void>> jobs = startNodes.apply(desk.tickets());
-    Child server =
-        meeting.start(0, nodes + 1, spark.getConf().get("spark.driver.host"), words, Map.of());
-    // In place of the JVM's shutdown, in which Spark would end the nodes before the run has saved
-    for (String name : List.of("INT", "TERM")) {
-      Signal.handle(new Signal(name), signal -> server.close());
-    }
-    try (server) {
-      while (!server.awaitBriefly() && jobs.stream().noneMatch(JavaFutureAction::isDone)) {}
-    }
-    desk.close();
+    Child[] server = new Child[1];
+    Job job =
+        new Job(
+            spark,
+            Installation.SUBMITTED,
+            nodes,
+            words,
+            started -> {
+              server[0] = started;
+              // In place of the JVM's shutdown, in which Spark would end the nodes before the run
+              // has saved
+              for (String name : List.of("INT", "TERM")) {
+                Signal.handle(new Signal(name), signal -> started.close());
+              }
+            });
     try {
-      for (JavaFutureAction<Void> job : jobs) {
-        job.get(END_SECONDS, TimeUnit.SECONDS);
-      }
-    } catch (TimeoutException e) {
-      jobs.forEach(job -> job.cancel(true));
+      return (table.isPresent() ? job.run(table.get()) : job.run()).status();
     } catch (ExecutionException e) {
       System.err.println(
           "error: Spark has ended the nodes: "
               + e.getCause().toString().lines().findFirst().orElse(""));
-      return Math.max(1, server.status());
-    }
-    return server.status();
-  }
-
-  /** A task. It throws if its node ends before the run does, so that Spark starts it again. */
-  private static void serve(
-      Relay.Ticket ticket, int nodes, List<String> words, Map<String, String> variables)
-      throws Exception {
-    int node = ticket.node();
-    Meeting meeting = Meeting.create();
-    TaskContext task = TaskContext.get();
-    String host = SparkEnv.get().blockManager().blockManagerId().host();
-    try (Child child = meeting.start(node + 1, nodes + 1, host, words, variables)) {
-      while (!task.isInterrupted()) {
-        boolean ended = child.awaitBriefly();
-        String[] answer =
-            (String[])
-                Relay.executor()
-                    .ask(
-                        new Relay.Post(
-                            ticket, task.taskAttemptId(), meeting.read(Meeting.fromNode(node))));
-        if (answer.length == 0) {
-          return;
-        }
-        if (ended) {
-          throw new IOException(
-              "node %d ended with status %d %s".formatted(node, child.status(), child.outcome()));
-        }
-        meeting.write(Meeting.toNode(node), answer);
-      }
+      return Math.max(1, server[0].status());
     }
   }
 }

@@ -9,21 +9,22 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RelayTest {
+class DeskTest {
   @Test
   void onlyTheLatestAttemptWithTheSlotsTokenIsHeard(@TempDir Path folder) throws IOException {
     Files.createDirectory(folder.resolve(".garrison-spark"));
     Meeting meeting = new Meeting(folder);
-    Relay.Desk desk = new Relay.Desk(meeting, 2);
-    Relay.Ticket own = desk.tickets().get(0);
     String[] honest = {"key", "address"};
     String[] other = {"other", "elsewhere"};
-    assertEquals(2, desk.answer(new Relay.Post(own, 5, honest)).length);
-    assertEquals(0, desk.answer(new Relay.Post(own, 4, other)).length);
-    assertEquals(
-        0,
-        desk.answer(new Relay.Post(new Relay.Ticket(0, desk.tickets().get(1).token()), 9, other))
-            .length);
+    Desk.Ticket own;
+    try (Desk desk = new Desk(meeting, 2, true)) {
+      own = desk.tickets().get(0);
+      assertEquals(2, Desk.ask(own, 5, honest).length);
+      assertEquals(0, Desk.ask(own, 4, other).length);
+      assertEquals(
+          0, Desk.ask(new Desk.Ticket(0, desk.tickets().get(1).token(), true), 9, other).length);
+    }
+    assertEquals(0, Desk.ask(own, 6, other).length);
     assertArrayEquals(honest, meeting.read(Meeting.fromNode(0)));
   }
 }

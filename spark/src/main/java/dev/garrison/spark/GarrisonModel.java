@@ -1,0 +1,232 @@
+package dev.garrison.spark;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.spark.SparkContext;
+import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.ml.Model;
+import org.apache.spark.ml.param.Param;
+import org.apache.spark.ml.param.ParamMap;
+import org.apache.spark.ml.util.DefaultParamsReader;
+import org.apache.spark.ml.util.DefaultParamsWriter;
+import org.apache.spark.ml.util.MLReader;
+import org.apache.spark.ml.util.MLWritable;
+import org.apache.spark.ml.util.MLWriter;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Encoders;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.types.StructType;
+import scala.Option;
+
+/**
+ * A model from {@link GarrisonClassifier} or {@link GarrisonRegressor}. It predicts on the
+ * executors, as {@code garrison predict} does. A saved one is a run's folder, which that command
+ * takes too. A regression adds only the column of predictions.
+ */
+public final class GarrisonModel extends Model<GarrisonModel> implements MLWritable {
+  private static final long serialVersionUID = 1L;
+
+  private final String uid;
+  private final FittedRun run;
+
+  GarrisonModel(String uid, FittedRun run) {
+    this.uid = uid;
+    this.run = run;
+    setDefault(predictionCol(), "prediction");
+    setDefault(probabilityCol(), "probability");
+    setDefault(rawPredictionCol(), "rawPrediction");
+    setDefault(predictedLabelCol(), "predictedLabel");
+  }
+
+  /** Reads one that Java or Python has saved. */
+  public static MLReader<GarrisonModel> read() {
+    return new MLReader<>() {
+      @Override
+      public GarrisonModel load(String path) {
+        FittedRun run;
+        try {
+          run = FittedRun.load(path, sc().hadoopConfiguration());
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+        DefaultParamsReader.Metadata saved = DefaultParamsReader.loadMetadata(path, sc(), "");
+        GarrisonModel model = new GarrisonModel(saved.uid(), run);
+        saved.getAndSetParams(model, Option.empty());
+        return model;
+      }
+    };
+  }
+
+  /** Loads one from any of Spark's file systems. */
+  public static GarrisonModel load(String path) {
+    return read().load(path);
+  }
+
+  @Override
+  public MLWriter write() {
+    return new MLWriter() {
+      @Override
+      public void saveImpl(String path) {
+        new DefaultParamsWriter(GarrisonModel.this).session(sparkSession()).saveImpl(path);
+        saveRun(path, sc());
+      }
+    };
+  }
+
+  /** Writes all but Spark's folder {@code metadata}, for a wrapper that writes that itself. */
+  public void saveRun(String path, SparkContext spark) {
+    try {
+      run.save(path, spark.hadoopConfiguration());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Dataset<Row> transform(Dataset<?> table) {
+    Query.refuseConnect(table);
+    StructType scored = transformSchema(table.schema());
+    SparkContext spark = table.sparkSession().sparkContext();
+    Broadcast<FittedRun> sent =
+        JavaSparkContext.fromSparkContext(spark).broadcast(run.forExecutors());
+    List<Output> added = List.copyOf(outputs().keySet());
+    try {
+      return table
+          .toDF()
+          .mapPartitions(
+              new Scoring(Installation.of(spark), sent, table.schema(), added),
+              Encoders.row(scored));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public StructType transformSchema(StructType table) {
+    Scoring.inputs(run, table);
+    return Output.appended(table, outputs(), run.classes());
+  }
+
+  private Map<Output, String> outputs() {
+    return Output.named(this, !run.classes().names().isEmpty(), run.classes().numeric());
+  }
+
+  /** The classes in the order of the probabilities; none for a regression. */
+  public String[] classes() {
+    return run.classes().names().toArray(String[]::new);
+  }
+
+  /** The run's report, as a page of HTML that needs no other file. */
+  public String report() {
+    return run.text("report.html");
+  }
+
+  /** All that the run concluded, as the text of its {@code outcome.json}. */
+  public String outcome() {
+    return run.text("outcome.json");
+  }
+
+  /** The workers that the run has a finding about. */
+  public String[] suspects() {
+    return fromOutcome("suspects").toArray(String[]::new);
+  }
+
+  /** The warnings about the table, and then those about the run. */
+  public String[] warnings() {
+    return Stream.concat(run.warnings().stream(), fromOutcome("warnings").stream())
+        .distinct()
+        .toArray(String[]::new);
+  }
+
+  private List<String> fromOutcome(String key) {
+    try {
+      return Json.strings(Json.parse(outcome()).path(key));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public String uid() {
+    return uid;
+  }
+
+  @Override
+  public GarrisonModel copy(ParamMap extra) {
+    return copyValues(new GarrisonModel(uid, run), extra).setParent(parent());
+  }
+
+  /** The column of predictions to add. An empty name leaves it out. */
+  public final Param<String> predictionCol() {
+    return new Param<>(uid(), "predictionCol", "the column of predictions to add");
+  }
+
+  /** Returns {@link #predictionCol}. */
+  public final String getPredictionCol() {
+    return getOrDefault(predictionCol());
+  }
+
+  /** Sets {@link #predictionCol}. */
+  public final GarrisonModel setPredictionCol(String value) {
+    set(predictionCol(), value);
+    return this;
+  }
+
+  /** The column of the classes' probabilities to add. An empty name leaves it out. */
+  public final Param<String> probabilityCol() {
+    return new Param<>(uid(), "probabilityCol", "the column of the classes' probabilities to add");
+  }
+
+  /** Returns {@link #probabilityCol}. */
+  public final String getProbabilityCol() {
+    return getOrDefault(probabilityCol());
+  }
+
+  /** Sets {@link #probabilityCol}. */
+  public final GarrisonModel setProbabilityCol(String value) {
+    set(probabilityCol(), value);
+    return this;
+  }
+
+  /** The column of the classes' logits to add. An empty name leaves it out. */
+  public final Param<String> rawPredictionCol() {
+    return new Param<>(uid(), "rawPredictionCol", "the column of the classes' logits to add");
+  }
+
+  /** Returns {@link #rawPredictionCol}. */
+  public final String getRawPredictionCol() {
+    return getOrDefault(rawPredictionCol());
+  }
+
+  /** Sets {@link #rawPredictionCol}. */
+  public final GarrisonModel setRawPredictionCol(String value) {
+    set(rawPredictionCol(), value);
+    return this;
+  }
+
+  /**
+   * The column of the predicted class to add, if the labels are no numbers. An empty name leaves it
+   * out.
+   */
+  public final Param<String> predictedLabelCol() {
+    return new Param<>(
+        uid(),
+        "predictedLabelCol",
+        "the column of the predicted class to add, if the labels are no numbers");
+  }
+
+  /** Returns {@link #predictedLabelCol}. */
+  public final String getPredictedLabelCol() {
+    return getOrDefault(predictedLabelCol());
+  }
+
+  /** Sets {@link #predictedLabelCol}. */
+  public final GarrisonModel setPredictedLabelCol(String value) {
+    set(predictedLabelCol(), value);
+    return this;
+  }
+}

@@ -1,0 +1,180 @@
+package dev.garrison.spark;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.apache.spark.HashPartitioner;
+import org.apache.spark.api.java.JavaPairRDD;
+import org.apache.spark.api.java.JavaRDD;
+import org.apache.spark.api.java.StorageLevels;
+import org.apache.spark.serializer.KryoSerializer;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import scala.Tuple2;
+import scala.reflect.ClassTag;
+import scala.reflect.ClassTag$;
+
+/**
+ * The jobs that come before training. Executors make the schema and the shards; the driver gets the
+ * manifest, and the rows that are held out.
+ *
+ * @param validation the share of rows to hold out for that, or 0
+ * @param resumable whether a later application may resume the run
+ * @param say gets lines that begin with {@code info:} or {@code warn:}
+ */
+record Sharding(
+    TableSettings settings,
+    Installation programs,
+    double validation,
+    boolean resumable,
+    Consumer<String> say) {
+  private static final int SAMPLE_ROWS = 10_000;
+  private static final double HELD_ROWS = 10_000;
+  private static final double TEST_SHARE = 0.2;
+  private static final int FEWEST_PER_WORKER = 20;
+
+  /** Spark takes Kryo for an RDD that it knows to hold strings, and else Java's slow streams. */
+  private static final ClassTag<String> STRING = ClassTag$.MODULE$.apply(String.class);
+
+  SparkTable prepare(Dataset<Row> table, Columns columns) throws IOException {
+    List<String> warnings = new ArrayList<>();
+    Optional<String> doubts = Repeatability.doubts(table);
+    if (doubts.isPresent() && resumable) {
+      warnings.add(
+          "warn: the query may give other rows each time (%s); it is evaluated once for this run, but a resume may refuse its shards, so save the table first"
+              .formatted(doubts.get()));
+    }
+    SourceFiles files = SourceFiles.check(table, columns, settings, programs);
+    warnings.addAll(files.warnings());
+    warnings.forEach(say);
+    JavaRDD<String> all = hashed(files.table().javaRDD(), columns, settings.workers());
+    // Rows that Spark cannot compute again need a second copy to outlast an executor
+    all.persist(
+        doubts.isPresent() && Slots.executors(all.context()) > 1
+            ? StorageLevels.DISK_ONLY_2
+            : StorageLevels.DISK_ONLY);
+    ShardFolder here = ShardFolder.create(programs);
+    SparkTable made = null;
+    try {
+      made = shard(columns, all, here, warnings);
+      return made;
+    } finally {
+      if (made == null) {
+        SparkTable.release(all, here);
+      }
+    }
+  }
+
+  private static JavaRDD<String> hashed(JavaRDD<Row> table, Columns columns, int workers) {
+    return sorted(
+        table
+            .mapToPair(row -> new Tuple2<>(columns.text(row), 1L))
+            .combineByKey(
+                one -> one,
+                Long::sum,
+                Long::sum,
+                new HashPartitioner(Math.max(workers, table.getNumPartitions())),
+                false,
+                new KryoSerializer(table.context().getConf()))
+            .flatMap(
+                equal ->
+                    LongStream.range(0, equal._2())
+                        .mapToObj(copy -> ShardRow.of(equal._1(), copy))
+                        .iterator()),
+        workers);
+  }
+
+  private SparkTable shard(
+      Columns columns, JavaRDD<String> all, ShardFolder here, List<String> warnings)
+      throws IOException {
+    int workers = settings.workers();
+    long count = all.count();
+    if (count < (long) FEWEST_PER_WORKER * workers) {
+      throw new Refusal(
+          "Spark's table has %d rows, and each of %d workers needs %d; add rows, or take fewer workers"
+              .formatted(count, workers, FEWEST_PER_WORKER));
+    }
+    double most = HELD_ROWS / (double) count;
+    double test = settings.testFile().isPresent() ? 0 : Math.min(TEST_SHARE, most);
+    double held = test + Math.min(validation * (1 - test), most);
+    JavaRDD<String> shards = all.filter(row -> !ShardRow.isHeldOut(row, held));
+    String schema = schema(columns, all, settings.task(), programs).orRefuse(say);
+    Path manifest = here.merge(parts(columns, shards, schema, programs), workers, say);
+    if (held > 0) {
+      List<String> rows = all.filter(row -> ShardRow.isHeldOut(row, held)).collect();
+      here.write(
+          columns,
+          rows.stream().filter(row -> ShardRow.isHeldOut(row, test)).iterator(),
+          row -> "test.csv");
+      here.write(
+          columns,
+          rows.stream().filter(row -> !ShardRow.isHeldOut(row, test)).iterator(),
+          row -> "validation.csv");
+      say.accept(
+          "info: %d of the table's %d rows are held out, and go to the driver for tests"
+              .formatted(rows.size(), count));
+    }
+    String dataset =
+        "shards,file:(%s),test-file:(%s)"
+            .formatted(manifest, settings.testFile().orElse(here.path() + "/test.csv"));
+    if (validation > 0) {
+      dataset += ",validation-file:(" + here.path() + "/validation.csv)";
+    }
+    return new SparkTable(columns, all, shards, here, schema, dataset, warnings);
+  }
+
+  private static JavaRDD<String> sorted(JavaRDD<String> rows, int partitions) {
+    return JavaPairRDD.fromRDD(rows.mapToPair(row -> new Tuple2<>(row, "")).rdd(), STRING, STRING)
+        .repartitionAndSortWithinPartitions(new ShardRow.ByWorker(partitions))
+        .keys();
+  }
+
+  private static ShardFolder.Made schema(
+      Columns columns, JavaRDD<String> all, String task, Installation programs) {
+    int each = 1 + SAMPLE_ROWS / all.getNumPartitions();
+    return sorted(all.mapPartitions(rows -> sample(columns, rows, each)), 1)
+        .mapPartitions(
+            rows -> {
+              try (ShardFolder folder = ShardFolder.create(programs)) {
+                return List.of(folder.schema(columns, rows, task)).iterator();
+              }
+            })
+        .collect()
+        .get(0);
+  }
+
+  /**
+   * A partition's first rows, which are random, and each later one with a new category or class.
+   */
+  private static Iterator<String> sample(Columns columns, Iterator<String> rows, int size) {
+    Columns.Seen seen = columns.new Seen();
+    List<String> sample = new ArrayList<>();
+    rows.forEachRemaining(
+        row -> {
+          if (seen.add(ShardRow.cells(row)) || sample.size() < size) {
+            sample.add(row);
+          }
+        });
+    return sample.iterator();
+  }
+
+  private static List<ShardFolder.Made> parts(
+      Columns columns, JavaRDD<String> shards, String schema, Installation programs) {
+    int workers = shards.getNumPartitions();
+    return shards
+        .coalesce(Math.max(1, Slots.count(shards.context())))
+        .mapPartitions(
+            rows -> {
+              try (ShardFolder folder = ShardFolder.create(programs)) {
+                folder.writeShards(columns, rows, workers);
+                return List.of(folder.parts(schema)).iterator();
+              }
+            })
+        .collect();
+  }
+}
