@@ -12,16 +12,19 @@ from typing import Any
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 MODULES = ("tools", "deploy", "benchmarks", "cloud")
+SPARK = "spark/garrison-spark.jar"
 
 
 def _build(home: Path) -> dict[str, Path]:
-    """Builds what is stale, and returns each folder of jars by its place in an installation."""
+    """Builds what is stale, and returns each jar or folder by its place in an installation."""
     built = {"lib": home / "runner/target/garrison/lib"}
     built |= {f"lib/{module}": home / module / "target/lib" for module in MODULES}
     jars = [
         folder / f"garrison-{module}.jar"
         for module, folder in zip(("runner", *MODULES), built.values(), strict=True)
     ]
+    built[SPARK] = home / "spark/target/garrison-spark.jar"
+    jars.append(built[SPARK])
     sources = [home / "pom.xml", *home.glob("*/pom.xml"), *home.glob("*/src/main/**/*")]
     changed = max(map(os.path.getmtime, sources))
     if not all(jar.exists() and os.path.getmtime(jar) >= changed for jar in jars):
@@ -30,7 +33,7 @@ def _build(home: Path) -> dict[str, Path]:
                 "error: mvn: not found; install Maven, 3.8 or newer, to build this clone,"
                 " or install from a wheel or the tarball"
             )
-        maven = f"mvn -B -q -pl {','.join(MODULES)} -am -Dmaven.test.skip package"
+        maven = f"mvn -B -q -pl {','.join(MODULES)},spark -am -Dmaven.test.skip package"
         subprocess.run(maven.split(), cwd=home, check=True)
         for jar in jars:
             # A jar whose content did not change keeps its time
@@ -45,7 +48,8 @@ class Programs(BuildHookInterface):
             raise SystemExit(f"error: the server is not editable; put {home}/bin on the PATH")
         if not (home / "bin/launch").exists():
             raise SystemExit("error: this folder is not inside Garrison; use its clone or tarball")
-        parts = _build(home) if (home / "pom.xml").exists() else {"lib": home / "lib"}
+        packed = {name: home / name for name in ("lib", SPARK)}
+        parts = _build(home) if (home / "pom.xml").exists() else packed
         parts |= {
             name: home / name for name in ("bin", "examples", "LICENSE", "components.cdx.json")
         }

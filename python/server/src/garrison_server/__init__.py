@@ -1,4 +1,4 @@
-"""Garrison as pip installs it. This folder has bin, lib and examples, as the tarball does."""
+"""Garrison as pip installs it. This folder has bin, lib, spark and examples, like the tarball."""
 
 import os
 import signal

@@ -1,0 +1,222 @@
+"""The estimators in a plain local session, as a notebook has it. The long tests fit again."""
+
+import csv
+import json
+import os
+import shutil
+import subprocess
+import sys
+
+import pytest
+from pyspark.ml import Pipeline, PipelineModel
+from pyspark.ml.evaluation import (
+    BinaryClassificationEvaluator,
+    MulticlassClassificationEvaluator,
+    RegressionEvaluator,
+)
+from pyspark.ml.feature import SQLTransformer, VectorAssembler
+from pyspark.ml.linalg import Vectors
+from pyspark.sql import SparkSession
+from spark_support import QUICK_JVM, programs_below
+
+from garrison import GarrisonError
+from garrison._bridge import installation
+from garrison.spark import GarrisonClassifier, GarrisonModel, GarrisonRegressor
+
+# NA is North America, and decides the label as much as x does
+ROWS = """SELECT id AS member, if(id % 40 = 7, NULL, sin(id)) AS x, float(cos(3 * id)) AS `y.z`,
+  md5(string(id)) AS note, date_add(DATE'2024-01-01', int(id % 50)) AS day,
+  timestamp_seconds(1700000000 + 977 * (id % 91)) AS seen, id % 2 = 0 AS even,
+  if(id % 3 = 0, 'NA', if(id % 3 = 1, 'EU', NULL)) AS region,
+  if(sin(id) + int(id % 3 = 0) > 0.5, 'yes', 'no') AS churn FROM range({}, {}, 1, 2)"""
+INPUTS = ["x", "y.z", "note", "day", "seen", "even", "region"]
+
+
+@pytest.fixture(scope="module")
+def spark(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("spark")
+    session = (
+        SparkSession.builder.master("local[2]")
+        .config(map={**QUICK_JVM, "spark.sql.warehouse.dir": str(folder)})
+        .getOrCreate()
+    )
+    yield session
+    jvm = session.sparkContext._gateway.proc
+    session.stop()
+    jvm.stdin.close()
+    jvm.wait()
+
+
+@pytest.fixture(scope="module")
+def pipeline(spark):
+    stages = [
+        SQLTransformer(statement="SELECT *, int(churn = 'yes') AS label FROM __THIS__"),
+        GarrisonClassifier(
+            labelCol="churn",
+            featuresCols=INPUTS,
+            max_step=100,
+            attack="reverse",
+            nb_real_byz_workers=1,
+            byzantine_ids=[2],
+        ),
+    ]
+    return Pipeline(stages=stages).fit(spark.sql(ROWS.format(0, 3000)))
+
+
+@pytest.fixture(scope="module")
+def new(spark):
+    # More rows in each partition than a task holds at once
+    return spark.sql(ROWS.format(3000, 13_000))
+
+
+@pytest.fixture(scope="module")
+def saved(pipeline, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("saved") / "pipeline"
+    pipeline.save(folder.as_uri())
+    return folder
+
+
+def test_a_pipeline_learns_despite_a_liar_and_names_it(pipeline, new):
+    model = pipeline.stages[-1]
+    scored = pipeline.transform(new.drop("note"))
+    assert scored.columns[-4:] == ["rawPrediction", "probability", "prediction", "predictedLabel"]
+    # Without the region, or with NA as missing, the best possible is below 0.9
+    assert MulticlassClassificationEvaluator(metricName="accuracy").evaluate(scored) > 0.93
+    assert BinaryClassificationEvaluator().evaluate(scored) > 0.97
+    assert model.classes == ["no", "yes"]
+    assert model.suspects == model.outcome.suspects == ["2"]
+    assert model.outcome.step == 100
+    assert "</html>" in model.report
+    assert any("note looks like an identifier" in warning for warning in model.warnings)
+
+
+def test_a_loaded_pipeline_gives_the_answers_of_predict(saved, new, tmp_path):
+    new.coalesce(1).write.parquet(str(tmp_path / "new"))
+    (stage,) = saved.glob("stages/1_*")
+    predict = [installation.home() / "bin/garrison", "predict", stage, "--input", tmp_path / "new"]
+    text = subprocess.check_output([*predict, "--keep", "member"], text=True)
+    expected = {int(row["member"]): row for row in csv.DictReader(text.splitlines())}
+    rows = PipelineModel.load(str(saved)).transform(new).collect()
+    assert len(rows) == len(expected) == 10_000
+    for row in rows:
+        assert row.predictedLabel == expected[row.member]["prediction"]
+        # A float's rounding, which may depend on the row's place in its batch
+        right = float(expected[row.member]["probability_yes"])
+        assert row.probability[1] == pytest.approx(right, abs=1e-6)
+
+
+def test_rows_keep_their_cells_and_their_order(pipeline, new):
+    model = pipeline.stages[-1]
+    scored = model.transform(new, {model.rawPredictionCol: "", model.predictionCol: "p"})
+    assert scored.columns == [*new.columns, "probability", "p", "predictedLabel"]
+    assert scored.select(new.columns[0], *new.columns[3:]).head(9) == new.drop("x", "y.z").head(9)
+    assert scored.where("member = 12999").count() == 1
+    assert model.transform(new.where("member < 0")).count() == 0
+    assert model.getPredictionCol() == "prediction"
+
+
+def test_a_table_that_does_not_fit_the_model_is_refused_by_name(pipeline, new):
+    model = pipeline.stages[-1]
+    with pytest.raises(GarrisonError, match='expected one column "x"'):
+        model.transform(new.drop("x"))
+    with pytest.raises(GarrisonError, match="column x is of type array"):
+        model.transform(new.selectExpr("array(x) AS x", *(f"`{name}`" for name in INPUTS[1:])))
+    with pytest.raises(GarrisonError, match="probabilityCol: the table has a column"):
+        model.transform(new.selectExpr("*", "1 AS Probability"))
+
+
+def test_a_damaged_or_later_model_is_refused(saved, tmp_path):
+    (stage,) = saved.glob("stages/1_*")
+    folder = shutil.copytree(stage, tmp_path / "model", ignore=shutil.ignore_patterns("*.crc"))
+    schema = folder / "schema.json"
+    schema.write_text(schema.read_text().replace("EU", "UE"))
+    with pytest.raises(GarrisonError, match="schema.json has changed"):
+        GarrisonModel.load(str(folder))
+    (folder / "spark.json").write_text('{"format": 2}')
+    with pytest.raises(GarrisonError, match="has format 2"):
+        GarrisonModel.load(str(folder))
+    with pytest.raises(GarrisonError, match="has no spark.json"):
+        GarrisonModel.load(str(tmp_path))
+
+
+@pytest.mark.parametrize(
+    ("given", "message"),
+    [
+        ({"labelCol": "left"}, 'labelCol: expected one column "left"'),
+        ({"labelCol": "day"}, "labelCol: expected numbers, strings or booleans"),
+        ({"featuresCols": ["x", "churn"]}, "not the label"),
+        ({"featuresCol": "x", "featuresCols": ["x"]}, "set one of them"),
+        ({"numWorkers": 0}, "numWorkers given invalid value 0"),
+        ({"numworker": 3}, "numworker"),
+        ({"numWorker": 3}, "numWorker: neither an option"),
+        ({"checkpoint_dir": "hdfs://127.0.0.1:1/models"}, '"hdfs:…" is a URL'),
+        ({"testFile": "s3a://bucket/test.csv"}, "testFile: is a URL"),
+        ({"numNodes": 3}, "3 nodes need as many task slots, and Spark has 2"),
+    ],
+)
+def test_a_mistake_is_refused_before_any_job(spark, new, given, message):
+    spark.sparkContext.setJobGroup(message, "a mistake")
+    with pytest.raises(GarrisonError, match=message):
+        GarrisonClassifier(**{"labelCol": "churn", **given}).fit(new)
+    assert spark.sparkContext.statusTracker().getJobIdsForGroup(message) == []
+
+
+def test_spark_connect_is_refused_by_name():
+    table = type("DataFrame", (), {"__module__": "pyspark.sql.connect.dataframe"})()
+    with pytest.raises(GarrisonError, match="Spark Connect is not supported"):
+        GarrisonRegressor().fit(table)
+
+
+def test_an_estimator_is_saved_with_its_options(spark, tmp_path):
+    GarrisonRegressor(f=2, numWorkers=9, max_step=5, keep_best=True).save(str(tmp_path / "e"))
+    loaded = GarrisonRegressor.load(str(tmp_path / "e"))
+    assert loaded.getOrDefault("f") == 2
+    assert loaded.getOrDefault("options") == {"max_step": 5, "keep_best": True}
+
+
+@pytest.mark.long
+def test_a_new_application_loads_the_pipeline(saved, pipeline, new, tmp_path):
+    program = f"""
+import json
+from pyspark.ml import PipelineModel
+from pyspark.sql import SparkSession
+spark = SparkSession.builder.master("local[1]").config(map={QUICK_JVM}).getOrCreate()
+scored = PipelineModel.load({str(saved)!r}).transform(spark.sql({ROWS.format(3000, 13_000)!r}))
+print(json.dumps([row.probability[1] for row in scored.head(20)]))
+"""
+    output = subprocess.check_output([sys.executable, "-c", program], cwd=tmp_path, text=True)
+    expected = [row.probability[1] for row in pipeline.transform(new).head(20)]
+    assert json.loads(output.splitlines()[-1]) == expected
+
+
+@pytest.mark.long
+def test_a_regression_on_vectors_stops_early_and_leaves_nothing(spark, tmp_path):
+    rows = spark.sql(
+        "SELECT a, b, 1000 + 30 * a - 20 * b AS label"
+        " FROM (SELECT rand(1) AS a, rand(2) AS b FROM range(0, 2000, 1, 2))"
+    )
+    rows = VectorAssembler(inputCols=["a", "b"], outputCol="features").transform(rows)
+    before = programs_below(os.getpid())
+    estimator = GarrisonRegressor(
+        numWorkers=3, numNodes=2, max_step=150, keep_best=True, checkpoint_dir=tmp_path / "run"
+    )
+    model = estimator.fit(rows)
+    assert programs_below(os.getpid()) <= before
+    assert spark.sparkContext._jsc.getPersistentRDDs().isEmpty()
+    assert model.outcome.kept_step is not None
+    assert any("may give other rows each time (rand)" in warning for warning in model.warnings)
+    columns = json.loads((tmp_path / "run/schema.json").read_text())["columns"]
+    assert [column["name"] for column in columns] == ["a", "b"]
+    scored = model.transform(rows)
+    assert scored.columns == [*rows.columns, "prediction"]
+    assert RegressionEvaluator(metricName="r2").evaluate(scored) > 0.99
+    odd = spark.createDataFrame(
+        [(None,), (Vectors.sparse(2, {0: 1}),)], rows.select("features").schema
+    )
+    # The mean, and the value at (1, 0); the labels' deviation is 10
+    assert [row.prediction for row in model.transform(odd).collect()] == pytest.approx(
+        [1005, 1030], abs=1.5
+    )
+    short = spark.createDataFrame([(Vectors.dense(1),)], ["features"])
+    with pytest.raises(Exception, match="expected vectors of 2 elements, got one of 1"):
+        model.transform(short).collect()
