@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.Doubles;
 import dev.garrison.experiments.internal.leaks.InventedTables;
 import dev.garrison.experiments.internal.leaks.InventedTables.Invented;
 import dev.garrison.experiments.internal.tables.TableFindings;
@@ -12,8 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -120,6 +126,69 @@ class TableLeaksTest {
         findings(table("subtotals"), "").doubts());
     Tables.assertSays(
         "lines 2, 23, 44, 65, 86 and 15 more", findings(table("totals above"), "").doubts());
+  }
+
+  @Test
+  void aTotalIsFoundAmongTheRowsOfItsCategory() {
+    // The last eight rows are the totals of the branches
+    IntUnaryOperator amount = k -> 100 + k * k % 97;
+    Path file =
+        Tables.write(
+            folder,
+            "branch,y",
+            48,
+            k ->
+                "b%d,%d"
+                    .formatted(
+                        k % 8,
+                        k < 40
+                            ? amount.applyAsInt(k)
+                            : IntStream.range(0, 5).map(j -> 8 * j + k % 8).map(amount).sum()));
+    Tables.assertSays("lines 42, 43, 44, 45, 46 and 3 more", findings(file, "").doubts());
+  }
+
+  @Test
+  void columnsThatGrowTogetherAreInTimeOrder() {
+    Random random = new Random(1);
+    double[] sums = new double[3];
+    Path file =
+        Tables.write(
+            folder,
+            "a,b,y",
+            200,
+            k -> {
+              Arrays.setAll(sums, column -> sums[column] + random.nextDouble());
+              return Doubles.join(",", sums);
+            });
+    Tables.assertSays("split:latest", findings(file, "").doubts());
+  }
+
+  @Test
+  void aColumnOfGroupsIsNamedWhateverItIsCalled() throws IOException {
+    Tables.assertSays(
+        "keep each group together with split-by:farm",
+        findings(new InventedTables(1).farms().write(folder), "").doubts());
+  }
+
+  @Test
+  void aClusterForEachClassIsNoGroup() {
+    Random random = new Random(1);
+    double[] centres = random.doubles(60, 0, 50).toArray();
+    IntFunction<Double> near = k -> centres[k % 60] + random.nextGaussian();
+    Path file =
+        Tables.write(
+            folder,
+            "a,b,c,y",
+            400,
+            k ->
+                near.apply(3 * k)
+                    + ","
+                    + near.apply(3 * k + 1)
+                    + ","
+                    + near.apply(3 * k + 2)
+                    + ",c"
+                    + k % 20);
+    assertEquals(List.of(), findings(file, "").doubts());
   }
 
   @Test

@@ -186,6 +186,7 @@ class TableRemediesTest {
       follow(patients, given, "looks like the key", 1);
     }
     follow(invented("specimens"), "", "looks like the key", 2);
+    follow(new InventedTables(1).farms().write(folder), "", "each value of", 2);
     Path batches = invented("numbered batches");
     for (String given : List.of("", "split:random", "split:latest")) {
       follow(batches, given, "near copies", 1);

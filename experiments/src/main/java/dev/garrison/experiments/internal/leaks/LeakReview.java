@@ -57,7 +57,11 @@ public final class LeakReview {
       checkTime(table, split, times, hasKey);
     }
     if (!hasKey && !partsCopies) {
-      NearCopies.doubt(table, train, test).ifPresent(doubt -> doubts.add(doubt + replacedByGroups));
+      GroupColumns.doubt(table)
+
+          // Neighbours in time are near copies too
+          .or(() -> timeOrder.isPresent() ? Optional.empty() : NearCopies.doubt(table, train, test))
+          .ifPresent(doubt -> doubts.add(doubt + replacedByGroups));
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -16,13 +17,19 @@ final class NearCopies {
   private static final int LEAST_PROBES = 20;
   private static final int PROBES = 150;
   private static final int MOST_ROWS = 8000;
-  private static final int LEAST_COLUMNS = 3;
+  private static final int LEAST_COLUMNS = 2;
   private static final int MOST_COLUMNS = 20;
 
   /** A column of fewer values makes gaps by itself. */
   private static final int LEAST_VALUES = 10;
 
-  private static final int NEIGHBOURS = 40;
+  private static final int LEAST_ROWS = 80;
+  private static final int MOST_NEIGHBOURS = 100;
+
+  /** Fewer clusters, in the table or in one class, are what a model should learn. */
+  private static final int LEAST_GROUPS = 10;
+
+  private static final int LEAST_GROUPS_OF_CLASS = 3;
 
   /** The ratio of squared distances. */
   private static final double GAP = 1.7;
@@ -60,7 +67,7 @@ final class NearCopies {
   }
 
   static Optional<String> doubt(RawTable table, int[] train, int[] test) {
-    return test.length < LEAST_PROBES || train.length < 2 * NEIGHBOURS
+    return test.length < LEAST_PROBES || train.length < LEAST_ROWS
         ? Optional.empty()
         : new NearCopies(table, train, test).doubt();
   }
@@ -72,7 +79,7 @@ final class NearCopies {
             .map(column -> table.values(column, rows))
             .filter(values -> Series.distinct(values).length >= LEAST_VALUES)
             .limit(MOST_COLUMNS)
-            .map(Series::ranks)
+            .map(NearCopies::scores)
             .toList();
     if (columns.size() < LEAST_COLUMNS) {
       return Optional.empty();
@@ -109,26 +116,50 @@ final class NearCopies {
         distances[k] += (column[k] - own) * (column[k] - own);
       }
     }
-    int[] nearest = nearest(distances);
-    for (int k = NEIGHBOURS - 1; k > 0; k--) {
-      if (distances[nearest[k]] > GAP * distances[nearest[k - 1]]) {
-        return Optional.of(new Match(probe, nearest[0], nearest[k]));
+    int largest = largestGroup(probe);
+    int[] nearest = nearest(distances, beyondGap(largest) + 1);
+    for (int size = largest; size > 0; size--) {
+      int stranger = nearest[beyondGap(size)];
+      if (distances[stranger] > GAP * distances[nearest[size - 1]]) {
+        return Optional.of(new Match(probe, nearest[0], stranger));
       }
     }
     return Optional.empty();
   }
 
+  /** The first neighbour beyond a group's gap, in which a few stragglers may lie. */
+  private static int beyondGap(int size) {
+    return size + size / 2;
+  }
+
+  /** Normal scores, by Tukey's lambda distribution. Ranks alone would distort the groups. */
+  private static double[] scores(double[] values) {
+    return DoubleStream.of(Series.ranks(values))
+        .map(rank -> StrictMath.pow(rank, 0.14) - StrictMath.pow(1 - rank, 0.14))
+        .toArray();
+  }
+
+  private int largestGroup(int probe) {
+    int largest = Math.min(MOST_NEIGHBOURS, (rows.length - probes) / LEAST_GROUPS);
+    if (!table.label().isCategory()) {
+      return largest;
+    }
+    long ofClass =
+        IntStream.range(probes, rows.length).filter(k -> labels[k] == labels[probe]).count();
+    return Math.min(largest, (int) ofClass / LEAST_GROUPS_OF_CLASS);
+  }
+
   /** The nearest training rows in order, by insertion. */
-  private int[] nearest(double[] distances) {
-    int[] nearest = new int[NEIGHBOURS + 1];
+  private int[] nearest(double[] distances, int count) {
+    int[] nearest = new int[count + 1];
     for (int k = probes; k < rows.length; k++) {
-      int at = Math.min(k - probes, NEIGHBOURS);
+      int at = Math.min(k - probes, count);
       for (; at > 0 && distances[nearest[at - 1]] > distances[k]; at--) {
         nearest[at] = nearest[at - 1];
       }
       nearest[at] = k;
     }
-    return Arrays.copyOf(nearest, NEIGHBOURS);
+    return Arrays.copyOf(nearest, count);
   }
 
   private double gain(Match match) {
@@ -159,8 +190,6 @@ final class NearCopies {
         matches.stream().filter(one -> cells[one.row()] == cells[one.stranger()]).count();
     return Series.areWhole(cells)
         && within >= 0.9 * matches.size()
-        && between <= 0.2 * matches.size()
-        // A measurement that is equal too, such as an age, makes no key
-        && (column.isCategory() || Series.distinct(cells).length * NEIGHBOURS >= rows.length);
+        && between <= 0.2 * matches.size();
   }
 }

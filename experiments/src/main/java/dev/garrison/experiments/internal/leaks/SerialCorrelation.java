@@ -158,13 +158,15 @@ final class SerialCorrelation {
 
   /**
    * Along the file, if the inputs tell where in it a row lies. Sorting by a column makes neighbours
-   * alike too, so a sorted file needs an input that wanders, as only time makes it do.
+   * alike too, so a sorted file needs an input that wanders, or several that grow with the label.
    */
   boolean alongFile() {
     if (!areAlike(labels, IntStream.range(0, rows.length).toArray(), together)) {
       return false;
     }
     boolean sorted = isSortedBy(table.label());
+    boolean labelGrows = sorted && grows(table.label());
+    int growing = 0;
     boolean drifts = false;
     for (RawColumn input : table.inputs().stream().limit(MOST_COLUMNS).toList()) {
       double[] values = table.values(input, rows);
@@ -172,6 +174,7 @@ final class SerialCorrelation {
       double near = Series.variogram(ranks, 1);
       if (isSortedBy(input) && !countsRows(values)) {
         sorted = true;
+        growing += grows(input) ? 1 : 0;
       } else if (!input.isCategory() && near < ALIKE * Series.variance(ranks)) {
         drifts = true;
         if (!countsRows(values) && near < WANDERING * Series.variogram(ranks, FAR)) {
@@ -179,7 +182,13 @@ final class SerialCorrelation {
         }
       }
     }
-    return drifts && !sorted;
+    return (drifts && !sorted) || (labelGrows && growing > 1);
+  }
+
+  /** Of a sorted column: whether it is a quantity, and not one that forms blocks or cycles. */
+  private boolean grows(RawColumn column) {
+    return column.isNumber()
+        && 2 * Series.distinct(table.values(column, rows)).length > rows.length;
   }
 
   /** Also within the blocks of another column. */

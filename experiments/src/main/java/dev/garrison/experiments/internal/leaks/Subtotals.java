@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.leaks;
 
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -54,6 +55,7 @@ final class Subtotals {
 
   private Optional<String> doubt() {
     BitSet named = named();
+    List<int[]> groupings = categories.stream().map(this::words).toList();
     List<Found> all = new ArrayList<>();
     for (RawColumn column : numbers) {
       double[] values = new double[table.size()];
@@ -64,7 +66,8 @@ final class Subtotals {
       Stream.concat(
               Stream.of(
                   besideParts(values, true), besideParts(values, false), ifSums(values, named)),
-              categories.stream().map(category -> ofOneWord(values, category)))
+              groupings.stream()
+                  .flatMap(words -> Stream.of(ofOneWord(values, words), ofEachWord(values, words))))
           .filter(rows -> !rows.isEmpty())
           .forEach(rows -> all.add(new Found(column, rows)));
     }
@@ -116,14 +119,11 @@ final class Subtotals {
   }
 
   /** The rows of a category such as "All", or of empty cells, that add up to the others. */
-  private BitSet ofOneWord(double[] values, RawColumn column) {
-    int[] words = new int[values.length];
-    double[] sums = new double[column.words().size() + 1];
+  private static BitSet ofOneWord(double[] values, int[] words) {
+    double[] sums = new double[Ints.max(words) + 1];
     int[] counts = new int[sums.length];
     double all = 0;
     for (int row = 0; row < values.length; row++) {
-      double word = table.value(row, column);
-      words[row] = Double.isNaN(word) ? sums.length - 1 : (int) word;
       sums[words[row]] += values[row];
       counts[words[row]]++;
       all += values[row];
@@ -139,6 +139,47 @@ final class Subtotals {
       }
     }
     return rows;
+  }
+
+  /** The largest row of each category, if in nearly all it is the sum of the others. */
+  private static BitSet ofEachWord(double[] values, int[] words) {
+    double[] sums = new double[Ints.max(words) + 1];
+    int[] counts = new int[sums.length];
+    int[] largest = new int[sums.length];
+    for (int row = 0; row < values.length; row++) {
+      int word = words[row];
+      sums[word] += values[row];
+      if (counts[word]++ == 0 || values[row] > values[largest[word]]) {
+        largest[word] = row;
+      }
+    }
+    BitSet rows = new BitSet();
+    int covered = 0;
+    for (int word = 0; word < sums.length; word++) {
+      double total = values[largest[word]];
+      if (counts[word] > 2 && close(total, sums[word] - total, ROUNDING)) {
+        rows.set(largest[word]);
+        covered += counts[word];
+      }
+    }
+    return covered >= LEAST_COVERED * values.length && differ(values, rows) ? rows : new BitSet();
+  }
+
+  /** Each row's word. Missing cells have the number after the last. */
+  private int[] words(RawColumn column) {
+    int[] words = new int[table.size()];
+    for (int row = 0; row < words.length; row++) {
+      double word = table.value(row, column);
+      words[row] = Double.isNaN(word) ? column.words().size() : (int) word;
+    }
+    return words;
+  }
+
+  /** A short cycle like 1, 2, 3 adds up too, but always to the same total. */
+  private static boolean differ(double[] values, BitSet totals) {
+    double[] sums = totals.stream().mapToDouble(row -> values[row]).toArray();
+    return 2 * Series.distinct(sums).length > sums.length
+        && Series.distinct(values).length >= LEAST_PARTS;
   }
 
   private static boolean mayBeTotals(int rows, int all) {
@@ -178,14 +219,12 @@ final class Subtotals {
       }
     }
     int count = totals.cardinality();
-    double[] sums = totals.stream().mapToDouble(row -> values[row]).toArray();
-    // A running sum of mixed signs meets values by chance, and so does a short cycle like 1, 2, 3
+    // A running sum of mixed signs meets values by chance
     boolean certain =
         covered >= LEAST_COVERED * (values.length - count)
             && mayBeTotals(count, values.length)
             && Math.abs(all) >= sizes / 2
-            && 2 * Series.distinct(sums).length > count
-            && Series.distinct(values).length >= LEAST_PARTS;
+            && differ(values, totals);
     return certain ? totals : new BitSet();
   }
 

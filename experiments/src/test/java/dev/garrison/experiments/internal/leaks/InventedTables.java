@@ -103,7 +103,7 @@ public final class InventedTables {
             NEAR,
             "batch," + names(8, "y"),
             shuffled(groups(60, 12, 0.2, k -> k + ","))),
-        new Invented("bursts", NEAR, names(8, "y"), groups(50, 16, 0.2, k -> "")),
+        new Invented("bursts", "if they form groups", names(8, "y"), groups(50, 16, 0.2, k -> "")),
         new Invented("walks", TIME, "day," + names(5, "y"), walks(k -> START.plusDays(k) + ",")),
         new Invented("undated walks", TIME, names(5, "y"), walks(k -> "")),
         new Invented(
@@ -195,6 +195,12 @@ public final class InventedTables {
             "region,a,b,y",
             rows(600, k -> row("r" + k / 100, around(k / 100 % 3, 2), k / 100 % 3 + normal()))),
         clean("wide and short", names(40, "y"), of(120, 40, x -> row(x, x[0] + x[1] > normal()))));
+  }
+
+  /** Too few groups for a key, each with its own inputs and coin toss. */
+  public Invented farms() {
+    return new Invented(
+        "farms", "each value of", "farm," + names(8, "y"), groups(15, 40, 0.4, k -> "f" + k + ","));
   }
 
   /** Numbered stores, each with its own level of sales. */
