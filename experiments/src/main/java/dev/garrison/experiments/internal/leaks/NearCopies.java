@@ -17,7 +17,7 @@ final class NearCopies {
   private static final int LEAST_PROBES = 20;
   private static final int PROBES = 150;
   private static final int MOST_ROWS = 8000;
-  private static final int LEAST_COLUMNS = 2;
+  private static final int LEAST_COLUMNS = 3;
   private static final int MOST_COLUMNS = 20;
 
   /** A column of fewer values makes gaps by itself. */
