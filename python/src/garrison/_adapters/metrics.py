@@ -11,8 +11,9 @@ from garrison._sites.scores import MOST_METRICS, Scores, metrics_of
 
 LOG = logging.getLogger("garrison")
 _AFFIXES = re.compile(
-    r"(?i)^(eval|val|valid|validation|test|train)[_/. -]|[_/](val|epoch)$|/dataloader_idx_0$"
+    r"(?i)^(eval|val|valid|validation|test)[_/. -]|[_/](val|epoch)$|/dataloader_idx_0$"
 )
+_TRAINING = re.compile(r"(?i)(^|[_/. -])train(ing)?([_/. -]|$)")
 _ACCURACY = re.compile(r"acc|(binary|multiclass)?_?accuracy")
 
 
@@ -35,6 +36,7 @@ class Metrics:
                 self._warn_once(f"only loss, accuracy and {MOST_METRICS} more metrics are sent")
             else:
                 scores[name] = number
+        self._tell_choice(metrics, scores)
         if "accuracy" in scores:
             self._is_percentage |= 1.001 < scores["accuracy"] <= 100
             if self._is_percentage:
@@ -46,6 +48,27 @@ class Metrics:
                 # A mean of batches can round up
                 scores["accuracy"] = 1
         return scores
+
+    def _tell_choice(self, metrics: Mapping[str, Any], scores: Scores) -> None:
+        for score in "accuracy", "loss":
+            rivals = [name for name in metrics if _short(name) == score]
+            of_training = [name for name in metrics if _short(_TRAINING.sub("", name)) == score]
+            if of_training and score not in scores and is_of_training(of_training[0]):
+                self._warn_once(
+                    f"the metric {of_training[0]} is of the training data, so the site has no"
+                    f" {score}; report that of other data as val_{score}"
+                )
+            # In Keras, the bare name is that of the training data
+            elif len(rivals) > 1 and not _AFFIXES.search(rivals[0]):
+                self._warn_once(
+                    f"the site's {score} is the metric {rivals[0]}, and not {rivals[1]}; if it is"
+                    f" of the training data, name it train_{score}"
+                )
+
+
+def is_of_training(name: str) -> bool:
+    """Whether a metric's or a data set's name says that it is of the training data."""
+    return _TRAINING.search(name) is not None
 
 
 def loss_in(metrics: Mapping[str, Any]) -> float | None:
