@@ -73,7 +73,7 @@ class Task:
         """Stays the same when the run is resumed."""
         lasting = type(self.message)()
         lasting.CopyFrom(self.message)
-        for field in "certificate", "seat", "current_step", "labels":
+        for field in "certificate", "seat", "current_step", "labels", "order":
             lasting.ClearField(field)
         # An upgrade of both ends adds this feature, and must not void an approval
         lasting.features[:] = [name for name in lasting.features if name != AWAIT_RESULT]

@@ -33,7 +33,7 @@ __all__ = ["FEATURES", "Description", "Layout", "Tensors", "describe"]
 LOG = logging.getLogger("garrison")
 Tensors: TypeAlias = dict[str, NDArray[np.float32]]
 
-FEATURES: tuple[str, ...] = ("held-tensors", "labels")
+FEATURES: tuple[str, ...] = ("held-tensors", "labels", "order")
 """The features of the protocol that this module implements."""
 
 # For a site that does not say which tensors it expects
@@ -60,6 +60,8 @@ class Layout:
         self.weights, self.state = list(self._task.weights), list(self._task.state)
         self.names = self._matching.names
         """The site's name for each of the server's, except for obsolete constants."""
+        self.order = [self.names[name] for name in self._task.order if name in self.names]
+        """The site's names in the order of the server's file, if that states one."""
         self._obsolete: Tensors = {}
         self._frozen, self._may_warn = self._site.frozen, True
         self._positions = {tensor.name: k for k, tensor in enumerate(task.held_tensors)}
@@ -123,7 +125,7 @@ class Layout:
             if whole and source in tensors:
                 tensors[alias] = tensors[source].copy()
         note_shared(tensors)
-        return tensors
+        return {name: tensors[name] for name in self.order if name in tensors} | tensors
 
     def match(self, trained: Mapping[str, Any] | Module) -> Mapping[str, Any]:
         """Checks a site's tensors, and returns those that travel under the server's names."""

@@ -24,9 +24,12 @@ class TaskTensors:
         self.hashes = {t.name: list(t.hashes) for t in held if t.role == _FROZEN}
         self.tied: dict[str, str] = {t.name: t.tied_to for t in held if t.role == _TIED}
         self.local: set[str] = {t.name for t in held if t.role == _LOCAL}
+        indexed = list(self.shapes)
+        self.order = [indexed[k] for k in task.order if k < len(indexed)]
         sources = self.travelling | {name: self.shapes[name] for name in self.hashes}
         if (
             len(self.shapes) != len(task.tensors) + len(held)
+            or len(set(self.order)) != len(task.order)
             or any(tensor.role not in (_FROZEN, _TIED, _LOCAL) for tensor in held)
             or any(len(s) > 32 or min(s, default=0) < 0 for s in self.shapes.values())
             or any(sources.get(to) != self.shapes[name] for name, to in self.tied.items())

@@ -31,6 +31,12 @@ public interface Graphless {
     return false;
   }
 
+  /** Its tensors' names in the order that the sites' code expects; empty if that is unknown. */
+  @Internal
+  default ImmutableList<String> order() {
+    return ImmutableList.of();
+  }
+
   /** Its tensors that do not travel. */
   default ImmutableList<KeptTensor> kept() {
     return ImmutableList.of();

@@ -16,6 +16,9 @@ public final class SiteFeatures {
   /** The site compares the classes' names with its own. */
   @Internal public static final String LABELS = "labels";
 
+  /** The site hands the tensors to its own code in the order that the initial file states. */
+  @Internal public static final String ORDER = "order";
+
   /** The site scores models, takes no seat, and is asked for no step. */
   public static final String EVALUATE_ONLY = "evaluate-only";
 

@@ -19,6 +19,7 @@ record Negotiation(Hello hello, Task task) {
   private static final ImmutableSet<String> FEATURES =
       ImmutableSet.of(
           SiteFeatures.LABELS,
+          SiteFeatures.ORDER,
           SiteFeatures.SAME_MODEL,
           SiteFeatures.VALIDATION,
           SiteFeatures.METRICS,
@@ -144,6 +145,9 @@ record Negotiation(Hello hello, Task task) {
     }
     if (!has(SiteFeatures.LABELS)) {
       agreed.clearLabels();
+    }
+    if (!has(SiteFeatures.ORDER)) {
+      agreed.clearOrder();
     }
     if (!isVersion2()) {
       return agreed

@@ -32,6 +32,7 @@ import dev.garrison.experiments.internal.sites.SiteRecipe;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,9 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
   TaskOffer on(Model model, DataShape shape) {
     int stateSize = model.state(shape).stream().mapToInt(Weight::size).sum();
     return ofTensors(
-        task.toBuilder().clearTensors().clearHeldTensors().setStateSize(stateSize), model, shape);
+        task.toBuilder().clearTensors().clearHeldTensors().clearOrder().setStateSize(stateSize),
+        model,
+        shape);
   }
 
   private static TaskOffer ofTensors(Task.Builder task, Model model, DataShape shape) {
@@ -116,10 +119,26 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
     if (model instanceof Graphless tensors && task.getLabelsCount() == 0) {
       addLabels(task, tensors);
     }
+    if (model instanceof Graphless tensors) {
+      addOrder(task, tensors.order());
+    }
     return new TaskOffer(
         task.build(),
         ByteString.EMPTY,
         ByteSource.concat(Lists.transform(kept, KeptTensor::values)));
+  }
+
+  /** An export keeps the initial file's order, but may lack some of its tensors. */
+  private static void addOrder(Task.Builder task, List<String> order) {
+    Map<String, Integer> indices = new HashMap<>();
+    task.getTensorsList().forEach(tensor -> indices.put(tensor.getName(), indices.size()));
+    task.getHeldTensorsList().forEach(tensor -> indices.put(tensor.getName(), indices.size()));
+    order.stream().filter(indices::containsKey).map(indices::get).forEach(task::addOrder);
+    if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+      LogManager.getLogger()
+          .warn("the tensors' names and order exceed the limit of 252 KiB, so sites get no order");
+      task.clearOrder();
+    }
   }
 
   private static void addLabels(Task.Builder task, Graphless model) {

@@ -25,6 +25,15 @@ class NegotiationTest {
   }
 
   @Test
+  void onlyASiteThatKnowsTheOrderOfTensorsGetsIt() {
+    Task task = task().addOrder(1).addOrder(0).build();
+    Hello knowing = Hello.newBuilder().addProtocols(2).addFeatures("order").build();
+    assertEquals(task.getOrderList(), new Negotiation(knowing, task).agreed().getOrderList());
+    Hello earlier = knowing.toBuilder().clearFeatures().build();
+    assertEquals(0, new Negotiation(earlier, task).agreed().getOrderCount());
+  }
+
+  @Test
   void aSiteOfVersionOneGetsNoTaskThatItWouldMisread() {
     assertEquals(
         Optional.empty(),

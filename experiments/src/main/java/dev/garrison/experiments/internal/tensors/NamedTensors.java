@@ -13,6 +13,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Pass;
@@ -43,6 +44,7 @@ public final class NamedTensors implements Model, Graphless {
   private final List<StoredTensor> parameters;
   private final List<StoredTensor> state;
   private final Supplier<ImmutableList<KeptTensor>> kept;
+  private final ImmutableList<String> order;
   private final TensorExport export;
   private final boolean hasFrozenMarks;
   private final Supplier<Optional<Graphless>> unfrozen;
@@ -61,6 +63,11 @@ public final class NamedTensors implements Model, Graphless {
     }
     travelling().forEach(NamedTensors::checkValues);
     kept = Suppliers.memoize(() -> describe(files, roles));
+    order =
+        files.mark("garrison.order").stream()
+            .flatMap(names -> names.items().stream())
+            .map(UserJson::text)
+            .collect(toImmutableList());
     export = new TensorExport(files, roles);
     hasFrozenMarks = !roles.frozenByMarks().isEmpty();
     unfrozen = Suppliers.memoize(() -> unfreeze(files, roles, MOST_VALUES - values));
@@ -175,6 +182,12 @@ public final class NamedTensors implements Model, Graphless {
   @Override
   public boolean requiresLabels() {
     return export.labels().required();
+  }
+
+  @Internal
+  @Override
+  public ImmutableList<String> order() {
+    return order;
   }
 
   /** The first call reads all frozen values, to hash them. */
