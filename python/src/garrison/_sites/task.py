@@ -63,7 +63,8 @@ class Task:
         has_end = message.HasField("planned_steps")
         self.total_rounds: int | None = message.planned_steps if has_end else None
         self.pipeline = Pipeline(specs_of(type(message)() if evaluate_only else message))
-        self.layout = layout.Layout(message, expected)
+        sends_model = not (evaluate_only or self.is_private())
+        self.layout = layout.Layout(message, expected, sends_model)
 
     def is_private(self) -> bool:
         """Also for a site that only evaluates, and so has none of the task's stages."""

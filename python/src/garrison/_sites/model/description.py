@@ -10,7 +10,8 @@ import numpy as np
 
 from garrison._errors import GarrisonError
 from garrison._origins import origins
-from garrison._precision import Widened
+from garrison._precision import Widened, stated_types
+from garrison._sites.model.buffers import Buffers
 from garrison._sites.model.frozen import FrozenValues, floats
 
 
@@ -49,6 +50,7 @@ class Description:
     """Only without a module: the values that complete each round's tensors."""
     once_frozen: set[tuple[str, str]] = field(default_factory=set)
     """The run and the server's name of each tensor that a task has listed as frozen."""
+    buffers: Buffers = field(default_factory=lambda: Buffers({}))
 
 
 def is_module(model: object) -> bool:
@@ -162,8 +164,12 @@ def arrays_of(tensors: Mapping[str, Any], names: Iterable[str], copy: bool = Fal
 def describe(model: Mapping[str, Any] | Module) -> Description:
     tensors, marks = tensors_of(model)
     shapes = shapes_of(tensors)
+    # Without marks, buffers look like weights
+    weights = marks.trained | marks.frozen if marks.trained else tensors.keys()
+    others = Widened({name: one for name, one in tensors.items() if name not in weights})
+    others.types = stated_types(tensors) if others and not is_module(model) else {}
     if is_module(model):
-        return Description(shapes, marks, module=model)
+        return Description(shapes, marks, module=model, buffers=Buffers(others))
     frozen = {n: shape for n, shape in shapes.items() if n in marks.frozen and n not in marks.tied}
     chunks = (chunk for name in frozen for chunk in floats(tensors[name]))
-    return Description(shapes, marks, frozen=FrozenValues(frozen, chunks))
+    return Description(shapes, marks, frozen=FrozenValues(frozen, chunks), buffers=Buffers(others))

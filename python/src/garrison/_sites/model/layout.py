@@ -47,7 +47,8 @@ class Layout:
     model in each round, so it asks the server for any frozen values that it lacks.
     """
 
-    def __init__(self, task: Any, expected: Description | None) -> None:
+    def __init__(self, task: Any, expected: Description | None, sends_model: bool = True) -> None:
+        self._sends_model = sends_model
         if expected is None:
             held = sum(math.prod(tensor.shape) for tensor in task.held_tensors)
             if task.dimension + task.state_size + held > _MOST_VALUES:
@@ -116,6 +117,7 @@ class Layout:
         sent = split(self._task.weights, parameters) | split(self._task.state, state)
         self._obsolete = {name: sent[name].copy() for name in sent if name not in self.names}
         tensors = {self.names[name]: sent[name] for name in sent if name in self.names}
+        self._site.buffers.receive(tensors, self._sends_model)
         whole = self._site.module is None
         if self._frozen and self._task.hashes:
             frozen = self._frozen.copy()
@@ -136,6 +138,9 @@ class Layout:
         if is_module(trained):
             tensors = arrays_of(tensors, travelling.values())
         matched = Widened(self._obsolete | {name: tensors[own] for name, own in travelling.items()})
+        state = {self.names[name]: matched[name] for name in self.state if name in travelling}
+        kept = self._site.buffers.send(state)
+        matched.update({n: kept[self.names[n]] for n in travelling if self.names[n] in kept})
         types = stated_types(tensors)
         matched.types = {name: types[own] for name, own in travelling.items() if own in types}
         return matched
