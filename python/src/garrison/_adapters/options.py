@@ -39,6 +39,7 @@ def open_site(
         raise GarrisonError(f"{min(unknown)}: of Site's arguments, an adapter takes only {known}")
     defaults["require_final_model"] = not options.get("stay")
     site = garrison.Site(invitation, home, model, **{**defaults, **options})
-    if problem := unusable_proxy(site._identity.address):
-        raise GarrisonError(problem)
+    with site._ranks.sharing_errors():
+        if not site._follower and (problem := unusable_proxy(site._identity.address)):
+            raise GarrisonError(problem)
     return site

@@ -17,15 +17,18 @@ from garrison._rehearsal.initial_file import save_initial
 from garrison._rehearsal.rehearsed_site import RehearsedSite
 from garrison._sites import drill
 from garrison._sites.loop import Loop, check_home
-from garrison._sites.model.description import Module, is_module
+from garrison._sites.model.description import Module, inner_model, is_module
 from garrison._sites.model.labels import labels_of
 from garrison._sites.model.layout import Tensors, describe
+from garrison._sites.model.weight_copies import WeightCopies
 from garrison._sites.network.dialler import Dialler
 from garrison._sites.network.identity import Identity
 from garrison._sites.network.invitation import Invitation
 from garrison._sites.participant import Contribution, Participant
 from garrison._sites.privacy.account import parse_budget
 from garrison._sites.privacy.ledger import set_budget
+from garrison._sites.ranks import ranks_of
+from garrison._sites.relay import Follower, Relay, Standing
 from garrison._sites.results import Results
 from garrison._sites.round import Round
 from garrison._sites.scores import Evaluate
@@ -82,6 +85,9 @@ class Site:
         save_options: Arguments of `garrison.torch.save` for a rehearsal's initial file, such as
             `{"local": ["fc"]}`. Arrays take only `state`, as in `garrison.flower.save`. At a real
             site, the operator's file decides instead.
+        distributed: Whether all processes of PyTorch's default group are this one site. They all
+            get each round and call `evaluate`, and the first sends its model, loss and scores.
+            None makes them one site if all make a `Site` with the same invitation within 30 s.
 
     Raises:
         GarrisonError: If an argument, the invitation or the home cannot be used. Iterating raises
@@ -111,6 +117,7 @@ class Site:
         require_final_model: bool | None = None,
         validate: Evaluate | bool = False,
         save_options: Mapping[str, Any] | None = None,
+        distributed: bool | None = None,
     ) -> None:
         if not isinstance(invitation, str | os.PathLike | None):
             if tensors is not None or not (is_module(invitation) or hasattr(invitation, "items")):
@@ -122,9 +129,13 @@ class Site:
         self._rehearsed: RehearsedSite | None = None
         if folder := rehearsal_folder():
             stated = list(named.names) if named.are_stated else []
-            self._rehearsed = RehearsedSite(
-                folder, lambda file: save_initial(tensors, file, stated, save_options or {})
-            )
+
+            def save(file: Path) -> None:
+                # The export must not have DDP's prefix in its names
+                model = inner_model(tensors) if self._ranks.count > 1 else tensors
+                save_initial(model, file, stated, save_options or {})
+
+            self._rehearsed = RehearsedSite(folder, save)
             local_attack = self._rehearsed.attack or local_attack
             max_wait, stay, approve, evaluate_only = math.inf, False, None, None
         if dtype not in ("float32", "float64", np.float32, np.float64, float):
@@ -144,49 +155,63 @@ class Site:
         self._offer = Contribution(
             described, examples, scores, local_attack, max_wait, named, validates=bool(validate)
         )
-        self._home = Home(local_path("home", home).expanduser().absolute(), invited.token_hash)
-        of_budget = {"budget_per_run": budget_per_run, "answer_time": answer_time}
-        for name, value in of_budget.items():
-            if value and not (budget or self._home.has_budget()):
-                raise GarrisonError(f"{name}: needs a privacy budget; add privacy_budget")
-        self._home.change_limits(
-            {
-                "max_steps": max_steps,
-                "approve": approve,
-                "evaluate_only": evaluate_only,
-                **of_budget,
-            }
-        )
-        if budget:
-            set_budget(self._home, budget)
-        self._identity = Identity(invited, self._home)
+        self._folder, self._stay = local_path("home", home).expanduser().absolute(), stay
+        self._require_final_model, self._has_final_model = require_final_model, False
+        module = described.module if described else None
+        self._copies = None if module is None else WeightCopies(module)
+        self._ranks = ranks = ranks_of(invited.token_hash, distributed)
+        self._relay: Relay | None = None
+        self._follower: Follower | None = None
+        if ranks.rank:
+            self._follower = Follower(ranks, module, evaluate=evaluate, validate=validator)
+        elif ranks.count > 1:
+            self._relay = Relay(ranks, module, self._standing)
+            evaluate = self._relay.scoring("evaluate", evaluate)
+            validator = self._relay.scoring("validate", validator)
+        with ranks.sharing_errors():
+            if self._follower:
+                return
+            self._home = Home(self._folder, invited.token_hash)
+            of_budget = {"budget_per_run": budget_per_run, "answer_time": answer_time}
+            for name, value in of_budget.items():
+                if value and not (budget or self._home.has_budget()):
+                    raise GarrisonError(f"{name}: needs a privacy budget; add privacy_budget")
+            limits = {"max_steps": max_steps, "approve": approve, "evaluate_only": evaluate_only}
+            self._home.change_limits({**limits, **of_budget})
+            if budget:
+                set_budget(self._home, budget)
+            self._identity = Identity(invited, self._home)
         self._results = Results(self._home, evaluate, np.dtype(dtype))
         self._results.validate = validator
-        self._stay = stay
-        self._require_final_model, self._has_final_model = require_final_model, False
 
     @property
     def has_final_model(self) -> bool:
         """Whether the loop has ended with the run's final model."""
-        return self._has_final_model
+        return self._standing().has_final_model
 
     @property
     def home(self) -> Path:
         """The site's private folder, also if the environment or a rehearsal has chosen it."""
-        return self._home.path
+        return self._folder
 
     @property
     def tensors(self) -> Tensors:
         """The model that the server sent last; after a complete run, the final one."""
-        return self._results.tensors()
+        return self._follower.tensors if self._follower else self._results.tensors()
 
     @property
     def scores(self) -> dict[str, float]:
         """What `evaluate` returned last, by name; after a complete run, for the final model."""
-        return dict(self._results.scores)
+        return dict(self._standing().scores)
 
     def __iter__(self) -> Iterator[Round]:
         return self._rounds(Loop())
+
+    def _standing(self) -> Standing:
+        if self._follower:
+            return self._follower.standing
+        run = self._results.origin()[0].run if self._results.has_any_model() else ""
+        return Standing(run, self._results.scores, self._has_final_model)
 
     def _needs_model(self) -> bool:
         if self._require_final_model is not None:
@@ -196,6 +221,14 @@ class Site:
         return has_module and not (self._stay or self._results.has_any_model())
 
     def _rounds(self, loop: Loop) -> Generator[Round, None, None]:
+        if self._follower:
+            return self._follower.rounds()
+        rounds = self._runs(loop)
+        if self._copies and not loop.is_private:
+            rounds = self._copies.watching(rounds)
+        return self._relay.rounds(rounds, self._results.tensors) if self._relay else rounds
+
+    def _runs(self, loop: Loop) -> Generator[Round, None, None]:
         dialler = Dialler(self._identity, self._offer.max_wait, self._stay)
         with self._home.in_use(), loop.using(self._home):
             check_home(loop, self._home)
