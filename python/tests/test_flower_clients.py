@@ -6,11 +6,13 @@ import numpy as np
 import pytest
 import torch
 from conftest import finish, result
-from flwr.app import ArrayRecord, Error, Message, MetricRecord, RecordDict
+from flwr.app import Array, ArrayRecord, Error, Message, MetricRecord, RecordDict
 from flwr.client import NumPyClient
 from flwr.clientapp import ClientApp
+from flwr.clientapp.mod import LocalDpMod
 from flwr.common import FitIns, ndarrays_to_parameters, parameters_to_ndarrays
 from flwr.server.strategy import FedAvg
+from safetensors.numpy import save_file
 from torch import nn
 
 import garrison.torch
@@ -129,6 +131,52 @@ def test_an_app_gets_its_settings_context_and_mods(server):
     assert configs[0].items() >= {"lr": 0.25, "batch": 8, "num-server-rounds": 9}.items()
     assert site.scores == {"loss": 2, "accuracy": 0.5}
     assert "its number of examples" in (server.home / "log.jsonl").read_text()
+
+
+# In the order of a state_dict
+LAYER = {"fc.weight": np.zeros((2, 3), "f"), "fc.steps": np.array(0), "fc.bias": np.zeros(2, "f")}
+
+
+def ordered_app(orders, mods=()):
+    app = ClientApp(mods=list(mods))
+
+    @app.train()
+    def _(message, context):
+        orders.append(list(given := message.content["arrays"]))
+        arrays = ArrayRecord({name: Array(np.asarray(given[name].numpy() + 1)) for name in LAYER})
+        metrics = MetricRecord({"num-examples": 1})
+        return Message(RecordDict({"arrays": arrays, "metrics": metrics}), reply_to=message)
+
+    return app
+
+
+def test_an_app_and_its_mod_get_the_arrays_in_the_order_in_which_they_were_saved(federation):
+    save(LAYER, federation.folder / "initial.safetensors")
+    app = ordered_app(orders := [], [LocalDpMod(1.0, 0.01, 1.0, 1e-5)])
+    site, _ = train(federation, [app], "--aggregator average --max-step 2 --checkpoint-dir -")
+    assert orders == [list(LAYER)] * 2 and list(site.tensors) == list(LAYER)
+
+
+def test_an_app_is_told_that_a_file_states_no_order(server, caplog):
+    tensors = [{"name": name, "shape": LAYER[name].shape} for name in sorted(LAYER)]
+    server.task, server.calls = {"dimension": 9, "tensors": tensors}, [[{}, 0, "final"]]
+    join(ordered_app([]), server.invitation, server.home)
+    assert "states no order" in caplog.text
+    server.calls = [[{"order": [0, 3]}]]
+    with pytest.raises(GarrisonError, match="an inconsistent task"):
+        join(ordered_app([]), server.invitation, server.home)
+
+
+def test_saving_again_gives_the_same_bytes_also_for_a_file_of_release_0_4_0(tmp_path):
+    file, contents = tmp_path / "initial.safetensors", set()
+    for _ in range(8):
+        save(LAYER, file)
+        contents.add(file.read_bytes())
+    assert len(contents) == 1
+    save_file(LAYER, file, {"garrison.state": '["fc.steps"]'})
+    released = file.read_bytes()
+    save(LAYER, file)
+    assert file.read_bytes() == released
 
 
 class Counter(NumPyClient):

@@ -49,6 +49,7 @@ def save(
     Args:
         model: A client with `get_parameters`, or what a strategy starts from: a list of arrays,
             an `ArrayRecord` or a `state_dict`. A list's arrays are named "0", "1" and so on.
+            Sites get the arrays in this order.
         file: Where to write it, in the safetensors format.
         state: The running statistics, by name or position, as for the strategies.
 

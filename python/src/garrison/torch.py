@@ -5,13 +5,13 @@ import json
 import math
 import os
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError, extra
+from garrison._header import sort_header
 from garrison._origins import remember
 from garrison._paths import local_path
 from garrison._sites.model.description import arrays_of, refuse_sharded, state_of
@@ -140,7 +140,7 @@ def save(
     }
     texts = {f"garrison.{key}": json.dumps(value) for key, value in metadata.items()}
     save_file(arrays, os.fspath(file), {"format": "pt", **texts})
-    _sort_header(file)
+    sort_header(file)
     note_shared(arrays)
 
 
@@ -169,17 +169,6 @@ def export(
     write_export(
         model, local_path("folder", folder).expanduser(), labels_of(model, labels), processor
     )
-
-
-def _sort_header(file: Path) -> None:
-    """The library orders the metadata at random, and a run resumes only with the same bytes."""
-    if file.is_file():
-        with file.open("r+b") as stream:
-            length = int.from_bytes(stream.read(8), "little")
-            header = json.loads(stream.read(length))
-            text = json.dumps(header, sort_keys=True, ensure_ascii=False, separators=(",", ":"))
-            stream.seek(8)
-            stream.write(text.encode().ljust(length))
 
 
 def _readable(name: str, array: NDArray[Any], constant: bool) -> NDArray[Any]:

@@ -12,6 +12,7 @@ from flwr.clientapp import ClientApp
 from flwr.common import Code, GetParametersIns, parameters_to_ndarrays
 from numpy.typing import NDArray
 
+from garrison._adapters.versions import check_library
 from garrison._errors import GarrisonError
 from garrison._sites.model.description import arrays_of, is_module
 
@@ -37,6 +38,7 @@ class FlowerApp:
             raise GarrisonError(
                 f"client: expected a NumPyClient, Client or ClientApp, got {type(client).__name__}"
             )
+        check_library(self._app, _call=None, _registered_funcs=None)
         self.takes_lists = self._app._call is not None
         self.evaluates = self.takes_lists or "evaluate.default" in self._app._registered_funcs
         if isinstance(client, NumPyClient):

@@ -2,31 +2,51 @@
 
 import dataclasses
 import json
+import logging
 import os
 from collections.abc import Iterable, Mapping
 from contextlib import closing
+from functools import cache
+from pathlib import Path
 from typing import Any
 
 import numpy as np
 from flwr.app import Context, RecordDict
-from safetensors.numpy import save_file
+from safetensors.numpy import save, save_file
 
 from garrison._adapters.flower_app import Arrays, FlowerApp, Reply, named
 from garrison._adapters.metrics import Metrics, loss_in
 from garrison._adapters.options import PathName, SiteOptions, open_site
 from garrison._errors import GarrisonError
+from garrison._header import sort_header
 from garrison._sites.loop import Loop
 from garrison._sites.model.layout import Tensors
 from garrison._sites.round import Round
 from garrison._sites.scores import Scores
 from garrison._statistics import Statistics
 
+LOG = logging.getLogger("garrison")
+_FORMAT_WITH_ORDER = 4
+
 
 def save_initial(model: Any, file: PathName, state: Iterable[str | int] | None) -> None:
     if not (arrays := named(model)):
         raise GarrisonError("model: it has no get_parameters; give the initial arrays themselves")
     marks = {"garrison.state": json.dumps(Statistics(state, "save").names(arrays))}
-    save_file({k: np.require(v, None, "C") for k, v in arrays.items()}, os.fspath(file), marks)
+    arrays = {name: np.require(array, None, "C") for name, array in arrays.items()}
+    if _needs_order(arrays):
+        # A run that began with a file without the order resumes only with the same bytes
+        if Path(file).is_file() and Path(file).read_bytes() == save(arrays, marks):
+            return
+        marks["garrison.format"] = json.dumps(_FORMAT_WITH_ORDER)
+        marks["garrison.order"] = json.dumps(list(arrays))
+    save_file(arrays, os.fspath(file), marks)
+    if len(marks) > 1:
+        sort_header(Path(file))
+
+
+def _needs_order(arrays: Arrays) -> bool:
+    return len(arrays) > 1 and not all(name.isdecimal() for name in arrays)
 
 
 class FlowerSite:
@@ -46,9 +66,12 @@ class FlowerSite:
         """The client's latest arrays, which tell the order, the types, and any local values."""
         self._has_names = model is not None
         self._run, self._state = "", RecordDict()
+        self._warn_once = cache(LOG.warning)
         described = self._own if self._has_names else None
         evaluate = self._score if self._app.evaluates else None
-        self.site = open_site(invitation, home, described, options, evaluate=evaluate)
+        self.site = open_site(
+            invitation, home, described, options, evaluate=evaluate, distributed=False
+        )
         self._counts = "examples" not in options and not options.get("evaluate_only")
         self.site._offer = dataclasses.replace(self.site._offer, counts_examples=self._counts)
 
@@ -98,6 +121,13 @@ class FlowerSite:
                     " module or its state_dict as model, which tells their order"
                 )
             _check_count(self._own or tensors, tensors)
+        task, _ = self.site._results.origin()
+        if _needs_order(tensors) and not (self._has_names or task.layout.order):
+            self._warn_once(
+                "the server's file states no order, so the app gets its arrays sorted by name; if"
+                " it or a mod relies on their order, give join the module or its state_dict as"
+                " model, or have a new file written with garrison.flower.save"
+            )
         order = sorted(tensors, key=int) if is_numbered else tensors
         arrays: Arrays = self._own | {name: tensors[name] for name in order}
         for name, own in self._own.items():
