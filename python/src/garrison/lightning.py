@@ -39,7 +39,7 @@ def fit(
     `fit(trainer, model, train_loader, val_loader)`.
 
     Args:
-        trainer: A trainer on one device that has not trained yet.
+        trainer: A trainer that has not trained yet, on one device or under torchrun with DDP.
         invitation: The file that `garrison site invite` wrote, with `Site`'s default.
         home: The site's private folder, which also keeps the trainer's progress. It has `Site`'s
             default.
@@ -56,8 +56,9 @@ def fit(
         The site, which has the final model's `scores`.
 
     Raises:
-        GarrisonError: If the trainer is distributed, has fewer steps than the run has rounds, or
-            stops early; if the final model does not arrive; and wherever `Site` would.
+        GarrisonError: If the trainer shards the model, would start processes itself, has fewer
+            steps than the run has rounds, or stops early; if the final model does not arrive; and
+            wherever `Site` would.
     """
     data = [train_dataloaders, val_dataloaders, datamodule]
     if is_module(invitation) and not isinstance(home, str | os.PathLike):

@@ -31,7 +31,8 @@ def train(
     rounds and restarts. The optimizer's state never leaves the site.
 
     Args:
-        trainer: A trainer in one process. Its `eval_dataset` gives the site's scores.
+        trainer: A trainer in one process, or under torchrun with DDP. Its `eval_dataset` gives the
+            site's scores.
         invitation: The file that `garrison site invite` wrote, with `Site`'s default.
         home: The site's private folder, which also keeps the trainer's progress. It has `Site`'s
             default.
@@ -43,7 +44,7 @@ def train(
         The site, which has the final model's `scores`.
 
     Raises:
-        GarrisonError: If the trainer is distributed, has fewer steps than the run has rounds, or
+        GarrisonError: If the trainer shards the model, has fewer steps than the run has rounds, or
             stops early; if the final model does not arrive; and wherever `Site` would.
     """
     if not isinstance(trainer, Trainer):

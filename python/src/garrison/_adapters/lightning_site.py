@@ -6,14 +6,20 @@ resume within an epoch. It imports nothing of Lightning, which comes under two n
 
 import math
 import re
+import sys
 from collections.abc import Callable, Mapping, Sized
+from contextlib import AbstractContextManager
 from typing import Any
 
 import torch
 
+from garrison._adapters.held_out import dataset_of, is_part_of
+from garrison._adapters.metrics import is_of_training
 from garrison._adapters.optimization import Optimization
 from garrison._adapters.overrides import Overrides
-from garrison._adapters.trainer_site import TrainerSite, refuse_distributed
+from garrison._adapters.sigterm import STATUS, ending_at_sigterm
+from garrison._adapters.trainer_site import TrainerSite, refuse_sharding
+from garrison._adapters.versions import check_library
 from garrison._errors import GarrisonError
 
 
@@ -21,7 +27,22 @@ class LightningSite(TrainerSite):
     library = "lightning"
 
     def fit(self, trainer: Any, model: Any, *data: Any) -> None:
-        refuse_distributed(type(trainer.strategy).__name__, trainer.num_devices * trainer.num_nodes)
+        check_library(
+            trainer.fit_loop.epoch_loop,
+            on_run_start=1,
+            on_advance_end=1,
+            _should_check_val_fx=1,
+            _should_accumulate=0,
+            _num_ready_batches_reached=0,
+            _batches_that_stepped=None,
+        )
+        refuse_sharding(type(trainer.strategy).__name__)
+        self.processes = trainer.num_devices * trainer.num_nodes
+        if self.processes > 1 and not _is_launched_from_outside(trainer.strategy):
+            raise GarrisonError(
+                f"a site is one process unless torchrun starts them, and the trainer would start"
+                f' {self.processes}; use one device, or torchrun and strategy="ddp"'
+            )
         if trainer.global_step or trainer.fast_dev_run:
             raise GarrisonError(
                 "trainer: it has trained before, or is a fast_dev_run; make a new one"
@@ -44,7 +65,7 @@ class LightningSite(TrainerSite):
 
     def _start(self, original: Callable[[], None]) -> None:
         trainer = self._trainer
-        self.overrides.set(trainer, callbacks=self.without_early_stopping(trainer.callbacks))
+        self.overrides.set(trainer, callbacks=self.take_callbacks(trainer.callbacks))
         own = trainer.estimated_stepping_batches
         own = own if self._has_length and 0 < own < math.inf else 0
         sets = [getattr(loader, "dataset", None) for loader in self._loaders()]
@@ -61,6 +82,13 @@ class LightningSite(TrainerSite):
             if self.saved:
                 self._restore(self.saved)
         original()
+
+    def waiting(self) -> AbstractContextManager[None]:
+        error = sys.modules[type(self._epochs).__module__].SIGTERMException
+        if self._trainer.received_sigterm and self.steps_left() > 0:
+            raise error(STATUS)
+        # With several processes, the handler would wait for a step of the others
+        return ending_at_sigterm(error, calls_handler=self.processes == 1)
 
     def _optimization_of(self, trainer: Any) -> Optimization:
         periods = {"step": 1, "epoch": self._steps_per_epoch()}
@@ -99,11 +127,24 @@ class LightningSite(TrainerSite):
 
     def _end(self, original: Callable[[Any], None], batches: Any) -> None:
         if not self._batches._should_accumulate():
+            steps, would_end = self._batches._batches_that_stepped + 1, self._is_at_limit()
             if self.after_step():
+                if would_end and steps < self.length:
+                    self.warn_of_length("trains longer")
                 self._allow_step(self._trainer.current_epoch + self._ends_epoch())
             else:
+                if steps == self.length and not would_end:
+                    self.warn_of_length("trains less")
                 self._batches.max_steps = self._trainer.global_step
         original(batches)
+
+    def _is_at_limit(self) -> bool:
+        """Whether the script alone would make no further step."""
+        trainer = self._trainer
+        epochs = trainer.current_epoch + self._ends_epoch()
+        return bool(
+            0 <= trainer.max_steps <= trainer.global_step or 0 <= trainer.max_epochs <= epochs
+        )
 
     def _allow_step(self, epoch: int) -> None:
         """Repeated rounds take a site beyond the planned length."""
@@ -162,7 +203,48 @@ class LightningSite(TrainerSite):
         copies = {
             re.sub(r"(/dataloader_idx_\d+)?$", r"_epoch\1", name, count=1) for name in metrics
         }
-        return {name: value for name, value in metrics.items() if name not in copies}
+        own = {name: float(one) for name, one in metrics.items() if _is_number(one)}
+        # Without sync_dist, each process has scored only its share of the data
+        shares = self.ranks.gather(own)
+        for name in own if len(shares) > 1 else ():
+            values = [share[name] for share in shares if name in share]
+            metrics[name] = sum(values) / len(values)
+        return self._held_out({name: one for name, one in metrics.items() if name not in copies})
+
+    def _held_out(self, metrics: dict[str, Any]) -> dict[str, Any]:
+        """Has the first loader that does not read the training data give the site's scores."""
+        trained = [dataset_of(loader) for loader in self._loaders()]
+        loaders = getattr(self._batches.val_loop._combined_loader, "flattened", [])
+        for k, loader in enumerate(loaders):
+            suffix = f"/dataloader_idx_{k}"
+            names = [name for name in metrics if name.endswith(suffix)]
+            is_named = names and all(map(is_of_training, names))
+            if is_named or any(is_part_of(dataset_of(loader), one) for one in trained):
+                continue
+            if k == 0:
+                return metrics
+            return {name.removesuffix(suffix): metrics[name] for name in names} | {
+                _as_training(name) if name.endswith("/dataloader_idx_0") else name: value
+                for name, value in metrics.items()
+                if name not in names
+            }
+        if not all(map(is_of_training, metrics)):
+            self.warn_of_training_scores()
+        return metrics
+
+
+def _as_training(name: str) -> str:
+    return name if is_of_training(name) else f"train_{name}"
+
+
+def _is_number(value: Any) -> bool:
+    return isinstance(value, torch.Tensor) and value.numel() == 1
+
+
+def _is_launched_from_outside(strategy: Any) -> bool:
+    environment = getattr(strategy, "cluster_environment", None)
+    starts_scripts = getattr(strategy, "_start_method", None) == "popen"
+    return bool(starts_scripts and environment and environment.creates_processes_externally)
 
 
 def _set(tracker: Any, count: int) -> None:

@@ -15,7 +15,8 @@ from garrison._errors import GarrisonError
 from garrison._sites.storage.files import accessing, check_format, write_private
 
 LOG = logging.getLogger("garrison")
-_FORMAT = 1
+# Only a file with the generators of further processes has format 2
+_FORMAT = 2
 
 
 class ProgressFile:
@@ -42,7 +43,8 @@ class ProgressFile:
 
     def write(self, run: str, progress: dict[str, Any]) -> None:
         contents = io.BytesIO()
-        torch.save(_plain({"format": _FORMAT, "run": run, **progress}), contents)
+        format = _FORMAT if "other_processes" in progress else 1
+        torch.save(_plain({"format": format, "run": run, **progress}), contents)
         try:
             write_private(self._file, [contents.getbuffer()])
         except OSError as error:

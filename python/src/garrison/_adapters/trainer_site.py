@@ -3,7 +3,7 @@
 import logging
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
-from contextlib import closing
+from contextlib import AbstractContextManager, closing, nullcontext
 from functools import cache
 from typing import Any
 
@@ -20,17 +20,22 @@ from garrison._sites.loop import Loop
 from garrison._sites.model.description import state_of
 from garrison._sites.model.layout import Tensors
 from garrison._sites.model.loading import load_into
+from garrison._sites.model.names import listed
 from garrison._sites.round import Round
 from garrison._sites.scores import Scores
 
 LOG = logging.getLogger("garrison")
+# The trainers add these callbacks by themselves, so a warning does not suspect them
+_USUAL = {"Checkpoint", "ModelSummary", "ProgressBar"}
+_USUAL |= {"DefaultFlowCallback", "PrinterCallback", "ProgressCallback"}
 
 
 class TrainerSite(ABC):
     """A subclass calls `join`, `begin`, `after_step` for each step of its trainer, and `finish`.
 
     The data and the step count go on from the site's own last step. The schedule follows the run,
-    so that a site that has missed rounds trains at the same rate as the others.
+    so that a site that has missed rounds trains at the same rate as the others. Under DDP, every
+    process makes the same calls.
     """
 
     library: str
@@ -50,6 +55,8 @@ class TrainerSite(ABC):
         self.losses: list[torch.Tensor] = []
         """Those of this round's batches, as the trainer returns them."""
         self.length = self._position = 0
+        self.processes = 1
+        self._callbacks: list[Any] = []
 
     @abstractmethod
     def evaluate(self) -> Mapping[str, Any]:
@@ -67,6 +74,10 @@ class TrainerSite(ABC):
         """Those that the training data have for themselves."""
         return []
 
+    def waiting(self) -> AbstractContextManager[None]:
+        """Around each wait for the server."""
+        return nullcontext()
+
     def join(self, model: torch.nn.Module, own_length: int, examples: int, scores: bool) -> bool:
         """Waits for the first round, and sets `length`. False if the run ends without one.
 
@@ -80,8 +91,14 @@ class TrainerSite(ABC):
             self._options,
             examples=examples,
             evaluate=self._score if scores else None,
+            distributed=self.processes > 1,
         )
-        self._file = ProgressFile(self.site._home.path, self.library)
+        self.ranks = self.site._ranks
+        self._file = None if self.ranks.rank else ProgressFile(self.site._home.path, self.library)
+        if described := self.site._offer.tensors:
+            described.buffers.keep_class_weights(model)
+        if self.site._copies:
+            self.site._copies.callbacks = self._callbacks
         self._run: str | None = None
         self._rounds = self.overrides.enter_context(closing(self.site._rounds(Loop())))
         if (first := self._receive()) is None:
@@ -142,33 +159,68 @@ class TrainerSite(ABC):
                 " so the model is not the final one; remove the callback or limit that stopped"
                 " it, and start again"
             )
-        # A callback may have put other weights there, such as their average over time
-        if self.site.tensors:
+        if changed := _differing(state_of(self._model)[0], self.site.tensors):
+            LOG.warning(
+                "%s changed %s after the last round, as weight averaging does; that is discarded,"
+                " and the model is the run's final one",
+                self._suspects(),
+                listed(changed),
+            )
             load_into(self._model, self.site.tensors)
 
-    def without_early_stopping(self, callbacks: list[Any]) -> list[Any]:
+    def warn_of_length(self, effect: str) -> None:
+        """For a script that alone would not make the number of steps that it has announced."""
+        if self.length == self._own_length:
+            self.warn_once(
+                f"{self._suspects()} changed the training's length, so the site {effect} than the"
+                f" script alone; it keeps to the {self.length} steps that the trainer announced,"
+                " so remove that change, or choose the length with local_steps"
+            )
+
+    def warn_of_training_scores(self) -> None:
+        self.warn_once(
+            "the script evaluates on its training examples, so the site's scores are of the"
+            " training data; give it other examples to evaluate on"
+        )
+
+    def take_callbacks(self, callbacks: list[Any]) -> list[Any]:
+        """Returns those that go on at a site."""
         kept = [one for one in callbacks if not _stops_early(one)]
         if len(kept) < len(callbacks):
             self.warn_once("early stopping is ignored, since the server decides when the run ends")
+        self._callbacks[:] = [one for one in kept if _USUAL.isdisjoint(_kinds_of(one))]
         return kept
+
+    def _suspects(self) -> str:
+        names = ", ".join(dict.fromkeys(type(one).__name__ for one in self._callbacks))
+        return f"a callback ({names}) or the script" if names else "the script"
 
     def _send(self, round: Round) -> None:
         tells_loss = self.losses and self._options.get("send_scores", True)
-        round.send(self._model, self.loss() if tells_loss else None)
-        tensors, marks = state_of(self._model)
-        local = tensors.keys() - round.tensors.keys() - marks.frozen - marks.tied.keys()
-        progress = {
-            **self.progress(),
-            "optimization": self._optimization.state(),
-            "local": {name: tensors[name].detach() for name in sorted(local)},
+        random = {
             "random": random_state(self.generators()),
             "random_at_epoch": self._random_at_epoch,
         }
+        parts = self.ranks.gather((self.loss() if tells_loss else None, random))
+        if self._file is None:
+            return
+        losses = [loss for loss, _ in parts if loss is not None]
+        round.send(self._model, sum(losses) / len(losses) if losses else None)
+        tensors, marks = state_of(self._model)
+        local = tensors.keys() - round.tensors.keys() - marks.frozen - marks.tied.keys()
+        progress: dict[str, Any] = {
+            **self.progress(),
+            "optimization": self._optimization.state(),
+            "local": {name: tensors[name].detach() for name in sorted(local)},
+            **random,
+        }
+        if others := [one for _, one in parts[1:]]:
+            progress["other_processes"] = others
         self._file.write(round.run, progress)
 
     def _receive(self) -> Round | None:
         # How often the server asks for scores must not change the training
-        with keeping_random_state(self.generators()):
+        with keeping_random_state(self.generators()), self.waiting():
             self.round = round = next(self._rounds, None)
         if round:
             self._load(round.tensors)
@@ -183,11 +235,24 @@ class TrainerSite(ABC):
 
     def _load(self, tensors: Tensors) -> None:
         if self._run is None:
-            self._run = self.site._results.origin()[0].run
-            self.saved = self._file.read(self._run)
+            self._run = self.site._standing().run
+            self.saved = self._read_progress(self._run)
             if self.saved and self.saved["local"]:
                 load_into(self._model, self.saved["local"])
         load_into(self._model, tensors)
+
+    def _read_progress(self, run: str) -> dict[str, Any] | None:
+        saved: dict[str, Any] | None = self.ranks.share(self._file and self._file.read(run))
+        if saved:
+            others = saved.pop("other_processes", [])
+            if 1 + len(others) != self.ranks.count:
+                self.warn_once(
+                    f"the number of processes has changed from {1 + len(others)} to"
+                    f" {self.ranks.count}, so the site may repeat or skip some data"
+                )
+            if 0 < self.ranks.rank <= len(others):
+                saved |= others[self.ranks.rank - 1]
+        return saved
 
     def _score(self, tensors: Tensors) -> Scores:
         self._load(tensors)
@@ -217,15 +282,21 @@ class TrainerSite(ABC):
             self._position = wanted
 
 
-def refuse_distributed(strategy: str, processes: int) -> None:
+def refuse_sharding(strategy: str) -> None:
     """`strategy` is the library's name for how it spreads the training."""
     for name in "FSDP", "DeepSpeed", "ModelParallel":
         if name.lower() in strategy.lower():
             raise GarrisonError(f"{name} shards the model, and a site needs it whole; turn it off")
-    if processes > 1:
-        raise GarrisonError(
-            f"a site is one process, and the trainer has {processes}; use one device"
-        )
+
+
+def _differing(own: Mapping[str, Any], tensors: Tensors) -> list[str]:
+    """The tensors that the model does not hold as it would load them."""
+
+    def is_loaded(name: str) -> bool:
+        loaded = torch.from_numpy(tensors[name]).to(own[name])
+        return bool(torch.allclose(own[name], loaded, 0, 0, equal_nan=True))
+
+    return [name for name in tensors if name not in own or not is_loaded(name)]
 
 
 def _total_rounds(round: Round) -> int:
@@ -238,4 +309,8 @@ def _total_rounds(round: Round) -> int:
 
 
 def _stops_early(callback: Any) -> bool:
-    return any(base.__name__.startswith("EarlyStopping") for base in type(callback).__mro__)
+    return any(name.startswith("EarlyStopping") for name in _kinds_of(callback))
+
+
+def _kinds_of(callback: Any) -> list[str]:
+    return [base.__name__ for base in type(callback).__mro__]

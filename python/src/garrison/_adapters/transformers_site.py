@@ -8,14 +8,20 @@ import re
 import sys
 import tempfile
 from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import Any
 
+from torch.nn.parallel import DistributedDataParallel as DDP
 from transformers import TrainerCallback
 
+from garrison._adapters.held_out import is_part_of
+from garrison._adapters.metrics import is_of_training
 from garrison._adapters.optimization import Optimization
 from garrison._adapters.overrides import Overrides
-from garrison._adapters.trainer_site import TrainerSite, refuse_distributed
+from garrison._adapters.sigterm import ending_at_sigterm
+from garrison._adapters.trainer_site import TrainerSite, refuse_sharding
+from garrison._adapters.versions import check_library
 from garrison._errors import GarrisonError
 
 _NO_SCORE = re.compile(r"(?!eval_).*|.*_(runtime|per_second|model_preparation_time|mem_.*_delta)")
@@ -26,18 +32,36 @@ class TransformersSite(TrainerSite, TrainerCallback):
 
     def train(self, trainer: Any) -> None:
         self._trainer, args = trainer, trainer.args
-        strategy = "FSDP" if args.fsdp else str(trainer.accelerator.distributed_type)
-        refuse_distributed(strategy, args.world_size)
+        check_library(trainer, set_initial_training_values=2, _load_from_checkpoint=1)
+        refuse_sharding("FSDP" if args.fsdp else str(trainer.accelerator.distributed_type))
+        self.processes = args.world_size
         if "schedule_free" in str(args.optim).lower():
             raise GarrisonError("optim: a schedule-free one would undo each round; choose another")
         loader = trainer.get_train_dataloader()
         _, self._epoch, examples, *_, length = trainer.set_initial_training_values(args, loader)
         examples = examples if hasattr(trainer.train_dataset, "__len__") else 0
+        self._scored = self._choose_scored()
+        self._counts_epochs, self._planned_epoch = args.max_steps < 0, self._epoch
         with self.overrides:
             if self.join(trainer.model, length, examples, trainer.eval_dataset is not None):
                 self._take_over()
                 trainer.train(resume_from_checkpoint=self._checkpoint())
             self.finish()
+
+    def _choose_scored(self) -> str:
+        """The name of the first data set for evaluation that is not the training data."""
+        given, trained = self._trainer.eval_dataset, self._trainer.train_dataset
+        sets = given if isinstance(given, dict) else {"": given}
+        names = [name for name in sets if not is_of_training(str(name))]
+        held_out = [name for name in names if not is_part_of(sets[name], trained)]
+        if names and not held_out:
+            self.warn_of_training_scores()
+        return str(next(iter(held_out or names), ""))
+
+    def waiting(self) -> AbstractContextManager[None]:
+        if getattr(self._trainer.args, "enable_jit_checkpoint", False):
+            return ending_at_sigterm(SystemExit, calls_handler=False)
+        return nullcontext()
 
     def _take_over(self) -> None:
         trainer, handler = self._trainer, self._trainer.callback_handler
@@ -46,8 +70,13 @@ class TransformersSite(TrainerSite, TrainerCallback):
                 "load_best_model_at_end is ignored; the model ends as the run's final one"
             )
         self.overrides.set(trainer.args, max_steps=self.length, load_best_model_at_end=False)
-        callbacks = self.without_early_stopping(handler.callbacks)
+        callbacks = self.take_callbacks(handler.callbacks)
         self.overrides.set(handler, callbacks=[*callbacks, self])
+        is_wrapped = any(isinstance(one, DDP) for one in trainer.model_wrapped.modules())
+        if self.processes > 1 and not is_wrapped:
+            # An evaluation before training marks the model as prepared, and DDP would be left out
+            trainer.accelerator.unwrap_model(trainer.model, keep_fp32_wrapper=False)
+            trainer.model._is_accelerate_prepared, trainer.model_wrapped = False, trainer.model
         # The weights come from the server
         self.overrides.set(trainer, model_init=None, _load_from_checkpoint=lambda *_, **__: None)
         self.overrides.wrap(
@@ -65,6 +94,11 @@ class TransformersSite(TrainerSite, TrainerCallback):
     def _endless(self, original: Callable[..., Any], *args: Any, **named: Any) -> tuple[Any, ...]:
         """Repeated rounds take a site beyond the planned epochs."""
         self._epochs, self._epoch, *rest = original(*args, **named)
+        if self._counts_epochs and self._epoch != self._planned_epoch:
+            self.warn_once(
+                "the batch size has changed, as under auto_find_batch_size, but the site keeps its"
+                f" {self.length} steps, and so makes other epochs; set a batch size that fits"
+            )
         return sys.maxsize, self._epoch, *rest
 
     def _note_loss(self, original: Callable[..., Any], *args: Any, **named: Any) -> Any:
@@ -73,7 +107,8 @@ class TransformersSite(TrainerSite, TrainerCallback):
         return loss
 
     def on_train_begin(self, args: Any, state: Any, control: Any, **parts: Any) -> None:
-        state.num_train_epochs = self._epochs
+        state.num_train_epochs, self._max_steps = self._epochs, self.length
+        self._epochs_begun = state.global_step // self._epoch
         optimizer = parts["optimizer"]
         while hasattr(optimizer, "optimizer"):
             optimizer = optimizer.optimizer
@@ -81,10 +116,16 @@ class TransformersSite(TrainerSite, TrainerCallback):
 
     def on_epoch_begin(self, args: Any, state: Any, control: Any, **parts: Any) -> None:
         self.before_epoch(state.global_step % self._epoch > 0)
+        self._epochs_begun += 1
+        if self._epochs_begun > self._epochs and state.global_step < self.length:
+            self.warn_of_length("makes more epochs")
 
     def on_step_begin(self, args: Any, state: Any, control: Any, **parts: Any) -> None:
         self.catch_up()
-        state.max_steps = max(state.max_steps, state.global_step + self.steps_left())
+        if state.max_steps != self._max_steps:
+            self.warn_of_length("makes another number of steps")
+        self._max_steps = max(state.max_steps, state.global_step + self.steps_left())
+        state.max_steps = self._max_steps
 
     def on_step_end(self, args: Any, state: Any, control: Any, **parts: Any) -> None:
         is_asked_to_stop = control.should_training_stop and state.global_step < state.max_steps
@@ -111,6 +152,5 @@ class TransformersSite(TrainerSite, TrainerCallback):
             unnoticed.set(trainer.state, log_history=[])
             unnoticed.set(trainer.callback_handler, callbacks=[])
             metrics = trainer.evaluate()
-        sets = trainer.eval_dataset if isinstance(trainer.eval_dataset, dict) else {}
-        first = f"eval_{next(iter(sets), '')}_"
+        first = f"eval_{self._scored}_"
         return {k.removeprefix(first): v for k, v in metrics.items() if not _NO_SCORE.fullmatch(k)}
