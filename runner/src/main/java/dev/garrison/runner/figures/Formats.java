@@ -4,9 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.awt.Dimension;
 import java.awt.Rectangle;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import javax.imageio.ImageIO;
+import javax.imageio.stream.ImageOutputStream;
+import javax.imageio.stream.MemoryCacheImageOutputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGraphics2D;
@@ -31,12 +36,16 @@ final class Formats {
   static byte[] png(Figure figure) {
     int width = figure.width();
     int height = figure.height();
-    try {
-      return Png.of(
-          figure.chart().createBufferedImage(PIXELS * width, PIXELS * height, width, height, null));
+    BufferedImage image =
+        figure.chart().createBufferedImage(PIXELS * width, PIXELS * height, width, height, null);
+    ByteArrayOutputStream png = new ByteArrayOutputStream();
+    // By default, ImageIO would buffer in a temporary file
+    try (ImageOutputStream out = new MemoryCacheImageOutputStream(png)) {
+      ImageIO.write(image, "png", out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    return png.toByteArray();
   }
 
   /** An SVG file that contains text as text, not as outlines. */
