@@ -21,7 +21,6 @@ public final class Libraries {
   public static <T> T tensorFlowDuring(Supplier<T> work) {
     return during(
         () -> {
-          NativeMethods.link();
           Devices.tensorFlowVersion();
           // The first graph and the first configuration load many classes
           Graphs.empty().close();
