@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.core.internal.GarbageCollection;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,7 +14,7 @@ final class PeriodicCollection {
 
   void after(Row row) {
     if (cells.addAndGet(row.width()) % CELLS < row.width()) {
-      System.gc();
+      GarbageCollection.inOwnJvm();
     }
   }
 }

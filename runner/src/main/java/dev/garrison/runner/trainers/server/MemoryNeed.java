@@ -9,6 +9,7 @@ import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.GarbageCollection;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.internal.Graphless;
@@ -199,11 +200,12 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
   Optional<String> check() {
     Runtime runtime = Runtime.getRuntime();
     long most = runtime.maxMemory();
-    if (heap() + used(runtime) > CLOSE * most) {
-      // Some of the used heap may be garbage: collect it where the answer depends on it
-      System.gc();
+    long used = used(runtime);
+    if (heap() + used > CLOSE * most) {
+      // The used heap may be garbage, which must not cause a refusal
+      used = GarbageCollection.inOwnJvm() ? used(runtime) : 0;
     }
-    return check(used(runtime), most, Machine.availableMemory() + Machine.memory().orElse(0L));
+    return check(used, most, Machine.availableMemory() + Machine.memory().orElse(0L));
   }
 
   private static long used(Runtime runtime) {
