@@ -19,6 +19,9 @@ import dev.garrison.core.Plugin;
  * others. Distances do not overflow; those below 1e-19 per coordinate count as zero. Rows not
  * averaged are excluded.
  *
+ * <p>Guarantee: the output is within 2D of the honest mean, where D is the diagonal of the smallest
+ * box around the honest rows.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: that of a
  * median, 3·n·d + k·d operations, two readings of n·d floats; the first twice when a row is not
  * finite.

@@ -14,6 +14,8 @@ import java.util.Arrays;
  * values: a row that has one stays as it is and spends one of the f; with g of them, k is that of n
  * − g rows and max(0, f − g). Norms that overflow a float are computed in double.
  *
+ * <p>Guarantee: if n ≥ 2f, no finite row ends longer than the longest honest row.
+ *
  * <p>Inputs are not modified: rows to scale are scaled into this object's own, valid until the next
  * call; the others may be passed on themselves. Parallel over blocks of columns, one call at a
  * time. Cost: 2·n·d operations and one reading of n·d floats, one more and a writing for the k rows

@@ -14,6 +14,8 @@ import dev.garrison.core.Plugin;
  * <p>Requirement: n ≥ 1. Non-finite values: the only rule that passes them on; finite values whose
  * sum overflows still give a finite mean. Nothing is excluded.
  *
+ * <p>Guarantee: none. One hostile row can move the output anywhere.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: n·d
  * additions, one reading of n·d floats.
  *

@@ -13,6 +13,9 @@ import dev.garrison.core.Plugin;
  * <p>Requirement: n ≥ 1. Against hostile finite values it is as helpless as average. Nothing is
  * excluded.
  *
+ * <p>Guarantee: none. Values that are not finite do no harm, but one finite hostile row can move
+ * the output anywhere.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: n·d
  * additions, one reading of n·d floats; blocks with non-finite values are read again.
  *

@@ -18,6 +18,8 @@ import java.util.OptionalInt;
  * Non-finite values are ignored at their coordinate of their group; the mean is NaN only where a
  * group has no finite value. Finite rows give finite means.
  *
+ * <p>Guarantee: at most f of the means contain a hostile row.
+ *
  * <p>Inputs are not modified: the means are this object's own, valid until the next call. Parallel
  * over blocks of columns, one call at a time. The shuffle is a function of the seed, the step and
  * the number of rows. Cost: n·d additions, one reading of n·d floats and a writing of ⌈n/s⌉·d.

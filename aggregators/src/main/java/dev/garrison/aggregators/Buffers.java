@@ -15,7 +15,10 @@ import java.util.Map;
  * <p>Shapes: n rows of length d in, at most B out. Formula: worker w belongs to buffer w mod B.
  * Each buffer that has rows gives their mean. Empty buffers are left out and not waited for.
  *
- * <p>Requirement, non-finite values, threads and cost: as {@link Bucketing}.
+ * <p>Requirement: none of its own. Non-finite values and threads: as {@link Bucketing}. Cost: n·d
+ * additions.
+ *
+ * <p>Guarantee: at most f of the means contain a hostile row.
  *
  * <p>Paper: Yang, Li, BASGD: Buffered Asynchronous SGD for Byzantine Learning, ICML 2021.
  */

@@ -24,6 +24,9 @@ import java.util.Arrays;
  * lose digits in their squares and below 1e-23 count as zero. Rows that nothing was taken from are
  * excluded.
  *
+ * <p>Guarantee: in the variant {@code paper}, each coordinate leaves the range of the honest values
+ * by at most its width.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
  * 1)/2 operations for distances, a sorting network over θ rows, for {@code multi-krum} also Σ_t (n
  * − f − 2 − t)·d additions; two readings of n·d floats.

@@ -19,6 +19,8 @@ import dev.garrison.core.Plugin;
  * each spends one of the f; rows so far apart that the distance overflows are measured in double;
  * distances below 1e-19 per coordinate count as zero.
  *
+ * <p>Guarantee: the output is within (1 + 3√(2n/(n − 2f)))·√(2f/(n − 2f))·ρ of the honest mean.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
  * 1)/2 + 2·d·n operations, two readings of n·d floats; n³ operations for each of up to 2f rounds;
  * with overflow d·n(n + 1) more in double, once or a few times.

@@ -22,6 +22,8 @@ import java.util.function.IntToDoubleFunction;
  * with a non-finite entry are excluded, each spends one of the f, and n and W are those of the
  * others; distances do not overflow.
  *
+ * <p>Guarantee: the hostile rows move the output by at most τ·f/n in each iteration.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost per
  * iteration: 5·n·d operations, two readings of n·d floats.
  *

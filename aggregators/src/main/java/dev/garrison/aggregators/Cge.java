@@ -15,6 +15,8 @@ import dev.garrison.core.Plugin;
  * <p>Requirement: n ≥ 2f + 1. Ties: the lowest worker id. Rows with a non-finite entry are excluded
  * and each spends one of the f; norms do not overflow. Rows not averaged are excluded.
  *
+ * <p>Guarantee: the output is no longer than the longest honest row. Its direction is not bounded.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 2·n·d + (n
  * − f)·d operations, two readings of n·d floats.
  *

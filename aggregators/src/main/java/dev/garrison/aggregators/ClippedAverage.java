@@ -20,6 +20,9 @@ import java.util.OptionalDouble;
  * with a non-finite entry are excluded, each spends one of the f, and W is that of the others;
  * norms do not overflow.
  *
+ * <p>Guarantee: the output is no longer than {@code threshold}, or without it than the longest
+ * honest row. Its direction is not bounded.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 4·n·d
  * operations, two readings of n·d floats.
  *

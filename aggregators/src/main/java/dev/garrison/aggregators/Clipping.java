@@ -11,6 +11,8 @@ import dev.garrison.core.Plugin;
  * <p>Requirement: none. Non-finite values: a row that has one stays as it is. Norms that overflow a
  * float are computed in double.
  *
+ * <p>Guarantee: no finite row ends longer than c. Directions are not bounded.
+ *
  * <p>Inputs are not modified: rows to scale are scaled into this object's own, valid until the next
  * call; the others may be passed on themselves. Parallel over blocks of columns, one call at a
  * time. Cost: 2·n·d operations and one reading of n·d floats, one more and a writing for rows that

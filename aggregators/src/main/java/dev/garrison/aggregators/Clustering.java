@@ -19,6 +19,8 @@ import dev.garrison.core.Plugin;
  * id. Rows with a non-finite entry are excluded and each spends one of the f; inner products are
  * made in double and do not overflow. Rows not averaged are excluded.
  *
+ * <p>Guarantee: the output is no longer than the longest honest row. Its direction is not bounded.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: d·n(n + 1)
  * + 2·n·d operations, two readings of n·d floats; n³ for the clusters.
  *

@@ -20,6 +20,9 @@ import java.util.SplittableRandom;
  * first row's is not finite the median is taken; without a finite value the result is 0. Ties do
  * not matter. No row is excluded.
  *
+ * <p>Guarantee: none if the first worker is hostile. Otherwise, each coordinate lies between the
+ * least and the greatest honest value.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. The choices are
  * a function of the seed, the step and the block of columns. Cost: that of the median and a draw
  * per coordinate, one reading of (n + 1)·d floats.

@@ -32,6 +32,9 @@ import java.util.stream.IntStream;
  * overflows are measured in double; distances below 1e-19 per coordinate count as zero. Rows not
  * averaged are excluded. Coordinates depend on the seed and the step alone.
  *
+ * <p>Guarantee: none against hostile rows that differ from each other, or that act outside the
+ * sampled coordinates. Otherwise, the output stays near the honest rows, relative to their spread.
+ *
  * <p>Inputs are not modified; parallel over rows and blocks of columns, one call at a time. Cost:
  * 3·n·d operations, two readings of n·d floats; per round 3·{@code sample}·n(n − 1)/2 and 60·n³.
  *

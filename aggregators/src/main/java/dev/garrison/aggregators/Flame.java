@@ -23,6 +23,9 @@ import java.util.stream.IntStream;
  * <p>Requirement: n ≥ 2f + 1. Ties: all links of the last length count. A row that is not finite is
  * excluded and spends one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
+ * <p>Guarantee: apart from the noise, the output is no longer than the longest honest row. Its
+ * direction is not bounded.
+ *
  * <p>Inputs are not modified. One call at a time. Cost: d·n² operations.
  *
  * <p>Paper: Nguyen et al. 2022, FLAME: Taming Backdoors in Federated Learning, USENIX Security.

@@ -36,6 +36,8 @@ import java.util.stream.IntStream;
  * Byzantine; a false alarm thus weakens the other rule. A row that is not finite is excluded and
  * spends one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
+ * <p>Guarantee: none of its own. A false alarm also weakens the other rule's guarantee.
+ *
  * <p>Inputs are not modified. One call at a time. Cost: (n + pairs)·d beside the other rule; a
  * state of (n + 2·pairs + 2)·d floats.
  *

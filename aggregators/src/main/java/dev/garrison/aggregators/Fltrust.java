@@ -18,6 +18,9 @@ import dev.garrison.core.Plugin;
  * excluded; where all are, and where g₀ is zero, the output is zero: no update. Where ‖g₀‖ exceeds
  * half of the greatest float, rows are scaled to that, so that no coordinate overflows.
  *
+ * <p>Guarantee: the output is no longer than g₀ and never points against it, however many rows are
+ * hostile.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time; one vector is
  * kept. Cost: 5·n·d operations in double and 2·n·d in float, two readings of n·d floats.
  *

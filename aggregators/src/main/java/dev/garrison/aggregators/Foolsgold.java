@@ -22,9 +22,11 @@ import java.util.stream.IntStream;
  * sybil that is sampled alone still meets its like. Only those present set the scale of s, or one
  * that has left could take all weight.
  *
- * <p>Requirement: n ≥ 2. It promises nothing: a single attacker passes, and honest workers with
- * similar data lose their weight. A row that is not finite is excluded and spends one of the f; too
- * few others give a {@link NotEnoughProposalsException}.
+ * <p>Requirement: n ≥ 2. Honest workers with similar data lose their weight. A row that is not
+ * finite is excluded and spends one of the f; too few others give a {@link
+ * NotEnoughProposalsException}.
+ *
+ * <p>Guarantee: none. A single attacker passes.
  *
  * <p>Inputs are not modified. One call at a time. Cost: d·n·N + N² operations; a state of N·d
  * floats.

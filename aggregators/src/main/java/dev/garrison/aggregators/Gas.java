@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
  * finite is excluded and spends one of the f; too few others give a {@link
  * NotEnoughProposalsException}.
  *
+ * <p>Guarantee: none is proved. It depends on the other rule.
+ *
  * <p>Inputs are not modified. One call at a time. Cost: that of the other rule, and n·d scattered
  * readings, in parallel over the rows. Up to p = 4,096, a median or a trimmed mean needs no pieces,
  * so it runs once and the rows are read in order.

@@ -22,6 +22,8 @@ import dev.garrison.core.Plugin;
  * far apart that the distance overflows are measured in double; distances below 1e-19 per
  * coordinate count as zero.
  *
+ * <p>Guarantee: the output is within 2Δ·(n − f)/(n − 2f) of every honest row.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
  * 1)/2 + 2·d·n operations, two readings of n·d floats, n² per iteration; where distances in float
  * are too coarse, because one row is far away or the median at a row, d·n(n + 1) more in double, as

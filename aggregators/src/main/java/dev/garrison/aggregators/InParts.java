@@ -18,9 +18,11 @@ import java.util.Map;
 /**
  * Divides the rows at random, applies a rule to each part, and takes the mean of the results.
  *
- * <p>Shapes: n rows of length d in, one vector out. The rows are shuffled, afresh at every step,
- * into p parts of ⌊n/p⌋ or ⌈n/p⌉ rows. Requirement: the inner rule's, for ⌊n/p⌋ rows, f of them
- * Byzantine: all f may be in one part.
+ * <p>Shapes: n rows of length d in, one vector out. Formula: the rows are shuffled, afresh at every
+ * step, into p parts of ⌊n/p⌋ or ⌈n/p⌉ rows. The output is the mean of the inner rule's results.
+ * Requirement: the inner rule's, for ⌊n/p⌋ rows, f of them Byzantine: all f may be in one part.
+ *
+ * <p>Guarantee: each part's result has the inner rule's guarantee for that part's rows.
  *
  * <p>Inputs are not modified. One call at a time. Cost: that of the inner rule, p times on n/p
  * rows: of its n² distances, 1/p are left.

@@ -15,6 +15,8 @@ import dev.garrison.core.Plugin;
  * below 1e-19 lose digits in their squares and below 1e-23 count as zero. All rows but the one
  * chosen are excluded.
  *
+ * <p>Guarantee: the output is within Δ·√((n − f − 2)/(n − 2f − 1)) of an honest row.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
  * 1)/2 operations, one reading of n·d floats.
  *

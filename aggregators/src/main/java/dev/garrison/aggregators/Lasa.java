@@ -26,6 +26,8 @@ import java.util.stream.IntStream;
  * <p>Requirement: n ≥ 2f + 1. Ties between entries: the lower index stays. A row that is not finite
  * is excluded and spends one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
+ * <p>Guarantee: the output is no longer than the longest honest row. Its direction is not bounded.
+ *
  * <p>Inputs are not modified. One call at a time. Cost: four readings of the rows, or seven if many
  * entries have one size; memory for n rows only if the copies are averaged.
  *

@@ -24,6 +24,9 @@ import java.util.Arrays;
  * is one bit per coordinate on its way to the workers; with {@code tie:zero} it needs a second one
  * wherever there are ties, which is to be expected if the number of votes is even.
  *
+ * <p>Guarantee: where one sign leads by more than f among the honest rows, the output has that
+ * sign.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. The coins are a
  * function of the seed, the step and the coordinate, the same for floats and packed signs. Cost:
  * 6·n·d operations on integers and one reading of n·d floats; packed 5·n·d/64 operations on words

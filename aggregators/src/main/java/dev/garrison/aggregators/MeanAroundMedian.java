@@ -13,6 +13,9 @@ import dev.garrison.core.Plugin;
  * values are ignored at their coordinate and each spends one of the f: with g of them, the mean of
  * n − g − max(0, f − g) values; without a finite value the result is 0. No row is excluded.
  *
+ * <p>Guarantee: each coordinate leaves the range of the honest values by at most f/(n − f) of its
+ * width.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: a sorting
  * network, one reading of n·d floats.
  *

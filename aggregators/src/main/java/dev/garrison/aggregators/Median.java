@@ -16,6 +16,8 @@ import dev.garrison.core.Plugin;
  * ignored at their coordinate; without a finite value the result is 0. Ties do not matter. No row
  * is excluded.
  *
+ * <p>Guarantee: each coordinate lies between the least and the greatest honest value.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: a sorting
  * network without the comparators the middle does not need, one reading of n·d floats; with weights
  * two to three times as much.

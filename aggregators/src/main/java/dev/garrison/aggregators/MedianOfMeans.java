@@ -20,6 +20,8 @@ import java.util.OptionalInt;
  * group. Non-finite values are ignored at their coordinate of their group, and a group without a
  * finite value there; without any the result is 0. Ties do not matter. No row is excluded.
  *
+ * <p>Guarantee: each coordinate lies between the least and the greatest honest value.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. The shuffle is a
  * function of the seed, the step and the number of rows. Cost: n·d additions, a sorting network
  * over k means, one reading of n·d floats.

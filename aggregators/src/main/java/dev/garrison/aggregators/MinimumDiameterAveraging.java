@@ -15,6 +15,8 @@ import dev.garrison.core.Plugin;
  * float are measured in double; distances below 1e-19 per coordinate count as zero. Rows not in S
  * are excluded.
  *
+ * <p>Guarantee: the output is within (1 + f/(n − f))·Δ of the honest mean.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
  * 1)/2 + (n − f)·d operations, two readings of n·d floats; the search takes up to 1.47^f·n³
  * operations, usually far fewer.

@@ -22,6 +22,9 @@ import java.util.OptionalInt;
  * with a non-finite entry are excluded and each spends one of the f; distances do not overflow;
  * those below 1e-19 per coordinate count as zero. Rows not averaged are excluded.
  *
+ * <p>Guarantee: if the trusted worker is honest, the output is within (1 + f/(n − f))·Δ of the
+ * honest mean.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·n·d + (n
  * − f)·d operations, two readings of n·d floats.
  *

@@ -18,6 +18,8 @@ import java.util.OptionalInt;
  * one of the f; distances that overflow a float are measured in double; differences below 1e-19
  * lose digits in their squares and below 1e-23 count as zero. Rows not among the m are excluded.
  *
+ * <p>Guarantee: each averaged row is within Δ·√((n − f − 2)/(n − 2f − 1)) of an honest row.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
  * 1)/2 + m·d operations, one reading of n·d floats and one of m·d.
  *

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
  * are of n − g − max(0, f − g) rows. Distances that overflow a float are measured in double;
  * distances below 1e-19 per coordinate count as zero; finite rows give finite means.
  *
+ * <p>Guarantee: each honest row moves by at most Δ.
+ *
  * <p>Inputs are not modified: the mixed rows are this object's own, valid until the next call.
  * Parallel over blocks of columns, one call at a time. Cost: 3·d·n(n − 1)/2 operations for
  * distances, at most n²·d additions from cache, two readings and one writing of n·d floats; memory

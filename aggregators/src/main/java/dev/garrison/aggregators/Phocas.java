@@ -14,6 +14,9 @@ import dev.garrison.core.Plugin;
  * are those of n − g values and max(0, f − g); without a finite value the result is 0. No row is
  * excluded.
  *
+ * <p>Guarantee: each coordinate leaves the range of the honest values by at most f/(n − f) of its
+ * width.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: a sorting
  * network, one reading of n·d floats.
  *

@@ -30,9 +30,11 @@ import java.util.stream.IntStream;
  * Below the threshold a worker is evicted for penalty·2^strikes steps. Then it is watched for 20
  * steps, from s = ¾, and returns unless s has fallen.
  *
- * <p>An evicted worker may be honest, so f stays as it is. At most f rows are left out, and only as
- * many as the defence can spare: the rule keeps its promise. The lowest scores go first. Ties: the
- * lower worker id stays.
+ * <p>Requirement: none of its own. An evicted worker may be honest, so f stays as it is. At most f
+ * rows are left out, and only as many as the defence can spare: the rule keeps its promise. The
+ * lowest scores go first. Ties: the lower worker id stays.
+ *
+ * <p>Guarantee: none of its own. The rule behind it keeps its guarantee.
  *
  * <p>Inputs are not modified. One call at a time. Cost: a median and two readings of the rows.
  *

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
  * the medoid is robust. Ties: the lowest worker id. A row that is not finite is excluded and spends
  * one of the f; too few others give a {@link NotEnoughProposalsException}.
  *
+ * <p>Guarantee: from the medoid, the output is within 2Δ·n/(n − 2f) of the honest mean. From the
+ * mean, there is none.
+ *
  * <p>Inputs are not modified. One call at a time. Cost: one reading of the rows for each iteration.
  * From the medoid, all pairwise distances and one more reading; an iteration then reads the rows
  * only if those distances are too coarse for it.

@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
  *
  * <p>Requirement: θ ≤ n; for the median also n ≥ 2f + 1. Rows with a non-finite entry are excluded.
  *
+ * <p>Guarantee: none. With the mean, one hostile row can make the output arbitrarily long.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: the mean's
  * or the median's, and two more readings of the rows.
  *

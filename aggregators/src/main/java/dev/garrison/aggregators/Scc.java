@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
  * id. A row that is not finite is excluded and spends one of the f; too few others give a {@link
  * NotEnoughProposalsException}.
  *
+ * <p>Guarantee: the output is at most τ for each bucket away from the last one.
+ *
  * <p>Inputs are not modified. One call at a time. Cost: three readings of the rows; a state of d
  * floats.
  *

@@ -12,8 +12,10 @@ import java.util.Map;
  *
  * <p>Shapes: n rows of length d. Formula: m_i ← β m_i + (1 − β) x_i, from zero.
  *
- * <p>A row that is not finite is passed on itself, and leaves its momentum as it was. The other
- * rows are valid until the next call.
+ * <p>Requirement: none. A row that is not finite is passed on itself, and leaves its momentum as it
+ * was. The other rows are valid until the next call.
+ *
+ * <p>Guarantee: a hostile worker affects only its own row.
  *
  * <p>Inputs are not modified. One call at a time. Cost: 3·n·d operations; a state of n·d floats.
  *

@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
  * entry are excluded and each spends one of the f; norms do not overflow. Rows not averaged are
  * excluded. Coordinates depend on the seed and the step alone.
  *
+ * <p>Guarantee: the output is no longer than the longest honest row. Its direction is not bounded.
+ *
  * <p>Inputs are not modified; parallel over rows and blocks of columns, one call at a time. Cost:
  * 4·n·d operations, two readings of n·d floats and one of a tenth.
  *

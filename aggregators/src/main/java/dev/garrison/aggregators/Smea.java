@@ -18,6 +18,8 @@ import dev.garrison.core.Plugin;
  * the distance overflows are measured in double; distances below 1e-19 per coordinate count as
  * zero. Rows not in S are excluded.
  *
+ * <p>Guarantee: the output is within (1 + √(n/(n − f)))·√(f/(n − 2f))·ρ of the honest mean.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns but for the search, one call at a
  * time. Cost: 3·d·n(n − 1)/2 + (n − f)·d operations, two readings of n·d floats; the search is
  * exponential: up to n!/(f!(n − f)!) sets at (n − f)³/6 operations, fewer the more the Byzantine

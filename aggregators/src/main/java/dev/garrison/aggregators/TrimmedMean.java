@@ -18,6 +18,8 @@ import dev.garrison.core.Plugin;
  * trimmed at either end of the n − g others; without a finite value the result is 0. Ties do not
  * matter. No row is excluded.
  *
+ * <p>Guarantee: each coordinate lies between the least and the greatest honest value.
+ *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: a sorting
  * network, one reading of n·d floats; with weights two to three times as much.
  *

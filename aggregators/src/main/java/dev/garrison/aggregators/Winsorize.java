@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
  * <p>Requirement: n ≥ 2f + 1; at n = 2f + 1 every row becomes the median. Ties and the workers'
  * weights do not matter. A row with a non-finite value stays as it is and spends one of the f.
  *
+ * <p>Guarantee: in each finite row, each coordinate lies between the least and the greatest honest
+ * value.
+ *
  * <p>Inputs are not modified: the results are this object's own, valid until the next call.
  * Parallel over blocks of columns, one call at a time. Cost: a sorting network, one reading and one
  * writing of n·d floats.

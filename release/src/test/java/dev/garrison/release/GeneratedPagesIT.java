@@ -73,6 +73,9 @@ class GeneratedPagesIT {
 
           A rule combines the proposals of n workers, of which up to f are Byzantine.
           [Choosing a defence](defences.md) compares the rules, and [Plugins](plugins.md) shows how to add one.
+
+          A *row* x_i is the proposal of worker i, with d coordinates. Δ is the greatest distance between two honest rows, and ρ is the root of their mean squared distance from their mean.
+          A guarantee holds for one step with at most f hostile rows and equal weights, up to rounding. It says nothing about [what small errors add up to](defences.md#steered-attacks).
           """;
       String ofAttacks =
           """
@@ -183,7 +186,13 @@ class GeneratedPagesIT {
     if (plugin.type().isAnnotationPresent(Caution.class)) {
       facts.add("**Caution:** " + plugin.type().getAnnotation(Caution.class).value());
     }
-    if (plugin.type().isAnnotationPresent(Requires.class)) {
+    if (Aggregator.class.isAssignableFrom(plugin.type())
+        || PreAggregator.class.isAssignableFrom(plugin.type())) {
+      RuleJavadoc comment = new RuleJavadoc(plugin.type());
+      Stream.of("Formula", "Requirement", "Guarantee", "Cost")
+          .map(comment::part)
+          .forEach(facts::add);
+    } else if (plugin.type().isAnnotationPresent(Requires.class)) {
       facts.add("Needs " + Requirement.of(plugin.type()));
     }
     if (LocalAttack.class.isAssignableFrom(plugin.type())) {

@@ -38,6 +38,9 @@ import java.util.stream.IntStream;
  * coefficient, the f longest rows of each step are dropped instead. Rows with a non-finite entry
  * are dropped.
  *
+ * <p>Guarantee: none for a single step. The rule behind it is told f = 0, and relies on this
+ * filter.
+ *
  * <p>Inputs are not modified; one call at a time, for consecutive steps. Cost: O(nd); it keeps 2N +
  * 2 vectors.
  *

@@ -29,6 +29,9 @@ import java.util.stream.IntStream;
  * is wrong by less than about 1e-6 of its length may pass. More than s colluders can make the rows
  * fit another result.
  *
+ * <p>Guarantee: with at most s wrong rows, the output is the mean of the batches' gradients, up to
+ * rounding.
+ *
  * <p>Inputs are not modified. Parallel over blocks of columns, one call at a time. Cost: four
  * readings of n·d floats and 32·n·d operations in double, and one reading for the sum.
  *

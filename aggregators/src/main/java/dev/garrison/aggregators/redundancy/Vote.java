@@ -20,9 +20,10 @@ import java.util.stream.IntStream;
  * colluders have the majority of a batch.
  *
  * <p>Shapes: up to l·K rows of length d in, up to F rows out, in the order of the batches; a row
- * carries the number of its batch. A batch without a majority is left out. Copies that lost count
- * as outvoted, those of such a batch as excluded. Where a batch has one copy only, there is nothing
- * to vote about, and the assignment is refused.
+ * carries the number of its batch. Formula: a batch gives the copy that more than half of its
+ * assigned workers sent. A batch without a majority is left out. Copies that lost count as
+ * outvoted, those of such a batch as excluded. Requirement: an assignment with several copies of
+ * each batch.
  *
  * <p>f Byzantine rows become as many as the f/l workers who sent them can own in the worst case.
  * Absent workers keep their copies: more than half of r always means of those assigned.
@@ -31,6 +32,9 @@ import java.util.stream.IntStream;
  * agree if ‖x − y‖ ≤ τ·max(‖x‖, ‖y‖); the copy with which the most agree wins, the lowest worker's
  * at a tie. Colluders can then move every batch's gradient by that much without being noticed: the
  * rule behind has to stand it.
+ *
+ * <p>Guarantee: with {@code tolerance:0}, a batch gives its true gradient if more than half of its
+ * workers are honest and answer.
  *
  * <p>Any NaN equals any other; −0 and 0 differ. Inputs are not modified, rows are handed on as they
  * are. Parallel over batches, one call at a time. Cost: at most one comparison for each pair of
