@@ -72,6 +72,9 @@ record PageCommands(Map<String, String> sources, String session) {
             || Files.exists(
                 Path.of(System.getenv().getOrDefault("GARRISON_DATA_DIR", "none"), "heart")),
         "GARRISON_DATA_DIR lacks heart");
+    if (session.startsWith("$ bin/")) {
+      Files.createSymbolicLink(folder.resolve("bin"), Desk.ROOT.resolve("bin"));
+    }
     for (Map.Entry<String, String> source : sources.entrySet()) {
       Path file = folder.resolve(source.getKey());
       Files.createDirectories(file.getParent());
