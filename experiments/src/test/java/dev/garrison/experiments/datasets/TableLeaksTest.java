@@ -171,6 +171,25 @@ class TableLeaksTest {
   }
 
   @Test
+  void aWavyLabelOfFewInputsMakesNoGroups() {
+    Random random = new Random(1);
+    for (int rows : new int[] {300, 800, 2500}) {
+      Path file =
+          Tables.write(
+              folder,
+              "a,b,c,y",
+              rows,
+              k -> {
+                double a = random.nextGaussian();
+                double b = random.nextGaussian();
+                double c = a + random.nextGaussian() / 10;
+                return Doubles.join(",", a, b, c, Math.sin(3 * a) * Math.cos(2 * b));
+              });
+      assertEquals(List.of(), findings(file, "").doubts());
+    }
+  }
+
+  @Test
   void aClusterForEachClassIsNoGroup() {
     Random random = new Random(1);
     double[] centres = random.doubles(60, 0, 50).toArray();

@@ -37,9 +37,15 @@ final class NearCopies {
   /** The share of the label's variation that the groups give away. */
   private static final double LEAST_GAIN = 0.2;
 
+  /** Across the gap, the labels' difference grows by this multiple of that within the group. */
+  private static final double JUMP = 2;
+
   private static final double STANDARD_ERRORS = 3;
 
-  /** A test row, the nearest training row, and the nearest one beyond the gap. */
+  /**
+   * A test row, and the training rows on both sides of the widest gap. A smooth label differs
+   * little between those two.
+   */
   private record Match(int row, int twin, int stranger) {}
 
   private final RawTable table;
@@ -92,7 +98,9 @@ final class NearCopies {
       gains.add(match.map(this::gain).orElse(0.0));
     }
     double error = gains.sampleStandardDeviation() / Math.sqrt(probes);
-    if (gains.mean() <= Math.max(LEAST_GAIN * usualDifference(), STANDARD_ERRORS * error)) {
+    double within = matches.stream().mapToDouble(one -> difference(one.row(), one.twin())).sum();
+    if (gains.mean() <= Math.max(LEAST_GAIN * usualDifference(), STANDARD_ERRORS * error)
+        || gains.sum() < JUMP * within) {
       return Optional.empty();
     }
     Match shown = matches.stream().filter(match -> gain(match) > 0).findFirst().orElseThrow();
@@ -118,13 +126,18 @@ final class NearCopies {
     }
     int largest = largestGroup(probe);
     int[] nearest = nearest(distances, beyondGap(largest) + 1);
-    for (int size = largest; size > 0; size--) {
+    Optional<Match> match = Optional.empty();
+    double widest = GAP;
+    for (int size = 1; size <= largest; size++) {
+      int twin = nearest[size - 1];
       int stranger = nearest[beyondGap(size)];
-      if (distances[stranger] > GAP * distances[nearest[size - 1]]) {
-        return Optional.of(new Match(probe, nearest[0], stranger));
+      double gap = distances[stranger] / distances[twin];
+      if (gap > widest) {
+        widest = gap;
+        match = Optional.of(new Match(probe, twin, stranger));
       }
     }
-    return Optional.empty();
+    return match;
   }
 
   /** The first neighbour beyond a group's gap, in which a few stragglers may lie. */
