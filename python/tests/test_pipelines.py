@@ -197,6 +197,15 @@ def test_an_adapter_has_its_base_model_only_if_the_bases_own_folder_differs():
     assert not {"base_model.safetensors", "config.json"} & {f.name for f in Path("own").iterdir()}
 
 
+def test_a_pipeline_gets_the_base_tensors_that_an_adapter_has_gained():
+    task, model, parts = classifier()
+    model = peft.get_peft_model(model, peft.LoraConfig(task_type="SEQ_CLS")).eval()
+    model.get_base_model().bert.pooler.dense.bias.data += 1
+    export(model, "own")
+    assert Path("own/base_model.safetensors").exists()
+    assert T.pipeline(task, "own")(TEXTS) == rounded(T.pipeline(task, model, **parts)(TEXTS))
+
+
 def test_the_initial_file_has_the_same_bytes_each_time():
     _, model, parts = classifier()
     parts["tokenizer"](TEXTS, truncation=True, max_length=4)

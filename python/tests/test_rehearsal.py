@@ -215,7 +215,7 @@ def test_the_script_runs_unchanged_at_a_real_site(rehearse, federation, start, t
     federation.invite("zurich")
     federation.experiment = "--experiment tensors,file:rehearsal/initial.safetensors"
     server = federation.listen(
-        "--nb-workers 1 --aggregator average --until-step 3 --export-dir out"
+        "--nb-workers 1 --aggregator average --max-step 3 --export-dir out"
     )
     variables = {**os.environ, "GARRISON_INVITATION": "zurich.invite"}
     assert start(sys.executable, "train.py", cwd=tmp_path, env=variables).wait() == 0

@@ -63,16 +63,18 @@ class Export:
         self.files = _adapter_config(model.active_peft_config)
         if is_transformers(base := model.get_base_model()):
             self._behaviour = Behaviour(base, list(processors))
-            config = _model_config(base, labels)
-            if self.files and self._behaviour.differs_from_origin(config):
-                self._include_base(config, set(adapter.values()))
+            self._base_config, self._of_adapter = _model_config(base, labels), set(adapter.values())
+            if self._behaviour.differs_from_origin(self._base_config):
+                self._include_base()
 
-    def _include_base(self, config: Any, of_adapter: set[str]) -> None:
+    def _include_base(self) -> None:
         """`pipeline` takes labels, settings and tokenizer only from a base model's folder."""
-        if saved := _saved(config, "config.json"):
+        if self.files and (saved := _saved(self._base_config, "config.json")):
             pointing = json.loads(saved["config.json"]) | {"transformers_weights": BASE}
             self.files["config.json"] = json.dumps(pointing, indent=2, sort_keys=True) + "\n"
-            names = (n for n in self.tensors if n not in of_adapter or ".modules_to_save." in n)
+            names = (
+                n for n in self.tensors if n not in self._of_adapter or ".modules_to_save." in n
+            )
             self.base = {_PEFTS_PARTS.sub("", unwrapped(name)): name for name in names}
 
     @property
@@ -94,6 +96,9 @@ class Export:
         missing = [n for n in self.tensors if n in names and tied.get(n, n) not in held]
         self.stored |= {unwrapped(name): name for name in missing}
         self.added += missing
+        if missing and self.is_adapter and self._behaviour and not self.base:
+            # Only PEFT's own loader is known to take these from an adapter
+            self._include_base()
         return bool(missing)
 
     def write_verified(self, folder: Path, values: Mapping[str, Any]) -> None:
