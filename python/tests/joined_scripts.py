@@ -101,6 +101,8 @@ class Module(lightning.LightningModule):
     def __init__(self, net, optimizer, logs_training=False):
         super().__init__()
         self.net, self.make, self.logs_training = net, optimizer, logs_training
+        # For LearningRateFinder
+        self.lr = 0.1
 
     def training_step(self, batch):
         return self.net(**batch)["loss"]
@@ -257,6 +259,7 @@ SCRIPTS = {
         r"\(GradientAccumulationScheduler\) .* trains longer",
     ),
     "more epochs": (_with(MoreEpochs), r"\(MoreEpochs\) .* trains less"),
+    "rate finder": (_with(lambda: callbacks.LearningRateFinder(num_training_steps=14)), None),
     "early stopping": (
         _with(lambda: callbacks.EarlyStopping("val_loss", 9, 1)),
         "early stopping is ignored",

@@ -6,6 +6,7 @@ import re
 import signal
 import sys
 
+import lightning
 import numpy as np
 import pytest
 import torch
@@ -24,7 +25,7 @@ pytestmark = pytest.mark.filterwarnings("ignore:::lightning", "ignore:::torch")
 ROUNDS = 4
 QUICK = ["schedule", "training metric", "class weights", "input scale", "dual averaging"]
 QUICK += ["master weights", "swa with batch norm", "ema", "growing accumulation", "hf"]
-QUICK += ["hf training set", "hf lookahead", "hf short epochs"]
+QUICK += ["rate finder", "hf training set", "hf lookahead", "hf short epochs"]
 
 
 def warnings_in(caplog):
@@ -120,6 +121,27 @@ def test_a_buffer_that_is_only_rounded_is_not_named(server, caplog):
         set_tensors(net, round.tensors)
         round.send(net)
     assert not warnings_in(caplog)
+
+
+def test_a_sparse_buffer_may_be_local(server):
+    net = torch.nn.Linear(1, 1, bias=False)
+    net.register_buffer("edges", torch.eye(2).to_sparse())
+    server.task["tensors"] = [{"name": "weight", "shape": [1, 1]}]
+    server.calls = [[{"held_tensors": [{"name": "edges", "role": "LOCAL"}]}, 0, "final"]]
+    for round in server.site(net):
+        round.send(net)
+    assert net.weight.item() == 9
+
+
+def test_a_training_within_the_training_is_refused(server, tmp_path):
+    class Search(lightning.Callback):
+        def on_train_epoch_end(self, trainer, module):
+            trainer.fit_loop.run()
+
+    member = Lightning(tmp_path, callbacks=[Search()])
+    serve(server, member.model, ROUNDS)
+    with pytest.raises(GarrisonError, match="another training within this one"):
+        member.join(server.invitation, server.home)
 
 
 def test_a_metric_of_the_training_data_never_becomes_the_accuracy(caplog):

@@ -23,8 +23,10 @@ def script(request, tmp_path):
 
 
 @pytest.fixture
-def join(server):
-    return functools.partial(join_scripted, server)
+def join(server, caplog):
+    yield functools.partial(join_scripted, server)
+    # Missed rounds and restarts are no fault of the script
+    assert not any("the script changed" in one.getMessage() for one in caplog.get_records("call"))
 
 
 def test_ten_rounds_of_four_steps_are_forty_steps_alone(script, federation):

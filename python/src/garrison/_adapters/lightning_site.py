@@ -53,9 +53,7 @@ class LightningSite(TrainerSite):
         self._has_length = trainer.max_epochs is not None or trainer.max_steps != -1
         with self.overrides as overrides:
             overrides.set(self._batches, max_steps=trainer.max_steps)
-            overrides.wrap(self._epochs, on_run_start=self._start)
-            overrides.wrap(self._batches, on_run_start=self._start_epoch, on_advance_end=self._end)
-            overrides.wrap(trainer.strategy, training_step=self._note_loss)
+            overrides.wrap(trainer, _run_stage=self._run_stage)
             trainer.fit(model, *data)
             if not hasattr(self, "site"):
                 raise GarrisonError(
@@ -63,8 +61,21 @@ class LightningSite(TrainerSite):
                 )
             self.finish()
 
+    def _run_stage(self, original: Callable[[], Any]) -> Any:
+        """Before it, a search for a learning rate or a batch size may run the loops on its own."""
+        wrap = self.overrides.wrap
+        wrap(self._epochs, on_run_start=self._start)
+        wrap(self._batches, on_run_start=self._start_epoch, on_advance_end=self._end)
+        wrap(self._trainer.strategy, training_step=self._note_loss)
+        return original()
+
     def _start(self, original: Callable[[], None]) -> None:
         trainer = self._trainer
+        if hasattr(self, "site"):
+            raise GarrisonError(
+                "a callback starts another training within this one, whose steps would be sent as"
+                " the site's; search for a learning rate or a batch size only before the first step"
+            )
         self.overrides.set(trainer, callbacks=self.take_callbacks(trainer.callbacks))
         own = trainer.estimated_stepping_batches
         own = own if self._has_length and 0 < own < math.inf else 0
@@ -85,7 +96,7 @@ class LightningSite(TrainerSite):
 
     def waiting(self) -> AbstractContextManager[None]:
         error = sys.modules[type(self._epochs).__module__].SIGTERMException
-        if self._trainer.received_sigterm and self.steps_left() > 0:
+        if self._trainer.received_sigterm and (self.steps_left() > 0 or not self.length):
             raise error(STATUS)
         # With several processes, the handler would wait for a step of the others
         return ending_at_sigterm(error, calls_handler=self.processes == 1)

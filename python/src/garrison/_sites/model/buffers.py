@@ -26,8 +26,10 @@ class Buffers:
             name: hash_of(tensor)
             for name, tensor in tensors.items()
             if not (is_statistic(name) or name.endswith("num_batches_tracked"))
+            # A sparse one can only be local
+            and "sparse" not in str(getattr(tensor, "layout", ""))
         }
-        types = {name: str(one.dtype).removeprefix("torch.") for name, one in tensors.items()}
+        types = {n: str(getattr(one, "dtype", "")).split(".")[-1] for n, one in tensors.items()}
         types |= stated_types(tensors)
         self._types = {n: kind for n, kind in types.items() if kind in ("bfloat16", "float16")}
         self._replaced: dict[str, bytes] = {}
