@@ -144,6 +144,14 @@ def test_a_training_within_the_training_is_refused(server, tmp_path):
         member.join(server.invitation, server.home)
 
 
+def test_a_callback_that_renames_tensors_is_named(server, tmp_path):
+    pruning = lightning.pytorch.callbacks.ModelPruning("l1_unstructured", amount=0.2)
+    member = Lightning(tmp_path, callbacks=[pruning])
+    serve(server, member.model, ROUNDS)
+    with pytest.raises(GarrisonError, match=r"\(ModelPruning\) .* renamed 'net.body.0.weight'"):
+        member.join(server.invitation, server.home)
+
+
 def test_a_metric_of_the_training_data_never_becomes_the_accuracy(caplog):
     both = {"train_accuracy": 0.99, "test_accuracy": 0.6}
     for given in both, dict(reversed(both.items())):

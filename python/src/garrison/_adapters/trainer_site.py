@@ -205,8 +205,16 @@ class TrainerSite(ABC):
         if self._file is None:
             return
         losses = [loss for loss, _ in parts if loss is not None]
-        round.send(self._model, sum(losses) / len(losses) if losses else None)
         tensors, marks = state_of(self._model)
+        try:
+            round.send(self._model, sum(losses) / len(losses) if losses else None)
+        except GarrisonError:
+            if lost := [name for name in round.tensors if name not in tensors]:
+                raise GarrisonError(
+                    f"{self._suspects()} removed or renamed {listed(lost)} during the training, as"
+                    " pruning does, and the server needs them; change the model after the run"
+                ) from None
+            raise
         local = tensors.keys() - round.tensors.keys() - marks.frozen - marks.tied.keys()
         progress: dict[str, Any] = {
             **self.progress(),
