@@ -32,6 +32,7 @@ nav:
       - Your machines:
           - docs/clusters.md
           - docs/shards.md
+          - docs/spark.md
           - docs/schedulers.md
           - docs/peer-to-peer.md
       - Defences:
