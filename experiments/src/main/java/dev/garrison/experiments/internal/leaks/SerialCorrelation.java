@@ -197,7 +197,7 @@ final class SerialCorrelation {
     double[] ranks = Series.ranks(values);
     return Series.sortedness(values) >= SORTED
         && Series.variogram(ranks, 1) < ALIKE * Series.variance(ranks)
-        && (!column.isCategory() || changes(values) <= 2 * Series.distinct(values).length);
+        && (!column.isCategory() || changes(values) <= 2L * Series.distinct(values).length);
   }
 
   private static long changes(double[] values) {

@@ -21,6 +21,10 @@ final class Subtotals {
           "(?iu)(?<!\\p{L})((sub|sous)?tota(l|ls|le|ux|al)|sum|suma|somme|итого|всего)(?!\\p{L})|summe|gesamt|ergebnis|[合小总總][計计]");
 
   private static final int MOST_COLUMNS = 12;
+
+  /** A larger table may leave no memory for a second copy of its categories. */
+  private static final int MOST_GROUPED_ROWS = 200_000;
+
   private static final int LEAST_PARTS = 10;
   private static final int LISTED = 5;
 
@@ -55,7 +59,10 @@ final class Subtotals {
 
   private Optional<String> doubt() {
     BitSet named = named();
-    List<int[]> groupings = categories.stream().map(this::words).toList();
+    List<int[]> groupings =
+        table.size() > MOST_GROUPED_ROWS
+            ? List.of()
+            : categories.stream().map(this::words).toList();
     List<Found> all = new ArrayList<>();
     for (RawColumn column : numbers) {
       double[] values = new double[table.size()];
