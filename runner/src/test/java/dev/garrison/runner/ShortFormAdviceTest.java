@@ -133,7 +133,7 @@ class ShortFormAdviceTest {
         k -> {
           double a = random.nextDouble();
           double b = random.nextDouble();
-          return a + "," + b + "," + Math.sin(11 * a) * Math.sin(11 * b);
+          return a + "," + b + "," + Math.sin(15 * a) * Math.sin(15 * b);
         });
     Outcome first = train("");
     printed(first, "; (more steps) may give");
@@ -193,7 +193,11 @@ class ShortFormAdviceTest {
     Outcome outcome = train("");
     boolean named =
         outcome.out().lines().anyMatch(line -> line.matches("note: .*" + table.cause() + ".*"));
-    // Under three deviations for the 16 or so persons of a test set
-    assertTrue(named || outcome.result("auc") < 0.8, outcome.out());
+    // An AUC of 0.8 is about two deviations above chance for the 16 persons of a test set
+    boolean chance =
+        outcome.lastLine().contains("auc=")
+            ? outcome.result("auc") < 0.8
+            : outcome.result("r2") < 0.2;
+    assertTrue(named || chance, outcome.out());
   }
 }

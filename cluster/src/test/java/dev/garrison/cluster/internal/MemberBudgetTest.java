@@ -107,6 +107,10 @@ class MemberBudgetTest extends MemberFixture {
     assertBothTold("SavedModel", join(), privateTask(1, 3).clearModel().setGraphLength(1));
     data = PluginSpec.of("csv").set("file", table.toString()).set("split", "random");
     assertRefused("a split by position", join());
+    data = data.set("split", "latest");
+    assertRefused("a split by position", join());
+    data = data.set("split", "inputs");
+    assertRefused("leave split:inputs out", join());
     assertEquals(0, PrivacyLedger.read(home).gradients());
   }
 

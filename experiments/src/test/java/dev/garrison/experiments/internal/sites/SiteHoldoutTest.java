@@ -48,6 +48,25 @@ class SiteHoldoutTest {
     }
   }
 
+  @Test
+  void aSiteValidatesOnItsLatestTrainingRows(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.write(
+            folder.resolve("days.csv"),
+            IntStream.range(-1, 25).mapToObj(k -> k < 0 ? "x,y" : k % 7 + "," + k % 2).toList());
+    try (PluginRegistry registry =
+        PluginRegistry.load(List.of(Experiment.KIND, Model.KIND, Partition.KIND), List.of())) {
+      Experiment table =
+          Experiment.create(
+              registry, PluginSpec.parse("csv,label:y,split:latest,file:" + file), new Seed(1));
+      Split site = new Split(table.train(), table.test(), Optional.empty());
+      Dataset held = SiteHoldout.ofSeat(site, 0, 0.1, new Seed(1)).heldOut().get(0);
+      assertEquals(
+          List.of("20", "21"),
+          IntStream.range(0, held.size()).mapToObj(k -> held.source(k).orElseThrow()).toList());
+    }
+  }
+
   private static List<Long> keys(Dataset data) {
     return IntStream.range(0, data.size()).mapToObj(k -> data.splitKey(k).orElseThrow()).toList();
   }
