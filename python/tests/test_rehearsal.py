@@ -133,13 +133,31 @@ def evaluate(message, context):
 garrison.flower.join(app, model=[np.zeros(30)])
 """
 
+DDP = """
+import garrison, garrison.torch
+import torch
+
+torch.distributed.init_process_group("gloo")
+model = torch.nn.parallel.DistributedDataParallel(torch.nn.Linear(30, 1))
+torch.manual_seed(2 * garrison.site_number() + torch.distributed.get_rank())
+x, optimizer = torch.randn(200, 30), torch.optim.SGD(model.parameters(), 0.25)
+for round in garrison.Site(model):
+    garrison.torch.set_tensors(model, round.tensors)
+    optimizer.zero_grad()
+    torch.nn.functional.mse_loss(model(x), x.sum(1, keepdim=True)).backward()
+    optimizer.step()
+    round.send(model)
+torch.distributed.destroy_process_group()
+"""
+
 
 @pytest.fixture
 def rehearse(tmp_path, start):
-    def rehearse(script, options, **variables):
+    def rehearse(script, options, launcher="", **variables):
         (tmp_path / "train.py").write_text(script)
         brief = {"GARRISON_JAVA_OPTS": "-Xshare:auto -XX:TieredStopAtLevel=1"}
-        command = f"site rehearse {options} --".split() + [sys.executable, "train.py"]
+        command = f"site rehearse {options} --".split() + [sys.executable, *launcher.split()]
+        command.append("train.py")
         environment = {**os.environ, **brief, **variables}
         return start(HOME / "bin/garrison", *command, cwd=tmp_path, env=environment)
 
@@ -214,9 +232,7 @@ def test_the_script_runs_unchanged_at_a_real_site(rehearse, federation, start, t
     finish(rehearse(LOOP, "--sites 1 --rounds 3"))
     federation.invite("zurich")
     federation.experiment = "--experiment tensors,file:rehearsal/initial.safetensors"
-    server = federation.listen(
-        "--nb-workers 1 --aggregator average --max-step 3 --export-dir out"
-    )
+    server = federation.listen("--nb-workers 1 --aggregator average --max-step 3 --export-dir out")
     variables = {**os.environ, "GARRISON_INVITATION": "zurich.invite"}
     assert start(sys.executable, "train.py", cwd=tmp_path, env=variables).wait() == 0
     finish(server)
@@ -251,6 +267,14 @@ def test_other_libraries_learn_beside_a_liar(name, rehearse, tmp_path):
 
 
 @pytest.mark.long
+def test_a_site_may_have_two_processes(rehearse, tmp_path):
+    finish(rehearse(DDP, "--sites 2", "-m torch.distributed.run --standalone --nproc-per-node 2"))
+    weight = load_file(tmp_path / "rehearsal/export/model.safetensors")["weight"]
+    # Each round about halves the distance to the solution
+    np.testing.assert_allclose(weight, 1, atol=0.1)
+
+
+@pytest.mark.long
 def test_a_script_that_takes_no_share_is_warned_and_one_that_leaves_is_named(rehearse):
     script = "import garrison, numpy\nfor round in garrison.Site({'w': numpy.zeros(1)}): break"
     said = finish(rehearse(script, "--sites 2"), 1)
@@ -265,3 +289,24 @@ def test_outside_a_rehearsal_a_site_has_all_its_data_and_needs_an_invitation(mon
         monkeypatch.setenv("GARRISON_SITE_NUMBER", value)
         with pytest.raises(GarrisonError, match="GARRISON_SITE_NUMBER: expected"):
             garrison.site_number()
+
+
+@pytest.mark.parametrize(
+    "outputs, label, kind",
+    [(1, 0.5, "regression"), (2, [0.0, 1.0], "multi_label_classification"), (2, 1, None)],
+)
+def test_a_trainers_export_has_the_kind_of_problem_that_its_first_step_will_set(
+    outputs, label, kind, tmp_path, monkeypatch
+):
+    import transformers as T
+    from tiny_models import SIZES
+
+    from garrison._rehearsal.transformers_trainer import rehearsing
+
+    monkeypatch.setenv("GARRISON_REHEARSAL", str(tmp_path))
+    model = T.BertForSequenceClassification(T.BertConfig(vocab_size=7, num_labels=outputs, **SIZES))
+    arguments = T.TrainingArguments(str(tmp_path / "own"), use_cpu=True)
+    trainer = T.Trainer(model, arguments, train_dataset=[{"input_ids": [1], "labels": label}])
+    with rehearsing(trainer, {}):
+        assert model.config.problem_type == kind
+    assert arguments.output_dir == str(tmp_path / "own")
