@@ -6,8 +6,7 @@ from typing import Any
 
 import numpy as np
 import torch
-from transformers import PreTrainedTokenizerBase, ProcessorMixin, Trainer
-from transformers.trainer_utils import align_special_tokens
+from transformers import PreTrainedTokenizerBase, ProcessorMixin, Trainer, trainer_utils
 
 from garrison._adapters.options import SiteOptions
 from garrison._adapters.randomness import keeping_random_state
@@ -37,8 +36,10 @@ def _configure_as_training_will(trainer: Any) -> None:
     """The export's configuration is saved before the first step, which completes it."""
     if (config := getattr(trainer.model, "config", None)) is None:
         return
-    if isinstance(trainer.processing_class, PreTrainedTokenizerBase | ProcessorMixin):
-        align_special_tokens(trainer.model, trainer.processing_class)
+    # A version without it must still reach the adapter's check of versions
+    align = getattr(trainer_utils, "align_special_tokens", None)
+    if align and isinstance(trainer.processing_class, PreTrainedTokenizerBase | ProcessorMixin):
+        align(trainer.model, trainer.processing_class)
     if getattr(config, "problem_type", "") is None and _has_classifiers_loss(trainer):
         with keeping_random_state(()):
             row = trainer.train_dataset[0]
