@@ -9,7 +9,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.experiments.internal.sites.SiteData;
-import dev.garrison.testing.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,11 +117,11 @@ class UnlikeInputsTest {
         Files.writeString(folder.resolve("schema.json"), TypedFiles.json(trained("weight", 1)));
     PluginSpec data = PluginSpec.parse("csv,file:" + table("weight", 2, 200, value -> 2.2 * value));
     try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of());
-        Printed log = new Printed()) {
+        LoggedWarnings log = new LoggedWarnings()) {
       new SiteData(registry, data.set("accept", "x")).read(schema);
-      assertFalse(log.err().contains("has shifted"));
+      assertFalse(log.lines().toString().contains("has shifted"));
       new SiteData(registry, data).read(schema);
-      Tables.assertSays("column x: has shifted", log.err().lines().toList());
+      Tables.assertSays("column x: has shifted", log.lines());
     }
   }
 
@@ -133,14 +132,14 @@ class UnlikeInputsTest {
     Path shards = Files.createDirectory(folder.resolve("shards"));
     Files.move(table("weight", 2, 200, value -> 75), shards.resolve("a.csv"));
     PluginSpec data = PluginSpec.parse("csv,file:" + shards + ",schema:" + schema);
-    try (Printed log = new Printed()) {
+    try (LoggedWarnings log = new LoggedWarnings()) {
       ManifestMaker.of(data);
-      Tables.assertSays("column x: is constant", log.err().lines().toList());
+      Tables.assertSays("column x: is constant", log.lines());
     }
     Files.move(table("weight", 3, 200, value -> value), shards.resolve("b.csv"));
-    try (Printed log = new Printed()) {
+    try (LoggedWarnings log = new LoggedWarnings()) {
       ManifestMaker.of(data);
-      assertFalse(log.err().contains("column x"));
+      assertFalse(log.lines().toString().contains("column x"));
     }
   }
 }
