@@ -2,7 +2,7 @@
 """Times GarrisonClassifier beside Spark's MultilayerPerceptronClassifier, and prints a table.
 
 Each size is a new application with two executors of one core, on loopback. Both nets have 16
-inputs, 32 hidden units and two classes; Spark's units are sigmoids and Garrison's are ReLUs.
+inputs, one hidden layer and two classes; Spark's units are sigmoids and Garrison's are ReLUs.
 Garrison runs with its defaults. Spark gets the fewest iterations, up to its default of 100, that
 bring its loss on the first size within 0.01 of Garrison's. `transform` is timed twice, since the
 first call starts Garrison's processes. The driver's memory is the sum of the peaks of Spark's JVM
@@ -26,7 +26,7 @@ from typing import Any, NamedTuple
 sys.path.append(str(Path(__file__).resolve().parents[2] / "python/src"))
 os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
 
-INPUTS, HIDDEN, TEST_ROWS = 16, 32, 50_000
+INPUTS, TEST_ROWS = 16, 50_000
 LOSS_SLACK = 0.01
 
 
@@ -70,7 +70,7 @@ def watch_driver(jvm: int, peaks: dict[int, float], done: threading.Event) -> No
                 for child in children.read_text().split():
                     visit(int(child))
 
-    while not done.wait(1):
+    while not done.wait(2):
         visit(jvm)
 
 
@@ -83,7 +83,7 @@ def measure(model: Any, seconds: float, train: Any, test: Any) -> Measured:
     return Measured(seconds, first, again, right / TEST_ROWS)
 
 
-def application(rows: int, iterations: int) -> tuple[Measured, Measured, float, int]:
+def application(rows: int, hidden: int, iterations: int) -> tuple[Measured, Measured, float, int]:
     """Garrison's figures, Spark's, the driver's megabytes, and Spark's iterations."""
     from pyspark.ml.classification import MultilayerPerceptronClassifier
     from pyspark.sql import SparkSession
@@ -119,12 +119,12 @@ def application(rows: int, iterations: int) -> tuple[Measured, Measured, float, 
             jvm = spark.sparkContext._gateway.proc.pid
             threading.Thread(target=watch_driver, args=(jvm, peaks, done), daemon=True).start()
             model, seconds = timed(
-                lambda: GarrisonClassifier(model=f"mlp,hidden:{HIDDEN}").fit(train)
+                lambda: GarrisonClassifier(model=f"mlp,hidden:{hidden}").fit(train)
             )
             done.set()
             ours = measure(model, seconds, train, test)
 
-            peer = MultilayerPerceptronClassifier(layers=[INPUTS, HIDDEN, 2], seed=0)
+            peer = MultilayerPerceptronClassifier(layers=[INPUTS, hidden, 2], seed=0)
             if not iterations:
                 losses = peer.fit(train).summary().objectiveHistory
                 goal = model.outcome.scores["loss"] + LOSS_SLACK
@@ -139,6 +139,7 @@ def application(rows: int, iterations: int) -> tuple[Measured, Measured, float, 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rows", type=int, nargs="+", default=[200_000, 2_000_000])
+    parser.add_argument("--hidden", type=int, default=32)
     parser.add_argument("--iterations", type=int, default=0, help="Spark's; default: found")
     given = parser.parse_args()
     iterations = given.iterations
@@ -147,7 +148,7 @@ def main() -> None:
     for rows in given.rows:
         with ProcessPoolExecutor(1, get_context("spawn")) as process:
             ours, theirs, memory, iterations = process.submit(
-                application, rows, iterations
+                application, rows, given.hidden, iterations
             ).result()
         for name, (fit, first, again, accuracy), megabytes in (
             ("Garrison", ours, f"{memory:.0f}"),

@@ -3,11 +3,13 @@
 import csv
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 
 import pytest
+from conftest import HOME
 from pyspark.ml import Pipeline, PipelineModel
 from pyspark.ml.evaluation import (
     BinaryClassificationEvaluator,
@@ -16,7 +18,7 @@ from pyspark.ml.evaluation import (
 )
 from pyspark.ml.feature import SQLTransformer, VectorAssembler
 from pyspark.ml.linalg import Vectors
-from pyspark.sql import SparkSession
+from pyspark.sql import DataFrame, SparkSession
 from spark_support import QUICK_JVM, programs_below
 
 from garrison import GarrisonError
@@ -125,6 +127,18 @@ def test_a_table_that_does_not_fit_the_model_is_refused_by_name(pipeline, new):
         model.transform(new.selectExpr("*", "1 AS Probability"))
 
 
+def test_a_model_passes_through_a_pipeline_of_java(spark, pipeline, new, tmp_path):
+    model, jvm = pipeline.stages[-1], spark.sparkContext._jvm
+    stages = jvm.java.util.ArrayList()
+    stages.add(model._java)
+    jvm.org.apache.spark.ml.PipelineModel("java", stages).save(str(tmp_path / "java"))
+    loaded = jvm.org.apache.spark.ml.PipelineModel.load(str(tmp_path / "java"))
+    scored = model.transform(new)
+    assert DataFrame(loaded.transform(new._jdf), spark).head(5) == scored.head(5)
+    (stage,) = tmp_path.glob("java/stages/0_*")
+    assert GarrisonModel.load(str(stage)).transform(new).schema == scored.schema
+
+
 def test_a_damaged_or_later_model_is_refused(saved, tmp_path):
     (stage,) = saved.glob("stages/1_*")
     folder = shutil.copytree(stage, tmp_path / "model", ignore=shutil.ignore_patterns("*.crc"))
@@ -220,3 +234,14 @@ def test_a_regression_on_vectors_stops_early_and_leaves_nothing(spark, tmp_path)
     short = spark.createDataFrame([(Vectors.dense(1),)], ["features"])
     with pytest.raises(Exception, match="expected vectors of 2 elements, got one of 1"):
         model.transform(short).collect()
+
+
+@pytest.mark.long
+def test_the_guide_gives_a_model_that_beats_a_constant_answer(spark, tmp_path):
+    page = (HOME / "docs/spark.md").read_text()
+    source = re.search("```python\n(.*?)```", page, re.DOTALL)[1]
+    names = {}
+    exec(source.replace('"renewals"', repr(str(tmp_path / "renewals"))), names)
+    assert names["model"].outcome.verdict == "passed"
+    assert names["model"].outcome.step == 1000
+    assert (tmp_path / "renewals/spark.json").exists()

@@ -9,6 +9,9 @@ import org.apache.spark.sql.Row;
 
 /** Spells the values of an estimator's table, alike in every time zone and version of Java. */
 final class Cells {
+  /** Java reads longer numbers by slow arithmetic, and a model sees only floats. */
+  private static final int DIGITS = 15;
+
   private Cells() {}
 
   /** The cells of a row of these features and a label, with one for each element of a vector. */
@@ -41,6 +44,17 @@ final class Cells {
   }
 
   private static String number(double value) {
-    return Double.isNaN(value) ? "" : NumberOutput.toString(value, true);
+    if (!Double.isFinite(value)) {
+      return Double.isNaN(value) ? "" : Double.toString(value);
+    }
+    String text = NumberOutput.toString(value, true);
+    int first = 0;
+    while (first < text.length() && text.charAt(first) < '1') {
+      first++;
+    }
+    int cut = first + DIGITS + (text.indexOf('.') > first ? 1 : 0);
+    int exponent = text.indexOf('E');
+    int end = exponent < 0 ? text.length() : exponent;
+    return cut < end ? text.substring(0, cut) + text.substring(end) : text;
   }
 }

@@ -21,7 +21,9 @@ import org.apache.spark.sql.types.StructField;
 
 /** One call of an estimator's {@code fit}: a {@link Job} in the user's application. One thread. */
 final class Fit {
-  private static final int STEPS = 1000;
+  private static final int FEWEST_STEPS = 1000;
+  private static final int MOST_STEPS = 3000;
+  private static final int ROWS_PER_STEP = 50;
   private static final int BATCH_SIZE = 128;
   private static final double VALIDATION_SHARE = 0.1;
   private static final String FOLDER = "checkpoint-dir";
@@ -66,6 +68,9 @@ final class Fit {
         // Refuses labels that are no classes before the run, rather than after it
         Classes.of(schema, numeric);
         options.put("experiment", data.dataset());
+        if (Stream.of("max-step", "max-epoch", "until-step").noneMatch(options::has)) {
+          options.put("until-step", steps(options, data.rows()));
+        }
         train(programs, data, options);
         List<String> unused = Json.strings(schema.path("ignored"));
         return FittedRun.of(
@@ -75,6 +80,15 @@ final class Fit {
             warnings);
       }
     }
+  }
+
+  /** A net can stay on a plateau for long, and only a large table lets it learn more after that. */
+  private long steps(ObjectNode options, long rows) {
+    boolean linear =
+        estimator.isClassifier() && !options.has("model") && !hasArgument(options, "model");
+    return linear
+        ? FEWEST_STEPS
+        : Math.max(FEWEST_STEPS, Math.min(MOST_STEPS, rows / ROWS_PER_STEP));
   }
 
   private static Path folder(ObjectNode options) {
@@ -106,12 +120,12 @@ final class Fit {
 
   /** The user's options under their full names, and the defaults. */
   private ObjectNode options(ShardFolder scratch) throws IOException {
-    ObjectNode options =
-        (ObjectNode)
-            Json.parse(
-                scratch
-                    .options(List.of(estimator.getOptions()))
-                    .orRefuse(line -> say(scratch.programs(), line)));
+    List<String> words = List.of(estimator.getOptions());
+    String given =
+        words.isEmpty()
+            ? "{}"
+            : scratch.options(words).orRefuse(line -> say(scratch.programs(), line));
+    ObjectNode options = (ObjectNode) Json.parse(given);
     refuse(options, "experiment", "the table is the data; leave the option out");
     refuse(options, "nb-workers", "set numWorkers instead");
     refuse(options, "nb-decl-byz-workers", "set f instead");
@@ -123,10 +137,7 @@ final class Fit {
     options.put("nb-workers", estimator.getNumWorkers());
     options.put("nb-decl-byz-workers", estimator.getF());
     options.put("seed", estimator.getSeed());
-    if (Stream.of("max-step", "max-epoch", "until-step").noneMatch(options::has)) {
-      options.put("until-step", STEPS);
-    }
-    if (!options.has("batch-size") && !hasBatchSize(options)) {
+    if (!options.has("batch-size") && !hasArgument(options, "batch-size")) {
       options.put("batch-size", BATCH_SIZE);
     }
     // A hash deals the rows, so the workers' classes are alike, and weights would only skew them
@@ -136,8 +147,8 @@ final class Fit {
     return options;
   }
 
-  private static boolean hasBatchSize(ObjectNode options) {
-    return options.path("experiment-args").toString().matches(".*[\",]batch-size:.*");
+  private static boolean hasArgument(ObjectNode options, String name) {
+    return options.path("experiment-args").toString().matches(".*[\",]" + name + ":.*");
   }
 
   private static void refuse(ObjectNode options, String name, String remedy) {
@@ -150,7 +161,7 @@ final class Fit {
   private static double takeValidationShare(ObjectNode options) {
     boolean needed =
         (options.has("keep-best") || options.has("early-stopping"))
-            && !options.path("experiment-args").toString().contains("validation-file:");
+            && !hasArgument(options, "validation-file");
     JsonNode given = options.remove("validation-share");
     return given != null ? given.asDouble() : needed ? VALIDATION_SHARE : 0;
   }

@@ -125,7 +125,7 @@ record Sharding(
     if (validation > 0) {
       dataset += ",validation-file:(" + here.path() + "/validation.csv)";
     }
-    return new SparkTable(columns, all, shards, here, schema, dataset, warnings);
+    return new SparkTable(columns, count, all, shards, here, schema, dataset, warnings);
   }
 
   private static JavaRDD<String> sorted(JavaRDD<String> rows, int partitions) {

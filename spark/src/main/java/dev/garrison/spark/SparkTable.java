@@ -19,6 +19,7 @@ import scala.Function1;
  */
 record SparkTable(
     Columns columns,
+    long rows,
     JavaRDD<String> stored,
     JavaRDD<String> shards,
     ShardFolder here,
