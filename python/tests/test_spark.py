@@ -18,6 +18,7 @@ from pyspark.ml.evaluation import (
 )
 from pyspark.ml.feature import SQLTransformer, VectorAssembler
 from pyspark.ml.linalg import Vectors
+from pyspark.ml.tuning import TrainValidationSplit
 from pyspark.sql import DataFrame, SparkSession
 from spark_support import QUICK_JVM, programs_below
 
@@ -90,6 +91,7 @@ def test_a_pipeline_learns_despite_a_liar_and_names_it(pipeline, new):
     assert model.outcome.step == 100
     assert "</html>" in model.report
     assert any("note looks like an identifier" in warning for warning in model.warnings)
+    assert sum("in a part of the table, missing cells" in one for one in model.warnings) == 1
 
 
 def test_a_loaded_pipeline_gives_the_answers_of_predict(saved, new, tmp_path):
@@ -175,6 +177,12 @@ def test_a_mistake_is_refused_before_any_job(spark, new, given, message):
     assert spark.sparkContext.statusTracker().getJobIdsForGroup(message) == []
 
 
+def test_the_column_by_which_tuning_splits_is_no_input(spark):
+    rows = spark.sql("SELECT 1 AS label, rand() AS CrossValidator_fb88dbe8c9d5_rand")
+    with pytest.raises(GarrisonError, match="expected at least one column"):
+        GarrisonClassifier().fit(rows)
+
+
 def test_spark_connect_is_refused_by_name():
     table = type("DataFrame", (), {"__module__": "pyspark.sql.connect.dataframe"})()
     with pytest.raises(GarrisonError, match="Spark Connect is not supported"):
@@ -245,3 +253,27 @@ def test_the_guide_gives_a_model_that_beats_a_constant_answer(spark, tmp_path):
     assert names["model"].outcome.verdict == "passed"
     assert names["model"].outcome.step == 1000
     assert (tmp_path / "renewals/spark.json").exists()
+
+
+@pytest.mark.long
+def test_a_search_fits_in_parallel_and_a_run_resumes(spark, tmp_path):
+    # Classes 1, 2 and 3, of which the first row's comes last
+    rows = spark.sql(
+        "SELECT cos(id) AS x, int(round(cos(id))) + 2 AS label FROM range(0, 900, 1, 2)"
+    )
+    estimator = GarrisonClassifier(numWorkers=3)
+    options = [{"until_step": 1, "lr": 1e-6}, {"until_step": 200}]
+    search = TrainValidationSplit(
+        estimator=estimator,
+        estimatorParamMaps=[{estimator.options: one} for one in options],
+        evaluator=MulticlassClassificationEvaluator(metricName="logLoss"),
+        parallelism=2,
+        seed=1,
+    ).fit(rows)
+    assert search.validationMetrics[1] < 0.5 < search.validationMetrics[0]
+    assert search.bestModel.classes == ["0", "1", "2", "3"]
+    assert search.bestModel.transform(rows).head().prediction == 3
+
+    estimator.setParams(max_step=20, checkpoint_dir=tmp_path)
+    assert estimator.fit(rows).outcome.step == 20
+    assert estimator.fit(rows.repartition(5)).outcome.step == 40

@@ -5,10 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
@@ -26,6 +30,8 @@ final class Fit {
   private static final int ROWS_PER_STEP = 50;
   private static final int BATCH_SIZE = 128;
   private static final double VALIDATION_SHARE = 0.1;
+  private static final String WARNING = "warn: ";
+  private static final Pattern OWN_FILE = Pattern.compile("(sample|worker-\\d+)\\.csv: (.*)");
   private static final String FOLDER = "checkpoint-dir";
   private static final String SPECULATION = "spark.speculation.task.duration.threshold";
 
@@ -36,6 +42,7 @@ final class Fit {
   private final Dataset<?> table;
   private final SparkContext spark;
   private final List<String> warnings = new ArrayList<>();
+  private final Set<String> saidOfShards = new HashSet<>();
 
   Fit(GarrisonEstimator<?> estimator, Dataset<?> table) {
     this.estimator = estimator;
@@ -70,6 +77,11 @@ final class Fit {
         options.put("experiment", data.dataset());
         if (Stream.of("max-step", "max-epoch", "until-step").noneMatch(options::has)) {
           options.put("until-step", steps(options, data.rows()));
+        }
+        if (!options.has("batch-size") && !hasArgument(options, "batch-size")) {
+          // Half a shard at most, since some rows are held out and shards differ in size
+          options.put(
+              "batch-size", Math.min(BATCH_SIZE, data.rows() / estimator.getNumWorkers() / 2));
         }
         train(programs, data, options);
         List<String> unused = Json.strings(schema.path("ignored"));
@@ -137,9 +149,6 @@ final class Fit {
     options.put("nb-workers", estimator.getNumWorkers());
     options.put("nb-decl-byz-workers", estimator.getF());
     options.put("seed", estimator.getSeed());
-    if (!options.has("batch-size") && !hasArgument(options, "batch-size")) {
-      options.put("batch-size", BATCH_SIZE);
-    }
     // A hash deals the rows, so the workers' classes are alike, and weights would only skew them
     if (estimator.isClassifier() && !options.has("class-weights")) {
       options.put("class-weights", "none");
@@ -236,12 +245,21 @@ final class Fit {
     }
   }
 
+  /** The shards are alike, so what holds for each of them is said once. */
   private void say(Installation programs, String line) {
-    if (!line.startsWith("warn: ")) {
+    if (!line.startsWith(WARNING)) {
       programs.forward(line);
-    } else if (!warnings.contains(line.substring("warn: ".length()))) {
-      warnings.add(line.substring("warn: ".length()));
-      programs.forward(line);
+      return;
     }
+    String text = line.substring(WARNING.length());
+    Matcher file = OWN_FILE.matcher(text);
+    if (file.matches()) {
+      if (!saidOfShards.add(file.group(2).replaceAll("\\b\\d+\\b", ""))) {
+        return;
+      }
+      text = "in a part of the table, " + file.group(2);
+    }
+    warnings.add(text);
+    programs.forward(WARNING + text);
   }
 }

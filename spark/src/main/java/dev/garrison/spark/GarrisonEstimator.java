@@ -26,6 +26,9 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
     implements DefaultParamsWritable {
   private static final long serialVersionUID = 1L;
 
+  /** PySpark's tuning leaves the random column by which it splits a table among the others. */
+  private static final String SPLIT = "(CrossValidator|TrainValidationSplit)_\\p{XDigit}+_rand";
+
   private final boolean classifier;
   private transient Thread fitting;
 
@@ -121,7 +124,10 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
                     field -> field.name().equals(getFeaturesCol()) && Feature.isVector(field)))) {
       names = List.of(getFeaturesCol());
     } else if (names.isEmpty()) {
-      names = Stream.of(table.fieldNames()).filter(name -> !name.equals(label.name())).toList();
+      names =
+          Stream.of(table.fieldNames())
+              .filter(name -> !name.equals(label.name()) && !name.matches(SPLIT))
+              .toList();
     }
     List<StructField> fields =
         names.stream()
