@@ -44,7 +44,8 @@ class ReferencePagesIT {
       "--(oversubscribe|bind-to|enable-recovery|time|signal|requeue|open-mode|no-kill|cpus-per-task|gres"
           + "|ntasks|array|wrap|archives|conf|class|master|deploy-mode|add-modules|create|file|set|entrypoint|logdir"
           + "|no-deps|reuse-values|retry|retry-connrefused|web|system|create-home|home-dir|now|for|timeout"
-          + "|insecure|host|port|fleet-api-address|control-api-address|superlink|node-config|stream)";
+          + "|insecure|host|port|fleet-api-address|control-api-address|superlink|node-config|stream"
+          + "|jars|nproc-per-node)";
 
   /** Scripts of an earlier release, whose successors the page on upgrading names. */
   private static final String REMOVED = "bin/(faults|majority-vote|signsgd-study)";
