@@ -28,6 +28,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PrivateExamplesTest extends SiteTables {
   private static final String HEADER = "patient,age,sex,ill";
@@ -228,6 +230,24 @@ class PrivateExamplesTest extends SiteTables {
       assertEquals(
           List.of("[1.0]0.0", "[3.0]1.0"),
           rows(PrivateExamples.read(arrays, Optional.empty(), schema).data().train()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, a one-hot row of the schema's 3 classes", "0, one target per example"})
+  void labelsOfAnotherWidthAreRefused(int classes, String reason) throws IOException {
+    Path file = dir.resolve("arrays.npz");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+      for (String part : List.of("train", "test")) {
+        array(zip, "x_" + part, 1, 2);
+        shaped(zip, "y_" + part, "2, 2", 1, 0, 0, 1);
+      }
+    }
+    Path schema =
+        write("arrays.json", Schema.of(new DataShape(ImmutableList.of(1), classes)).toJson());
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
+      SiteData arrays = new SiteData(registry, PluginSpec.of("npz").set("file", file.toString()));
+      assertRefused(reason, () -> PrivateExamples.read(arrays, Optional.empty(), schema));
     }
   }
 

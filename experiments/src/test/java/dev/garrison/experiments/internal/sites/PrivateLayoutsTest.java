@@ -107,6 +107,15 @@ class PrivateLayoutsTest extends SiteTables {
   }
 
   @Test
+  void rowNumbersDecideNoSplitAndNoSchemaUsesADroppedColumn() throws IOException {
+    Path file = table("numbered.csv", "index,age,sex,ill", 30, k -> k + "," + patient(k));
+    assertRefused("split-by names row numbers", () -> check(file, "split-by:index"));
+    assertRefused("drop:age contradicts the schema", () -> read(file, schema(), "drop:age"));
+    Path bare = write("bare.json", BY_POSITION.formatted("'1', '2'", 3));
+    assertRefused("drop:0 contradicts the schema", () -> read(file, bare, "drop:0"));
+  }
+
+  @Test
   void equalRowsAreOnBothSides() throws IOException {
     int training = read(table("equal.csv", "age,sex,ill", 400, k -> patient(0)), schema()).size();
     // Four standard deviations
