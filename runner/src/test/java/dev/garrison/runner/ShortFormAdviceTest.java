@@ -111,6 +111,13 @@ class ShortFormAdviceTest {
   }
 
   @Test
+  void aStoresNumberThatStaysAQuantityIsNamed() throws IOException {
+    write("store_id,x,y", 120, k -> "%d,%d,%d".formatted(k % 4, k % 17, k % 17 * 9 + k % 7));
+    String advice = printed(train(BRIEFLY), "quantities for the numbers in store_id.* with (\\S+)");
+    assertTrue(command(train(advice + " " + BRIEFLY)).contains("category:store_id"));
+  }
+
+  @Test
   void aRateKeepsTheNetAndTheSameCommandResumes() throws IOException {
     write(InventedTables.named("bent"));
     String options = "--lr 0.05 --until-step 600 --checkpoint-dir " + folder.resolve("run");

@@ -133,7 +133,7 @@ final class ModelSearch {
   private Optional<Contest> withCodes(Contest plain) {
     List<String> codes = CodeColumns.of(plain.data());
     Trial before = plain.winner();
-    Optional<Contest> coded =
+    Optional<Contest> tried =
         Optional.of(codes)
             .filter(some -> !some.isEmpty())
             .map(some -> CodeColumns.asCategories(plain.data().experiment(), some))
@@ -141,8 +141,17 @@ final class ModelSearch {
             // The answers are compared row by row
             .filter(data -> data.examples() == plain.data().examples() && width(data) <= TOO_WIDE)
             .map(this::contest)
-            .filter(contest -> contest.winner().rows() == before.rows())
-            .filter(contest -> clearlyBeats(contest.winner(), before));
+            .filter(contest -> contest.winner().rows() == before.rows());
+    Optional<Contest> coded = tried.filter(contest -> clearlyBeats(contest.winner(), before));
+    if (coded.isEmpty() && tried.isPresent()) {
+      note(
+          "quantities for the numbers in %s, since categories are not clearly better: the %s is %.3f, and %.3f with %s",
+          Escape.excerpt(String.join(", ", codes)),
+          before.metric(),
+          before.score(),
+          tried.get().winner().score(),
+          ReaderArgument.of("category", String.join("+", codes)));
+    }
     coded.ifPresent(
         contest ->
             note(
