@@ -48,7 +48,6 @@ public record TableFormat(
   }
 
   /** With merged cells that give their value only to their first row. */
-  @Internal
   public TableFormat(
       Optional<Character> separator,
       Optional<Boolean> header,
