@@ -159,7 +159,12 @@ def rehearse(tmp_path, start):
         command = f"site rehearse {options} --".split() + [sys.executable, *launcher.split()]
         command.append("train.py")
         environment = {**os.environ, **brief, **variables}
-        return start(HOME / "bin/garrison", *command, cwd=tmp_path, env=environment)
+        # A shell's background jobs ignore SIGINT, and their children would inherit that
+        before = signal.signal(signal.SIGINT, signal.default_int_handler)
+        try:
+            return start(HOME / "bin/garrison", *command, cwd=tmp_path, env=environment)
+        finally:
+            signal.signal(signal.SIGINT, before)
 
     return rehearse
 
