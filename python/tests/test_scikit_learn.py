@@ -13,7 +13,8 @@ def test_a_linear_model_learns(federation, monkeypatch):
     page = (
         (HOME / "docs/existing-code.md").read_text().replace("127.0.0.1:7443", federation.address)
     )
-    invite, train = re.findall(r"^\$ garrison (.*)", page, re.MULTILINE)
+    (invite,) = re.findall(r"^\$ garrison (site invite .*)", page, re.MULTILINE)
+    (train,) = re.findall(r"^\$ garrison (train --sites .*)", page, re.MULTILINE)
     *_, initial, site = re.findall("```python\n(.*?)```", page, re.DOTALL)
     x = np.random.default_rng(0).normal(size=(400, 10))
     y = (x.sum(1) > 0).astype(int)
