@@ -45,8 +45,12 @@ final class ShardRow {
     }
   }
 
+  static String withoutHash(String row) {
+    return row.substring(DIGITS);
+  }
+
   static List<String> cells(String row) {
-    return List.of(row.substring(DIGITS).split(BETWEEN, -1));
+    return List.of(withoutHash(row).split(BETWEEN, -1));
   }
 
   static long hash(String row) {
@@ -64,7 +68,7 @@ final class ShardRow {
 
   /** A row's cells as a line of CSV. */
   static String line(String row) {
-    return '"' + row.substring(DIGITS).replace("\"", "\"\"").replace(BETWEEN, "\",\"") + "\"\n";
+    return '"' + withoutHash(row).replace("\"", "\"\"").replace(BETWEEN, "\",\"") + "\"\n";
   }
 
   /** A line of CSV. */

@@ -7,17 +7,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
-import org.apache.spark.HashPartitioner;
-import org.apache.spark.api.java.JavaPairRDD;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.StorageLevels;
-import org.apache.spark.serializer.KryoSerializer;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
-import scala.Tuple2;
-import scala.reflect.ClassTag;
-import scala.reflect.ClassTag$;
 
 /**
  * The jobs that come before training. Executors make the schema and the shards; the driver gets the
@@ -38,9 +31,6 @@ record Sharding(
   private static final double TEST_SHARE = 0.2;
   private static final int FEWEST_PER_WORKER = 20;
 
-  /** Spark takes Kryo for an RDD that it knows to hold strings, and else Java's slow streams. */
-  private static final ClassTag<String> STRING = ClassTag$.MODULE$.apply(String.class);
-
   SparkTable prepare(Dataset<Row> table, Columns columns) throws IOException {
     List<String> warnings = new ArrayList<>();
     Optional<String> doubts = Repeatability.doubts(table);
@@ -52,47 +42,31 @@ record Sharding(
     SourceFiles files = SourceFiles.check(table, columns, settings, programs);
     warnings.addAll(files.warnings());
     warnings.forEach(say);
-    JavaRDD<String> all = hashed(files.table().javaRDD(), columns, settings.workers());
     // Rows that Spark cannot compute again need a second copy to outlast an executor
-    all.persist(
-        doubts.isPresent() && Slots.executors(all.context()) > 1
-            ? StorageLevels.DISK_ONLY_2
-            : StorageLevels.DISK_ONLY);
+    HashedRows stored =
+        HashedRows.of(
+            files.table().javaRDD().map(columns::text),
+            settings.workers(),
+            doubts.isPresent() && Slots.executors(table.sparkSession().sparkContext()) > 1
+                ? StorageLevels.DISK_ONLY_2
+                : StorageLevels.DISK_ONLY);
     ShardFolder here = ShardFolder.create(programs);
     SparkTable made = null;
     try {
-      made = shard(columns, all, here, warnings);
+      made = shard(columns, stored, here, warnings);
       return made;
     } finally {
       if (made == null) {
-        SparkTable.release(all, here);
+        SparkTable.release(stored, here);
       }
     }
   }
 
-  private static JavaRDD<String> hashed(JavaRDD<Row> table, Columns columns, int workers) {
-    return sorted(
-        table
-            .mapToPair(row -> new Tuple2<>(columns.text(row), 1L))
-            .combineByKey(
-                one -> one,
-                Long::sum,
-                Long::sum,
-                new HashPartitioner(Math.max(workers, table.getNumPartitions())),
-                false,
-                new KryoSerializer(table.context().getConf()))
-            .flatMap(
-                equal ->
-                    LongStream.range(0, equal._2())
-                        .mapToObj(copy -> ShardRow.of(equal._1(), copy))
-                        .iterator()),
-        workers);
-  }
-
   private SparkTable shard(
-      Columns columns, JavaRDD<String> all, ShardFolder here, List<String> warnings)
+      Columns columns, HashedRows stored, ShardFolder here, List<String> warnings)
       throws IOException {
     int workers = settings.workers();
+    JavaRDD<String> all = stored.all();
     long count = all.count();
     if (count < (long) FEWEST_PER_WORKER * workers) {
       throw new Refusal(
@@ -125,19 +99,13 @@ record Sharding(
     if (validation > 0) {
       dataset += ",validation-file:(" + here.path() + "/validation.csv)";
     }
-    return new SparkTable(columns, count, all, shards, here, schema, dataset, warnings);
-  }
-
-  private static JavaRDD<String> sorted(JavaRDD<String> rows, int partitions) {
-    return JavaPairRDD.fromRDD(rows.mapToPair(row -> new Tuple2<>(row, "")).rdd(), STRING, STRING)
-        .repartitionAndSortWithinPartitions(new ShardRow.ByWorker(partitions))
-        .keys();
+    return new SparkTable(columns, count, stored, shards, here, schema, dataset, warnings);
   }
 
   private static ShardFolder.Made schema(
       Columns columns, JavaRDD<String> all, String task, Installation programs) {
     int each = 1 + SAMPLE_ROWS / all.getNumPartitions();
-    return sorted(all.mapPartitions(rows -> sample(columns, rows, each)), 1)
+    return HashedRows.sorted(all.mapPartitions(rows -> sample(columns, rows, each)), 1)
         .mapPartitions(
             rows -> {
               try (ShardFolder folder = ShardFolder.create(programs)) {

@@ -20,7 +20,7 @@ import scala.Function1;
 record SparkTable(
     Columns columns,
     long rows,
-    JavaRDD<String> stored,
+    HashedRows stored,
     JavaRDD<String> shards,
     ShardFolder here,
     String schema,
@@ -44,10 +44,8 @@ record SparkTable(
     release(stored, here);
   }
 
-  static void release(JavaRDD<String> stored, ShardFolder here) throws IOException {
-    if (!stored.context().isStopped()) {
-      stored.unpersist(false);
-    }
+  static void release(HashedRows stored, ShardFolder here) throws IOException {
+    stored.release();
     here.close();
   }
 }
