@@ -1,22 +1,17 @@
 package dev.garrison.experiments;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dev.garrison.core.DataShape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.tensorflow.Graph;
-import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
-import org.tensorflow.Output;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.types.TBool;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
-import org.tensorflow.types.TInt64;
 
 /**
  * A graph that sums the clipped gradients of a batch's examples in one forward and one backward
@@ -62,9 +57,6 @@ record ClippingGraph(
    * @param batchSize about how many examples a sum will have
    */
   static Optional<ClippingGraph> of(Model model, DataShape data, int batchSize) {
-    if (!ExampleIndependence.hasBundledParts(model, data)) {
-      return Optional.empty();
-    }
     Graph graph = Graphs.empty();
     Optional<ClippingGraph> built = Optional.empty();
     try {
@@ -80,64 +72,32 @@ record ClippingGraph(
   private static Optional<ClippingGraph> build(
       Graph graph, Model model, DataShape data, int batchSize) {
     Ops tf = Ops.create(graph);
-    long dimension = model.weights(data).stream().mapToLong(Weight::size).sum();
-    Operand<TFloat32> parameters = ModelGraph.placeholder(tf, "parameters", Shape.of(dimension));
-    Operand<TFloat32> inputs = ModelGraph.placeholder(tf, "inputs", ModelGraph.inputShape(data));
-    Operand<TFloat32> targets = ModelGraph.placeholder(tf, "targets", Shape.of(Shape.UNKNOWN_SIZE));
     Operand<TFloat32> count = ModelGraph.placeholder(tf, "count", Shape.scalar());
     Operand<TFloat32> clip = ModelGraph.placeholder(tf, "clip", Shape.scalar());
-    Operand<TInt64> seed = ModelGraph.seed(tf);
-    List<Operand<TFloat32>> weights =
-        new WeightSlices(tf, parameters, model.weights(data)).weights();
-    Pass pass = Pass.training(tf, weights, seed);
-    Operand<TFloat32> outputs = model.outputs(pass, data, inputs);
-    List<GraphOperation> uses =
-        weights.stream().flatMap(weight -> onlyUse(weight).stream()).toList();
-    long values = uses.stream().mapToLong(ExampleGradients::values).sum();
-    if (uses.size() < weights.size()
-        || TILE * values > MOST_VALUES
-        || !pass.auxiliaries().isEmpty()
-        || !pass.penalties().isEmpty()
-        || !ExampleIndependence.holds(graph)) {
-      return Optional.empty();
-    }
-    // With convolutions, longer runs are no faster, and the last one needs more padding
-    int size = values == 0 ? denseSize(batchSize) : TILE;
-    Operand<TFloat32> losses =
-        ModelGraph.perExample(
-            tf, data, ModelGraph.targetLosses(tf, data, outputs, targets, model.objective(data)));
-    List<Output<?>> slopes =
-        tf.gradients(
-                tf.reduceSum(losses, tf.constant(0)),
-                uses.stream().<Operand<?>>map(use -> use.output(0)).toList())
-            .dy();
-    List<ExampleGradients> gradients = new ArrayList<>();
-    for (int k = 0; k < uses.size(); k++) {
-      gradients.add(ExampleGradients.of(tf, uses.get(k), slopes.get(k).expect(TFloat32.class)));
-    }
-    return Optional.of(
-        new ClippingGraph(
-            graph,
-            size,
-            ImmutableList.of(parameters, inputs, targets, seed, count, clip),
-            ImmutableList.<Operand<?>>builder()
-                .add(losses)
-                .addAll(clippedSum(tf, gradients, size, count, clip))
-                .build()));
+    return ExampleGraph.of(graph, tf, model, data)
+        .filter(examples -> TILE * examples.values() <= MOST_VALUES)
+        .map(
+            examples -> {
+              // With convolutions, longer runs are no faster, and the last one needs more padding
+              int size = examples.values() == 0 ? denseSize(batchSize) : TILE;
+              return new ClippingGraph(
+                  graph,
+                  size,
+                  ImmutableList.<Operand<?>>builder()
+                      .addAll(examples.feeds())
+                      .add(count, clip)
+                      .build(),
+                  ImmutableList.<Operand<?>>builder()
+                      .add(examples.losses())
+                      .addAll(clippedSum(tf, examples.gradients(), size, count, clip))
+                      .build());
+            });
   }
 
   /** The size with which the fewest runs hold most Poisson samples of this mean size. */
   private static int denseSize(int batchSize) {
     double roomy = batchSize + 1.5 * Math.sqrt(batchSize);
     return TILE * (int) Math.ceil(roomy / Math.ceil(roomy / MOST_DENSE_EXAMPLES) / TILE);
-  }
-
-  private static Optional<GraphOperation> onlyUse(Operand<TFloat32> weight) {
-    Set<GraphOperation> uses = ((GraphOperation) weight.op()).consumers();
-    return uses.size() == 1
-        ? Optional.of(Iterables.getOnlyElement(uses))
-            .filter(use -> ExampleGradients.knows(use, weight))
-        : Optional.empty();
   }
 
   /** Returns which examples are in the sum, and then the sum of each weight. */

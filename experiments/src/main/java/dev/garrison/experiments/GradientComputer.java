@@ -8,7 +8,9 @@ import dev.garrison.core.Timeline;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
+import dev.garrison.experiments.internal.privacy.SlotDraws;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -26,9 +28,10 @@ public final class GradientComputer extends Lane implements AutoCloseable {
   private final int stateSize;
   private final Gradients gradients;
   private final Supplier<OffsetGradients> offsetting;
-  private final Supplier<ClippedSum> clippingAlone;
+  private final Function<SlotDraws, ClippedSum> clippingAlone;
   private final Supplier<ClippedSum> clipping;
   private boolean alone;
+  private SlotDraws slots = SlotDraws.INDEPENDENT;
   private ImmutableDoubleArray classWeights = ImmutableDoubleArray.of();
 
   /** Null until it is needed, like the copy of the parameters. */
@@ -50,7 +53,7 @@ public final class GradientComputer extends Lane implements AutoCloseable {
         gradients,
         offsetting,
         () -> sessions.clipping(batchSize),
-        () -> sessions.perExampleClipping());
+        draws -> sessions.isolatedClipping(draws));
   }
 
   GradientComputer(
@@ -59,7 +62,14 @@ public final class GradientComputer extends Lane implements AutoCloseable {
       Gradients gradients,
       Supplier<OffsetGradients> offsetting,
       Supplier<ClippedSum> clippingAlone) {
-    this(null, dimension, stateSize, gradients, offsetting, clippingAlone, clippingAlone);
+    this(
+        null,
+        dimension,
+        stateSize,
+        gradients,
+        offsetting,
+        clippingAlone,
+        unused -> clippingAlone.get());
   }
 
   private GradientComputer(
@@ -69,7 +79,7 @@ public final class GradientComputer extends Lane implements AutoCloseable {
       Gradients gradients,
       Supplier<OffsetGradients> offsetting,
       Supplier<ClippedSum> clipping,
-      Supplier<ClippedSum> clippingAlone) {
+      Function<SlotDraws, ClippedSum> clippingAlone) {
     this.clippingAlone = clippingAlone;
     this.dimension = dimension;
     this.stateSize = stateSize;
@@ -166,13 +176,14 @@ public final class GradientComputer extends Lane implements AutoCloseable {
       throw new UserException(
           "differential privacy does not cover batch normalization, whose statistics mix and reveal the examples; take a model without it, or with group normalization");
     }
-    clipped = (alone ? clippingAlone : clipping).get();
+    clipped = alone ? clippingAlone.apply(slots) : clipping.get();
   }
 
   /**
-   * Has {@link #addClipped} compute each example alone from now on, as a guarantee against hostile
-   * parameters needs. Kernels round some places of a batch differently, such parameters can magnify
-   * that, and one added example moves all later ones to other places.
+   * Has {@link #addClipped} compute each example alone or in a slot that it draws, from now on, as
+   * a guarantee against hostile parameters needs. Kernels round some places of a batch differently,
+   * such parameters can magnify that, and one added example moves all later ones to other places.
+   * The sum's last bits then depend on the draws.
    *
    * @param factors of each class's clipped gradients, from 0 to 1; empty for none
    */
@@ -187,6 +198,13 @@ public final class GradientComputer extends Lane implements AutoCloseable {
       clipped = null;
     }
     alone = true;
+  }
+
+  /** Replaces the draws of slots before their first use, for tests that compare two samples. */
+  @Internal
+  public synchronized void drawSlotsWith(SlotDraws draws) {
+    Preconditions.checkState(clipped == null, "clipping has begun");
+    slots = draws;
   }
 
   /**
@@ -214,26 +232,11 @@ public final class GradientComputer extends Lane implements AutoCloseable {
     long start = System.nanoTime();
     try {
       return !classWeights.isEmpty()
-          ? addWeighted(parameters, batch, count, seed, clip, sum)
+          ? clipped.addWeighted(parameters, batch, count, seed, clip, classWeights, sum)
           : clipped.add(parameters, batch, 0, count, seed, clip, sum);
     } finally {
       Timeline.note("gradient", start);
     }
-  }
-
-  private double addWeighted(
-      Parameters parameters, Batch batch, int count, Seed seed, double clip, double[] sum) {
-    double[] one = new double[sum.length];
-    double losses = 0;
-    for (int i = 0; i < count; i++) {
-      losses += clipped.add(parameters, batch, i, i + 1, seed, clip, one);
-      double weight = classWeights.get((int) batch.targets()[i]);
-      for (int k = 0; k < sum.length; k++) {
-        sum[k] += weight * one[k];
-        one[k] = 0;
-      }
-    }
-    return losses;
   }
 
   /**

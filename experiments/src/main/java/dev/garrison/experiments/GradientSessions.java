@@ -3,6 +3,7 @@ package dev.garrison.experiments;
 import com.google.common.base.Preconditions;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.internal.privacy.SlotDraws;
 import dev.garrison.experiments.internal.tuning.GraphSession;
 import dev.garrison.experiments.internal.tuning.PlainKernels;
 import dev.garrison.experiments.internal.tuning.TunedGraph;
@@ -37,6 +38,9 @@ final class GradientSessions implements AutoCloseable {
   private final Map<GraphSession, Optional<SharedWeights>> sharedWeights = new HashMap<>();
   private final Map<Integer, Optional<ClippingGraph>> clippingGraphs = new HashMap<>();
   private final Map<Integer, GraphSession> clippingSessions = new HashMap<>();
+  private boolean triedSlots;
+  private Optional<SlotGraph> slotGraph = Optional.empty();
+  private Optional<GraphSession> slotSession = Optional.empty();
 
   /** Those of the model without its regularization; null until they are needed. */
   private GradientSessions unregularized;
@@ -115,19 +119,48 @@ final class GradientSessions implements AutoCloseable {
       return perExampleClipping();
     }
     GraphSession session =
-        clippingSessions.computeIfAbsent(batchSize, size -> clippingSession(graph.get()));
+        clippingSessions.computeIfAbsent(
+            batchSize,
+            size ->
+                clippingSession(
+                    graph.get().graph(),
+                    graph.get().feeds(),
+                    graph.get().fetches(),
+                    graph.get().size()));
     return new BatchedClipping(
         graph.get(), session, use.readLock(), data, model.dimension(), this::perExampleClipping);
   }
 
-  private GraphSession clippingSession(ClippingGraph graph) {
+  /** Like {@link #clipping}, but no example affects how another is rounded. */
+  synchronized ClippedSum isolatedClipping(SlotDraws draws) {
+    if (!triedSlots && server.isEmpty()) {
+      triedSlots = true;
+      slotGraph = SlotGraph.of(model.model(), data);
+      slotSession =
+          slotGraph.map(
+              graph ->
+                  clippingSession(graph.graph(), graph.feeds(), graph.fetches(), graph.slots()));
+    }
+    return slotGraph.isEmpty()
+        ? perExampleClipping()
+        : new SlotClipping(
+            slotGraph.get(),
+            slotSession.orElseThrow(),
+            use.readLock(),
+            data,
+            draws,
+            this::perExampleClipping);
+  }
+
+  private GraphSession clippingSession(
+      Graph graph, List<Operand<?>> feeds, List<Operand<?>> fetches, int size) {
     if (checks.isPresent()) {
       // No check covers this graph, so it does without oneDNN
-      return GraphSession.of(PlainKernels.everywhere(graph.graph().toGraphDef()), open);
+      return GraphSession.of(PlainKernels.everywhere(graph.toGraphDef()), open);
     }
     return tuned
-        ? GraphSession.of(tune(graph.graph(), graph.feeds(), graph.fetches(), graph.size()), open)
-        : GraphSession.of(graph.graph(), open);
+        ? GraphSession.of(tune(graph, feeds, fetches, size), open)
+        : GraphSession.of(graph, open);
   }
 
   /** Like {@link #clipping}, but never in batches. */
@@ -228,6 +261,8 @@ final class GradientSessions implements AutoCloseable {
       sessions.values().forEach(GraphSession::close);
       clippingSessions.values().forEach(GraphSession::close);
       clippingGraphs.values().forEach(graph -> graph.ifPresent(ClippingGraph::close));
+      slotSession.ifPresent(GraphSession::close);
+      slotGraph.ifPresent(SlotGraph::close);
       if (shifted != null) {
         shifted.close();
         shifted.model.close();

@@ -64,7 +64,7 @@ final class PerExampleClipping implements ClippedSum {
   }
 
   /** Its exceptions have no common class of their own. */
-  private static boolean isTensorFlows(RuntimeException e) {
+  static boolean isTensorFlows(RuntimeException e) {
     return e.getClass().getPackageName().equals(TensorFlowException.class.getPackageName());
   }
 

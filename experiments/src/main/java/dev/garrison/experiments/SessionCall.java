@@ -123,11 +123,16 @@ public final class SessionCall implements AutoCloseable {
 
   /** Copies a result to {@code out[at]} and on; returns its length. */
   int read(int result, float[] out, int at) {
-    int length = Math.toIntExact(tensorflow.TF_TensorByteSize(results[result]) / Float.BYTES);
+    int length = length(result);
     if (length > 0) {
       new FloatPointer(tensorflow.TF_TensorData(results[result])).get(out, at, length);
     }
     return length;
+  }
+
+  /** How many floats a result has. */
+  int length(int result) {
+    return Math.toIntExact(tensorflow.TF_TensorByteSize(results[result]) / Float.BYTES);
   }
 
   /** Makes another call's results the last feeds of the next {@link #run}. */

@@ -17,6 +17,7 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.privacy.SlotDraws;
 import dev.garrison.experiments.models.Cnn;
 import dev.garrison.experiments.models.JvmLogistic;
 import dev.garrison.experiments.models.Logistic;
@@ -42,6 +43,14 @@ class SensitivityTest {
 
   /** The gradients are summed in double precision. */
   private static final double ROUNDING = 1e-9;
+
+  /** A visit has the same slot in both neighbours. */
+  private static final SlotDraws BY_VALUE =
+      (batch, from, to, slots) ->
+          IntStream.range(from, to)
+              .map(k -> Float.hashCode(batch.inputs()[k * batch.shape().features()]))
+              .map(bits -> new SplittableRandom(bits).nextInt(slots))
+              .toArray();
 
   private enum Weights {
     HUGE,
@@ -69,6 +78,7 @@ class SensitivityTest {
                 new ReplicaOptions(random.nextInt(1, 4), false, 0, 0),
                 trial % 2 == 0 ? OneDnn.ALWAYS : OneDnn.AUTO);
         GradientComputer lane = replica.lane(batchSize)) {
+      lane.drawSlotsWith(BY_VALUE);
       for (Weights kind : Weights.values()) {
         try (Parameters parameters = Parameters.copyOf(weights(kind, model, random))) {
           Site site = new Site(model, lane, parameters, new Batch(SHAPE, batchSize));
@@ -97,9 +107,10 @@ class SensitivityTest {
     Batch batch = new Batch(new DataShape(ImmutableList.of(1), classes), 342);
     Model model = new Mlp("1", Cnn.Init.PYTORCH);
     List<Visit> visits =
-        IntStream.range(0, 400).mapToObj(k -> new Visit(k, k % 3 * 9 - 9, 0)).toList();
+        IntStream.range(0, 400).mapToObj(k -> new Visit(k, k % 3 * 9 - 9 + k / 1024f, 0)).toList();
     try (Replica replica = new Replica(model, batch.shape(), new ReplicaOptions(1, false, 0, 0));
         GradientComputer lane = replica.lane(batch.size())) {
+      lane.drawSlotsWith(BY_VALUE);
       for (int bias = 14; bias <= 22; bias++) {
         float[] values = new float[replica.dimension()];
         values[1] = 1e-30f;
