@@ -1,13 +1,17 @@
-"""Poisson sampling and Gaussian noise from the operating system's cryptographic generator."""
+"""Poisson sampling and Gaussian noise from a cryptographic generator that the system seeds."""
 
 import math
 import os
 
 import numpy as np
+from cryptography.hazmat.primitives.ciphers import Cipher
+from cryptography.hazmat.primitives.ciphers.algorithms import AES
+from cryptography.hazmat.primitives.ciphers.modes import CTR
 from numpy.typing import NDArray
 
 _BLOCK = 1 << 16
 _TAIL_BITS = 8
+_FEW_BYTES = 1 << 13
 
 
 def sample(rows: int, rate: float) -> list[int]:
@@ -25,9 +29,17 @@ def add_noise(total: NDArray[np.float64], deviation: float) -> None:
         part[:] = np.rint((part + deviation * _normal(len(part))) / grid) * grid + 0.0
 
 
+def _secret_bytes(count: int) -> bytes:
+    """AES under a fresh key gives many bytes twenty times as fast as the system does."""
+    if count < _FEW_BYTES:
+        return os.urandom(count)
+    stream: bytes = Cipher(AES(os.urandom(32)), CTR(bytes(16))).encryptor().update(bytes(count))
+    return stream
+
+
 def _uniform(count: int) -> NDArray[np.float64]:
     """In (0, 1]."""
-    bits = np.frombuffer(os.urandom(8 * count), np.uint64) >> np.uint64(11)
+    bits = np.frombuffer(_secret_bytes(8 * count), np.uint64) >> np.uint64(11)
     return (bits.astype(np.float64) + 1) * 2.0**-53
 
 
