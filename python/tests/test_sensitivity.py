@@ -10,6 +10,8 @@ from torch.nn.functional import cross_entropy
 
 from garrison._sites.privacy.groups import Groups
 from garrison._sites.privacy.torch_learner import TorchLearner
+from garrison._sites.privacy.torch_slots import SlotDraws
+from garrison._sites.privacy.torch_tape import Program
 
 SIZES = [0, *(border + k for border in (2, 8, 16, 32, 64) for k in (-1, 0, 1))]
 OTHERS, RARE = 65, 9
@@ -72,29 +74,58 @@ def overflowing(model, draws):
         last -= torch.outer(last.double() @ units, units) / (units @ units)
 
 
-def draw_case(seed, hostile):
+def draw_case(seed, hostile, batched=True):
     """The rare rows follow the others, and come too late for any trial."""
     draws = random.Random(seed)
     torch.manual_seed(seed)
     model = draw_model(draws)
     table = [(x, int(draws.random() < 0.2)) for x in torch.randn(OTHERS, 8).clamp(-4, 4)]
-    learner = TorchLearner(model, table, draws.choice([plain, plain, scaled_by_the_largest]))
+    loss = draws.choice([plain, plain, scaled_by_the_largest])
+    learner = TorchLearner(model, table, loss, batched=batched)
     table += [(RARE + x / 2, 1) for x in torch.rand(50, 8)]
     with torch.no_grad():
         hostile(model, draws)
     return draws, learner, draws.choice([1e-3, 1, 50])
 
 
-@pytest.mark.parametrize("hostile", [huge, cancelling, overflowing])
-@pytest.mark.parametrize("seed", range(8))
-def test_one_row(seed, hostile):
-    draws, learner, clip = draw_case(seed, hostile)
+def largest_move(draws, learner, clip):
+    moves = []
     for size in SIZES:
         rows = draws.sample(range(OTHERS), size)
         without = learner.clipped_sum(rows, clip)
         rows.insert(draws.randint(0, size), OTHERS)
-        moved = np.linalg.norm(learner.clipped_sum(rows, clip) - without) / clip
-        assert moved <= SLACK, f"beside {size} rows"
+        moves.append(np.linalg.norm(learner.clipped_sum(rows, clip) - without) / clip)
+    return np.max(moves)
+
+
+@pytest.mark.parametrize("batched", [True, False])
+@pytest.mark.parametrize("hostile", [huge, cancelling, overflowing])
+@pytest.mark.parametrize("seed", range(8))
+def test_one_row(seed, hostile, batched):
+    assert largest_move(*draw_case(seed, hostile, batched)) <= SLACK
+
+
+@pytest.mark.parametrize("in_order", [False, True])
+@pytest.mark.parametrize("fails", [False, True])
+def test_slots_that_round_differently_keep_the_bound_unless_filled_in_order(
+    in_order, fails, monkeypatch
+):
+    """Not every processor's kernels treat slots differently, so this one is made to."""
+    run = Program.run
+
+    def uneven(program, inputs, draws):
+        if fails and (inputs[0] >= RARE).any():
+            raise RuntimeError("a kernel fails on the rare row")
+        odd = torch.arange(len(inputs[0]))[:, None, None] % 2
+        return run(program, [inputs[0] * (1 - 2 * odd), inputs[1]], draws)
+
+    monkeypatch.setattr(Program, "run", uneven)
+    if in_order:
+        monkeypatch.setattr(SlotDraws, "slots", lambda _, rows, n: np.arange(len(rows)) % n)
+    torch.manual_seed(0)
+    table = [(x, 0) for x in torch.randn(OTHERS, 8).clamp(-4, 4)] + [(RARE + torch.rand(8), 1)]
+    learner = TorchLearner(nn.Linear(8, 2), table, plain)
+    assert (largest_move(random.Random(0), learner, 1e-3) > SLACK) == in_order
 
 
 @pytest.mark.parametrize("hostile", [huge, cancelling, overflowing])

@@ -240,7 +240,8 @@ def train_privately(
             An example that a `Subset` or a `ConcatDataset` repeats counts once.
         loss: Called as `loss(model, batch)` on a batch of one example, it returns that one's loss.
         collate: Makes a batch of a list of examples, as in a `DataLoader`.
-        batched: Is ignored, since each example is always computed alone.
+        batched: Whether several examples may share a call, in fixed slots, if the model and the
+            loss use only listed operations. Your code then runs only on a blank example.
         groups: A key for each example, such as its patient's number. The guarantee is then for all
             examples with one key. The budget must name this unit, as in `unit:patient`.
         class_weights: Scales each example's gradient after clipping, as in `{0: 0.1}` or

@@ -38,18 +38,23 @@ def variables_of(loss: Any) -> dict[str, Any]:
     return named
 
 
-def contents_of(loss: Any) -> dict[str, object]:
-    """A value for each variable, which changes if that is assigned or written to."""
-    return {name: _contents(value, _DEPTH) for name, value in variables_of(loss).items()}
+def contents_of(loss: Any, tensors: bool = True) -> dict[str, object]:
+    """A value for each variable, which changes if that is assigned or written to.
+
+    Without `tensors`, all tensors count as equal.
+    """
+    return {name: _contents(value, _DEPTH, tensors) for name, value in variables_of(loss).items()}
 
 
-def _contents(value: Any, depth: int) -> object:
+def _contents(value: Any, depth: int, tensors: bool) -> object:
     if isinstance(value, int | str):
         return value
     if isinstance(value, float | np.generic):
         return repr(value)
     if isinstance(value, np.ndarray) and value.size <= _MOST_VALUES:
         return value.tobytes()
+    if torch.is_tensor(value) and not tensors:
+        return None
     if torch.is_tensor(value) and value.numel() <= _MOST_VALUES:
         # A tensor without plain memory is compared like any other object
         with suppress(RuntimeError):
@@ -57,5 +62,5 @@ def _contents(value: Any, depth: int) -> object:
     if isinstance(value, dict | list | set | tuple | deque):
         parts = list(value.values() if isinstance(value, dict) else value)
         is_small = depth and len(parts) ** _DEPTH <= _MOST_VALUES
-        return [_contents(part, depth - 1) for part in parts] if is_small else len(parts)
+        return [_contents(part, depth - 1, tensors) for part in parts] if is_small else len(parts)
     return id(value)

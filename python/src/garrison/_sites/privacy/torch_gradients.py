@@ -1,6 +1,5 @@
 """A PyTorch model's gradients, each from the same state and with the same kernels."""
 
-import os
 import signal
 import sys
 import traceback
@@ -16,12 +15,13 @@ from garrison._sites.privacy.loss_variables import variables_of
 from garrison._sites.privacy.torch_backward import Gradients, backward, differentiate
 from garrison._sites.privacy.torch_batches import Collate, batch_of
 from garrison._sites.privacy.torch_checks import fixed_normalizations
+from garrison._sites.privacy.torch_forms import Form, stored_rows
 from garrison._sites.privacy.torch_seeds import forked_generators, seed_all
 from garrison._sites.privacy.torch_state import SavedState
 
 
 class ExampleGradients:
-    """Call `compute` within `training`, and restore the state after each call."""
+    """Compute within `training`, and restore the state after each example."""
 
     def __init__(
         self,
@@ -31,7 +31,7 @@ class ExampleGradients:
         collate: Collate | None,
         class_weights: ClassWeights | None,
     ) -> None:
-        self.model, self._dataset, self._loss, self._collate = model, dataset, loss, collate
+        self.model, self._dataset, self.loss, self._collate = model, dataset, loss, collate
         self._class_weights = class_weights
         self.class_weight = 1.0
         """That of the last call's example, for the caller to apply after clipping."""
@@ -49,7 +49,7 @@ class ExampleGradients:
 
     def modules(self) -> dict[str, torch.nn.Module]:
         """The model, and those that the loss is or names, such as a criterion or a teacher."""
-        named = {"": self.model, **variables_of(self._loss)}
+        named = {"": self.model, **variables_of(self.loss)}
         return {name: one for name, one in named.items() if isinstance(one, torch.nn.Module)}
 
     def save_state(self) -> SavedState:
@@ -71,16 +71,64 @@ class ExampleGradients:
             stack.callback(state.restore)
             yield state
 
-    def compute(self, rows: Sequence[int], state: SavedState, key: bytes = b"") -> torch.Tensor:
+    def compute(self, rows: Sequence[int], state: SavedState, key: bytes) -> torch.Tensor:
         """The trained weights' gradients side by side, in a vector that the next call overwrites.
 
-        Only the trial gives several rows, or a key from which the seeds follow.
+        The seeds follow from the key. Only the trial gives several rows.
         """
-        return self._compute(rows, state, key, differentiate)
+        return self.of(self.read(rows, state, key), len(rows))
 
     def by_backward(self, rows: Sequence[int], state: SavedState, key: bytes) -> torch.Tensor:
         """As `compute`, but always by an ordinary `backward()`, for the trial to compare."""
-        return self._compute(rows, state, key, backward)
+        return self.of(self.read(rows, state, key), len(rows), backward)
+
+    def seed(self, state: SavedState, key: bytes) -> None:
+        seed_all(key, self._device, state.generators)
+
+    def read(self, rows: Sequence[int], state: SavedState, key: bytes) -> Any:
+        """Seeds the generators, and returns the rows' batch."""
+        self.seed(state, key)
+        torch.clear_autocast_cache()
+        with torch.enable_grad(), _without_exit():
+            examples = [self._dataset[row] for row in rows]
+            if self._class_weights:
+                self.class_weight = self._class_weights.of(examples[0])
+            return batch_of(examples, self._collate, self._device)
+
+    def stored(self, rows: Sequence[int]) -> tuple[Form, list[torch.Tensor]] | None:
+        """All rows at once, if reading them takes none of the member's code."""
+        is_plain = (
+            not (self._collate is not None or self._class_weights) and self._device.type == "cpu"
+        )
+        return stored_rows(self._dataset, rows) if is_plain else None
+
+    def of(
+        self, batch: Any, size: int = 1, method: Callable[..., Gradients] = differentiate
+    ) -> torch.Tensor:
+        """As `compute`, for a batch that has been read."""
+        found = self.differentiate(batch, size, method)
+        self.missing = []
+        for name, part, gradient in zip(self.names, self._parts, found, strict=True):
+            if gradient is None:
+                self.missing.append(name)
+                part.zero_()
+            else:
+                part.copy_(gradient.detach().to_dense().cpu())
+        return self._gradient
+
+    def differentiate(
+        self, batch: Any, size: int, method: Callable[..., Gradients] = differentiate
+    ) -> Gradients:
+        torch.clear_autocast_cache()
+        with torch.enable_grad(), _without_exit():
+            loss = self.loss(self.model, batch)
+            if not (torch.is_tensor(loss) and loss.numel() in (1, size) and loss.requires_grad):
+                raise GarrisonError(
+                    "loss: expected a differentiable tensor with one value per example; reduce"
+                    " over the other dimensions, do not call item() or detach(), and give"
+                    " activation checkpoints use_reentrant=False"
+                )
+            return method(loss.sum(), self.weights)
 
     def check_classes(self, rows: Sequence[int], on_failure: Callable[[Exception], None]) -> None:
         def classes(weights: ClassWeights) -> Iterator[Hashable]:
@@ -94,35 +142,6 @@ class ExampleGradients:
 
         if self._class_weights:
             self._class_weights.warn_of_unused(classes(self._class_weights))
-
-    def _compute(
-        self, rows: Sequence[int], state: SavedState, key: bytes, method: Callable[..., Gradients]
-    ) -> torch.Tensor:
-        seed_all(key or os.urandom(32), self._device, state.generators)
-        torch.clear_autocast_cache()
-        with torch.enable_grad(), _without_exit():
-            examples = [self._dataset[row] for row in rows]
-            if self._class_weights:
-                self.class_weight = self._class_weights.of(examples[0])
-            batch = batch_of(examples, self._collate, self._device)
-            loss = self._loss(self.model, batch)
-            if not (
-                torch.is_tensor(loss) and loss.numel() in (1, len(rows)) and loss.requires_grad
-            ):
-                raise GarrisonError(
-                    "loss: expected a differentiable tensor with one value per example; reduce"
-                    " over the other dimensions, do not call item() or detach(), and give"
-                    " activation checkpoints use_reentrant=False"
-                )
-            found = method(loss.sum(), self.weights)
-        self.missing = []
-        for name, part, gradient in zip(self.names, self._parts, found, strict=True):
-            if gradient is None:
-                self.missing.append(name)
-                part.zero_()
-            else:
-                part.copy_(gradient.detach().to_dense().cpu())
-        return self._gradient
 
 
 def _fix_kernels(stack: ExitStack) -> None:

@@ -1,7 +1,6 @@
 """Sums the clipped gradients of a PyTorch model's examples."""
 
 import logging
-import math
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import accumulate
@@ -20,17 +19,20 @@ from garrison._sites.privacy.class_weights import ClassWeights
 from garrison._sites.privacy.loss_variables import contents_of
 from garrison._sites.privacy.torch_gradients import ExampleGradients
 from garrison._sites.privacy.torch_origins import origins_of
+from garrison._sites.privacy.torch_programs import Programs
+from garrison._sites.privacy.torch_slots import SlotDraws
+from garrison._sites.privacy.torch_step import PrivateStep
 from garrison._sites.privacy.torch_trial import Trial
+from garrison._sites.privacy.torch_warnings import StepWarnings
 
 LOG = logging.getLogger("garrison")
+_COMPARED_ROWS = 8
+# A rounding that flips a rectifier changes a sum by less than this share
+_ROUNDING = 0.03
 
 
 class TorchLearner:
-    """Computes each example alone, and undoes what it has changed in the model.
-
-    There is no batched path, even for known layers: the loss is the member's code, and nothing
-    could show that it keeps the examples of a batch apart.
-    """
+    """Computes examples in fixed slots where it can, and otherwise alone."""
 
     batch_size = 1
 
@@ -66,40 +68,46 @@ class TorchLearner:
         places = {id(w): slice(end - w.numel(), end) for w, end in zip(weights, ends, strict=True)}
         named = model.state_dict(keep_vars=True).items()
         self.places = {name: places[id(tensor)] for name, tensor in named if id(tensor) in places}
-        self._dimension, self._warnings = ends[-1], set[str]()
+        self._warnings, self._slots = StepWarnings(), SlotDraws()
+        self._programs = Programs(self._gradients) if batched else None
         with self._watching_variables():
-            self._missing = Trial(self._gradients, self.rows, self._warn_of_failure).run()
-        if batched:
-            LOG.info("each example is computed alone; batched=True is ignored")
+            trial = Trial(self._gradients, self.rows, self._warnings.of_failure)
+            self._warnings.missing = trial.run()
+            if self._programs:
+                self._compare_paths(trial.rows[:_COMPARED_ROWS], self._programs)
 
     def load(self, tensors: Tensors) -> None:
         load_into(self._model, tensors)
 
     def clipped_sum(self, rows: Sequence[int], clip: float) -> NDArray[np.float64]:
-        """Refuses nothing: a server's weights could provoke that for one row, to detect it."""
         if self.origins:
             rows = list({self.origins[row]: row for row in rows}.values())
-        total = torch.zeros(self._dimension, dtype=torch.float64, device="cpu")
         with self._watching_variables(), self._gradients.training() as state:
-            for row in rows:
-                try:
-                    gradient = self._gradients.compute([row], state)
-                except Exception as error:
-                    self._warn_of_failure(error)
-                else:
-                    self._warn_of_missing()
-                    if math.isfinite(norm := math.sqrt(gradient.dot(gradient))):
-                        clipping = clip / max(clip, norm)
-                        total.add_(gradient, alpha=clipping * self._gradients.class_weight)
-                    else:
-                        self._warn("a gradient is not finite, and such examples count as zero")
-                if changed := state.restore():
-                    self._warn(
-                        "the model changes %s as it computes; the site undoes that after each"
-                        " example, so that none affects another",
-                        listed(sorted(set(changed))),
-                    )
-        return np.asarray(total.numpy())
+            step = PrivateStep(self._gradients, state, self._warnings, clip)
+            if self._programs:
+                step.add_batched(rows, self._programs, self._slots)
+            else:
+                step.add_alone(rows)
+        if step.sum.has_dropped:
+            self._warnings.of_infinity()
+        return np.asarray(step.sum.total.numpy())
+
+    def _compare_paths(self, rows: Sequence[int], programs: Programs) -> None:
+        """It only warns, since a change of path would let these rows affect all others."""
+        with self._gradients.training() as state:
+            alone, batched = (
+                PrivateStep(self._gradients, state, self._warnings, 1, b"trial %d".__mod__)
+                for _ in range(2)
+            )
+            batched.add_batched(rows, programs, self._slots)
+            if not batched.has_used_slots:
+                return
+            alone.add_alone(rows)
+        if (alone.sum.total - batched.sum.total).norm() > _ROUNDING * alone.sum.total.norm():
+            LOG.warning(
+                "examples give other gradients in batches than alone, so the loss seems to use"
+                " more than its batch and PyTorch's operations; give batched=False"
+            )
 
     @contextmanager
     def undoing_changes(self) -> Iterator[None]:
@@ -127,24 +135,3 @@ class TorchLearner:
                 " affects the others, and the privacy budget does not hold",
                 listed(sorted(news)),
             )
-
-    def _warn_of_missing(self) -> None:
-        if news := [name for name in self._gradients.missing if name not in self._missing]:
-            self._missing.update(news)
-            LOG.warning(
-                "an example gives no gradient to %s, and counts as zero there; that is right only"
-                " if the model skips those weights for some examples",
-                listed(news),
-            )
-
-    def _warn_of_failure(self, error: Exception) -> None:
-        self._warn(
-            "an example cannot be read or the model failed on it, and such examples count as"
-            " zero: %r",
-            error,
-        )
-
-    def _warn(self, text: str, *details: object) -> None:
-        if text not in self._warnings:
-            self._warnings.add(text)
-            LOG.warning(text, *details)

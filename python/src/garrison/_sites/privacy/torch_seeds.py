@@ -29,7 +29,7 @@ def seed_all(key: bytes, device: torch.device, others: Sequence[Any]) -> None:
     # Seeding every kind of device takes as long as a small model's gradient
     pytorch = torch.default_generator if device.type == "cpu" else torch
     for index, generator in enumerate([pytorch, random, np.random, *others]):
-        seed = hashlib.sha256(key + index.to_bytes(4)).digest()
+        seed = _seed(key, index)
         if generator is torch or isinstance(generator, torch.Generator):
             generator.manual_seed(int.from_bytes(seed[:8]))
         elif generator is random or isinstance(generator, random.Random):
@@ -42,3 +42,12 @@ def seed_all(key: bytes, device: torch.device, others: Sequence[Any]) -> None:
             generator.set_state(np.random.RandomState(kind(int.from_bytes(seed))).get_state(False))
         else:
             generator.seed(np.frombuffer(seed, np.uint32))
+
+
+def generator_state(key: bytes) -> torch.Tensor:
+    """The state that `seed_all` would give to PyTorch's generator for the CPU."""
+    return torch.Generator("cpu").manual_seed(int.from_bytes(_seed(key, 0)[:8])).get_state()
+
+
+def _seed(key: bytes, index: int) -> bytes:
+    return hashlib.sha256(key + index.to_bytes(4)).digest()

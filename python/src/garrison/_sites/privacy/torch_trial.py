@@ -5,6 +5,7 @@ decides a check. A check therefore refuses only what also fails with fixed value
 """
 
 import logging
+import os
 import random
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -32,14 +33,14 @@ class Trial:
         self, gradients: ExampleGradients, rows: int, on_failure: Callable[[Exception], None]
     ) -> None:
         self._gradients, self._on_failure = gradients, on_failure
-        self._rows = random.Random(0).sample(range(rows), min(rows, _MOST_ROWS))
+        self.rows = random.Random(0).sample(range(rows), min(rows, _MOST_ROWS))
 
     def run(self) -> set[str]:
         """Returns the trained weights that it has reported as getting no gradient."""
         with self._gradients.training() as state:
             self._check_repetition(self._confirmed(self._check_writes, state), state)
             self._check_batches(state)
-            self._gradients.check_classes(self._rows, self._on_failure)
+            self._gradients.check_classes(self.rows, self._on_failure)
             return self._confirmed(self._check_learning, state)
 
     def _confirmed(self, check: Callable[[SavedState], _Result], state: SavedState) -> _Result:
@@ -86,7 +87,7 @@ class Trial:
         """Refuses code that would send only noise. Returns the weights that got no gradient."""
         names = self._gradients.names
         missing, tried, is_finite, learns = set(names), 0, False, False
-        for row in self._rows:
+        for row in self.rows:
             if (gradient := self._gradient([row], state)) is None:
                 continue
             tried += 1
@@ -138,9 +139,9 @@ class Trial:
         """Refuses running statistics, which would never advance. Returns some rows that work."""
         model, failure = self._gradients.model, None
         before, after = _fingerprints(model), {}
-        for row in self._rows:
+        for row in self.rows:
             try:
-                self._gradients.compute([row], state)
+                self._gradients.compute([row], state, os.urandom(32))
                 after[row] = _fingerprints(model)
             except Exception as error:
                 failure = failure or error
@@ -201,9 +202,9 @@ class Trial:
 
     def _needs_batches(self, state: SavedState) -> bool:
         """Whether lone examples all have one gradient, zero or a penalty's, and a batch another."""
-        for start in range(0, len(self._rows), _BATCH):
+        for start in range(0, len(self.rows), _BATCH):
             rows, first, spread = [], None, 0.0
-            for row in sorted(self._rows[start : start + _BATCH]):
+            for row in sorted(self.rows[start : start + _BATCH]):
                 if (gradient := self._gradient([row], state)) is None:
                     continue
                 rows.append(row)
