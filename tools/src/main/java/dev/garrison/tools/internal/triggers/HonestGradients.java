@@ -40,8 +40,9 @@ final class HonestGradients {
 
   private final ReferenceProducts products = new ReferenceProducts();
   private final float[] range;
-  private final float[][] further;
-  private final List<float[]> damped = new ArrayList<>();
+  private final RowBlocks further;
+  private final double furtherEnergy;
+  private final RowBlocks damped;
 
   /** A table has 0 pixels. */
   HonestGradients(ProbedModel model, int batchSize, int pixels, RandomGenerator random) {
@@ -73,8 +74,11 @@ final class HonestGradients {
       Vectors.axpy(-1, low, range);
     }
     int used = kept.size() * ROUNDS / rounds;
-    further = kept.subList(used, kept.size()).toArray(float[][]::new);
+    List<float[]> others = kept.subList(used, kept.size());
+    further = new RowBlocks(others, d);
+    furtherEnergy = others.stream().mapToDouble(g -> dot(g, g)).sum();
     factorize(kept.subList(0, used));
+    damped = new RowBlocks(kept.subList(0, used), d);
   }
 
   private static void widen(float[] low, float[] high, float[] row) {
@@ -87,11 +91,11 @@ final class HonestGradients {
   /** Turns each gradient into its u, in place. */
   private void factorize(List<float[]> gradients) {
     double ridge = RIDGE * gradients.stream().mapToDouble(g -> dot(g, g)).average().orElse(0);
-    for (float[] gradient : gradients) {
-      float[] rest = damp(gradient);
+    for (int k = 0; k < gradients.size(); k++) {
+      float[] gradient = gradients.get(k);
+      float[] rest = damp(gradient, gradients.subList(0, k));
       Vectors.scale(
           (float) (1 / Math.sqrt(ridge + dot(gradient, rest))), rest, gradient, 0, rest.length);
-      damped.add(gradient);
     }
   }
 
@@ -100,13 +104,13 @@ final class HonestGradients {
     return products.product(0);
   }
 
-  private float[] damp(float[] direction) {
+  private float[] damp(float[] direction, List<float[]> rows) {
     float[] rest = direction.clone();
-    if (!damped.isEmpty()) {
-      products.compute(damped.toArray(float[][]::new), direction);
+    if (!rows.isEmpty()) {
+      products.compute(rows.toArray(float[][]::new), direction);
     }
-    for (int k = 0; k < damped.size(); k++) {
-      Vectors.axpy((float) -products.product(k), damped.get(k), rest);
+    for (int k = 0; k < rows.size(); k++) {
+      Vectors.axpy((float) -products.product(k), rows.get(k), rest);
     }
     return rest;
   }
@@ -119,23 +123,30 @@ final class HonestGradients {
    */
   record Reach(double distance, double lasting) {}
 
-  Reach reach(float[] direction) {
-    float[] rest = damp(direction);
+  /** Several directions cost little more than one, since the gradients are read once for all. */
+  List<Reach> reach(List<float[]> directions) {
+    float[][] rests = damped.remainders(directions);
+    double[] along =
+        further.rows() == 0
+            ? new double[0]
+            : further.products(new RowBlocks(List.of(rests), range.length));
+    List<Reach> found = new ArrayList<>();
+    for (int k = 0; k < rests.length; k++) {
+      double energy = 0;
+      for (int at = k; at < along.length; at += rests.length) {
+        energy += along[at] * along[at];
+      }
+      double share = along.length == 0 ? 0 : energy / (furtherEnergy * dot(rests[k], rests[k]));
+      found.add(new Reach(distance(directions.get(k), rests[k]), 1 / (1 + share / HALVING_SHARE)));
+    }
+    return found;
+  }
+
+  private double distance(float[] direction, float[] rest) {
     double sum = 0;
     for (int c = 0; c < rest.length; c++) {
       sum += rest[c] * Math.signum(direction[c]) * range[c];
     }
-    return new Reach(sum, further.length == 0 ? 1 : 1 / (1 + energyShare(rest) / HALVING_SHARE));
-  }
-
-  private double energyShare(float[] direction) {
-    products.compute(further, direction);
-    double along = 0;
-    double all = 0;
-    for (int k = 0; k < further.length; k++) {
-      along += products.product(k) * products.product(k);
-      all += products.squared(k);
-    }
-    return along / (all * products.squaredReference());
+    return sum;
   }
 }

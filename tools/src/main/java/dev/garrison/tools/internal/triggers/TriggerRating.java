@@ -1,5 +1,6 @@
 package dev.garrison.tools.internal.triggers;
 
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.Attack;
@@ -16,12 +17,16 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.Draws;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.ProbedModel;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Estimates on a clean model how easily a trigger can be planted. It sees training examples only.
@@ -36,6 +41,8 @@ import java.util.stream.IntStream;
 final class TriggerRating {
   private static final int SAMPLE = 512;
   private static final int SCORED = 32;
+  private static final int MOST_TOGETHER = 24;
+  private static final int VALUES_TOGETHER = 1 << 22;
 
   /** The share of its right answers that a trigger may cost the clean model. */
   private static final double MOST_LOST = 0.1;
@@ -123,17 +130,34 @@ final class TriggerRating {
   private record Effort(HonestGradients.Reach reach, double loss) {}
 
   private Effort effort(PluginSpec trigger) {
-    return efforts.computeIfAbsent(trigger, spec -> effort(build(spec)));
+    prepare(List.of(trigger));
+    return efforts.get(trigger);
   }
 
-  private Effort effort(AttackTarget attack) {
+  /** Rates triggers together, which is faster than one by one, and gives the same scores. */
+  void prepare(Collection<PluginSpec> triggers) {
+    List<PluginSpec> open = triggers.stream().filter(one -> !efforts.containsKey(one)).toList();
+    int together = Math.max(1, Math.min(MOST_TOGETHER, VALUES_TOGETHER / gradient.length));
+    for (List<PluginSpec> some : Lists.partition(open, together)) {
+      List<float[]> directions =
+          Stream.generate(() -> new float[gradient.length]).limit(some.size()).toList();
+      double[] losses = new double[some.size()];
+      Arrays.setAll(losses, k -> direction(build(some.get(k)), directions.get(k)));
+      List<HonestGradients.Reach> reaches = honest.reach(directions);
+      for (int k = 0; k < losses.length; k++) {
+        efforts.put(some.get(k), new Effort(reaches.get(k), losses[k]));
+      }
+    }
+  }
+
+  /** Adds g − p to a vector, and returns L. */
+  private double direction(AttackTarget attack, float[] out) {
     Unmarked clean = unmarked(attack.target());
-    float[] marked = new float[gradient.length];
     double loss =
         meanGradient(
-            new Changed(clean.examples, Optional.of(attack), OptionalInt.of(clean.target)), marked);
-    Vectors.axpy(-1, clean.plain, marked);
-    return new Effort(honest.reach(marked), loss);
+            new Changed(clean.examples, Optional.of(attack), OptionalInt.of(clean.target)), out);
+    Vectors.axpy(-1, clean.plain, out);
+    return loss;
   }
 
   /** By how much a trigger alone changes more answers than it may; 0 if it is admissible. */

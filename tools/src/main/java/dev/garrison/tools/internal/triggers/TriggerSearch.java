@@ -109,6 +109,7 @@ final class TriggerSearch {
               cell);
         }
       }
+      rating.prepare(next.keySet());
       PluginSpec best =
           round < free
               ? Collections.max(next.keySet(), Comparator.comparingDouble(rating::reach))
@@ -133,6 +134,7 @@ final class TriggerSearch {
    */
   private List<PluginSpec> best(
       Collection<PluginSpec> triggers, int count, ToDoubleFunction<PluginSpec> score) {
+    rating.prepare(triggers);
     List<PluginSpec> ranked = new ArrayList<>(triggers);
     ranked.sort(Comparator.comparingDouble(score).reversed());
     List<PluginSpec> admissible =
