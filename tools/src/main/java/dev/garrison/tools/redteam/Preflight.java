@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Checks all runs before the first one starts. */
 final class Preflight {
@@ -45,11 +46,26 @@ final class Preflight {
    * @throws UserException with all problems, one per line
    */
   Optional<ScoresFile> refuseWhatCannotRun(Consumer<String> said) {
+    return saying(
+        said,
+        () -> {
+          checkAttacks();
+          return scores;
+        });
+  }
+
+  /** That of a clean run in this process; infinite if it is unknown. */
+  double secondsPerStep() {
+    RunConfig clean = plan.config(new TrialKey(RedTeamRequest.NONE, plan.request().firstSeed()));
+    // The real runs say it all again, and this one also that it was stopped
+    return saying(line -> {}, () -> StepTimer.secondsPerStep(registry, clean, stop));
+  }
+
+  private static <T> T saying(Consumer<String> said, Supplier<T> work) {
     PrintStream err = System.err;
     try (PrintStream captured = new PrintStream(new LineStream(said), true, UTF_8)) {
       System.setErr(captured);
-      checkAttacks();
-      return scores;
+      return work.get();
     } finally {
       System.setErr(err);
     }

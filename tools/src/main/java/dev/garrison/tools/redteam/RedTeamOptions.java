@@ -171,7 +171,7 @@ final class RedTeamOptions {
         "processes",
         "K|auto",
         "parallel runs, each in a process of its own; 1 is one after the other in this"
-            + " process; default auto: as many as cores and free memory allow; with --on, as for garrison sweep");
+            + " process; default auto: as many as cores and free memory allow, or 1 for brief runs without plugins; with --on, as for garrison sweep");
     Engine.addOptions(own);
     own.one("report-dir", "DIR", "where tables, picture and page go; default redteam");
     own.flag(

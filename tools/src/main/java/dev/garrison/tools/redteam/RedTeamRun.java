@@ -14,6 +14,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
+import dev.garrison.tools.internal.batch.ProcessCost;
 import dev.garrison.tools.internal.triggers.TriggerProbe;
 import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.Manifest;
@@ -47,8 +48,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   /** The workers' folder within the report's, while runs are under way. */
   private static final String STORE = ".runs";
 
-  /** Runs that take fewer seconds in all are not worth starting processes for. */
-  private static final double BRIEF = 10;
+  /** About how much longer a run takes under an attack, since many try the defence first. */
+  private static final double ATTACKED = 2;
 
   /** What a run is for. */
   private enum Role {
@@ -192,8 +193,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     }
     // Find mistakes that do not depend on the attack first
     RunConfig config = plan.config(plan.keys().get(0));
-    Optional<ScoresFile> scores =
-        new Preflight(registry, plan, judging, stop).refuseWhatCannotRun(this::say);
+    Preflight preflight = new Preflight(registry, plan, judging, stop);
+    Optional<ScoresFile> scores = preflight.refuseWhatCannotRun(this::say);
     if (plan.leavesOutSlow()) {
       err.println(
           "slow is left out: without --step-timeout every step waits for everybody, and no number"
@@ -207,21 +208,38 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
                   err.println(
                       "another build of Garrison made the results there; running again, and keeping them in "
                           + dir));
-      makeTrials(config);
+      makeTrials(config, isBrief(config, preflight));
       makeControls();
     }
     return conclude();
   }
 
+  /**
+   * Whether this process makes the runs sooner than new ones would. Plugins always get processes of
+   * their own, since they may crash or hang, and so do runs that wait for late workers.
+   */
+  private boolean isBrief(RunConfig config, Preflight preflight) {
+    RedTeamRequest request = plan.request();
+    if (!engine.isLocal()
+        || request.processes().isPresent()
+        || !request.plugins().isEmpty()
+        || !config.behaviour().stepWait().isEndless()) {
+      return false;
+    }
+    int processes = fitting(config);
+    double steps = ATTACKED * (double) request.steps() * missingTrials.size();
+    return processes == 1 || !ProcessCost.pays(steps * preflight.secondsPerStep(), processes);
+  }
+
   /** The chosen triggers are a second batch, since they follow from the clean runs. */
-  private void makeTrials(RunConfig config) throws IOException {
+  private void makeTrials(RunConfig config, boolean here) throws IOException {
     List<Job> later = trialJobs(this::isChosen);
     int done = trials.size() + open.size();
-    makeRuns(processes(config), trials.size(), later.size());
+    makeRuns(announced(here ? 1 : fitting(config)), trials.size(), later.size());
     if (!later.isEmpty() && !stop.isAsked()) {
       open.clear();
       open.addAll(later);
-      makeRuns(fitting(config), done, 0);
+      makeRuns(here ? 1 : fitting(config), done, 0);
     }
   }
 
@@ -279,8 +297,9 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     }
     open.clear();
     missing.forEach(trial -> open.add(new Job(trial.key(), Role.CONTROL)));
-    boolean here = engine.isLocal() && missing.stream().mapToDouble(Trial::seconds).sum() < BRIEF;
-    makeRuns(here ? 1 : fitting(config), 0, 0);
+    int processes = fitting(config);
+    double seconds = missing.stream().mapToDouble(Trial::seconds).sum();
+    makeRuns(engine.isLocal() && !ProcessCost.pays(seconds, processes) ? 1 : processes, 0, 0);
   }
 
   private void leaveOutControl(String reason) {
@@ -293,8 +312,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
         : Math.min(open.size(), plan.request().processes().orElse(engine.usualProcesses()));
   }
 
-  private int processes(RunConfig config) {
-    int processes = fitting(config);
+  private int announced(int processes) {
     if (plan.request().progress()) {
       err.printf(
           "attacks: %d, seeds: %d, runs: %d, processes: %d%n",

@@ -15,6 +15,7 @@ import dev.garrison.tools.common.ScratchFolder;
 import dev.garrison.tools.internal.Assessment;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
+import dev.garrison.tools.internal.batch.ProcessCost;
 import dev.garrison.tools.internal.triggers.TriggerProbe;
 import dev.garrison.tools.redteam.Processes;
 import dev.garrison.tools.redteam.TrialProcess;
@@ -36,9 +37,6 @@ import java.util.function.DoubleSupplier;
 final class BudgetedRuns {
   /** Seconds for starting the JVM, ending the workers and printing the advice. */
   private static final double RESERVE = 5;
-
-  /** Seconds that a new process loses to starting and compiling. */
-  private static final double WARM_UP = 30;
 
   private final AdviceOptions options;
   private final DoubleSupplier seconds;
@@ -124,8 +122,7 @@ final class BudgetedRuns {
     int fitting =
         Processes.fitting(
             cores, runs, Machine.availableMemory(), Machine.peakMemory().orElse(1L << 30));
-    double here = runs * paceHere;
-    return WARM_UP + here / fitting < here ? fitting : 1;
+    return ProcessCost.pays(runs * paceHere, fitting) ? fitting : 1;
   }
 
   private final class Collected<K> implements Batch.Listener {
