@@ -1,5 +1,6 @@
 package dev.garrison.experiments.datasets;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Batch;
@@ -14,6 +15,7 @@ import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Labelled images, kept as the bytes they were made of and read as values in [0, 1]: a quarter of
@@ -26,6 +28,9 @@ public final class ImageDataset implements Dataset {
   private final byte[] pixels;
   private final byte[] labels;
   private final float[] values = new float[LEVELS];
+
+  /** Each run of a batch asks for it several times. */
+  private final Supplier<DatasetFingerprint> fingerprint = Suppliers.memoize(this::hash);
 
   private Scaling scaling = Scaling.NONE;
 
@@ -152,6 +157,10 @@ public final class ImageDataset implements Dataset {
 
   @Override
   public DatasetFingerprint fingerprint() {
+    return fingerprint.get();
+  }
+
+  private DatasetFingerprint hash() {
     return DatasetFingerprint.of(this, List.of(), Hashing.murmur3_128().hashBytes(pixels));
   }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 
 /** Puts a file of 28×28 images and a file of their labels together. */
 final class MnistReader {
+  private static final RecentFiles RECENT = new RecentFiles();
+
   private MnistReader() {}
 
   /**
@@ -18,6 +20,11 @@ final class MnistReader {
    * @throws UserException if one is not sound or they do not belong together
    */
   static Dataset read(Path imagesPath, Path labelsPath, IdxImages kind) {
+    return RECENT.get(
+        List.of(imagesPath, labelsPath), kind, () -> decode(imagesPath, labelsPath, kind));
+  }
+
+  private static Dataset decode(Path imagesPath, Path labelsPath, IdxImages kind) {
     ImmutableList<IdxFile> files =
         AllFiles.map(
             List.of(imagesPath, labelsPath),
