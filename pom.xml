@@ -79,7 +79,7 @@
     <sshd.version>2.20.1</sshd.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 
-    <!-- JVM arguments of a test run; modules add to them. bin/launch has the same limit, and says why.
+    <!-- JVM arguments of a test run; modules add to them. bin/jvm has the same limit, and says why.
          With a large metaspace, loading classes causes no full collections. Without a limit,
          JavaCPP does not read the process's size at each native allocation -->
     <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dorg.bytedeco.javacpp.maxphysicalbytes=0 ${garrison.test.jit} ${garrison.test.agent}</garrison.test.jvm>

@@ -11,7 +11,7 @@ from garrison._errors import GarrisonError
 
 _MAIN = "dev.garrison.attacks.internal.python.RuleServer"
 _KERNELS = "dev.garrison.aggregators.kernels.VectorKernels"
-# bin/launch explains the compiler's options
+# bin/jvm/compiler.options explains the compiler's options
 _OPTIONS = [
     "--add-modules=jdk.incubator.vector",
     "-XX:-UsePerfData",

@@ -91,13 +91,6 @@ class LaunchEnvironmentTest {
     assertEquals(quick, called(Map.of()).contains(" -XX:TieredStopAtLevel=1 "));
   }
 
-  @ParameterizedTest
-  @CsvSource({"--sites fed, true", "--sites=fed, true", "--min-sites 3, false"})
-  void onlyAServerOfSitesCompilesItsNetworkSooner(String words, boolean sooner) throws Exception {
-    tree.script("bin/runner", "exec bash bin/launch runner runner.Main " + words);
-    assertEquals(sooner, called(Map.of()).contains("CompileThresholdScaling,io.grpc."));
-  }
-
   @Test
   void avx512IsUsedWhereTheProcessorHasItUnlessTheUserDecides() throws Exception {
     Path processors = Path.of("/proc/cpuinfo");

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 record SourceTree(Path home) {
   static SourceTree in(Path home) throws IOException {
     SourceTree tree = new SourceTree(home);
-    Files.createDirectories(home.resolve("bin"));
-    for (String script : List.of("runner", "launch", "build")) {
+    Files.createDirectories(home.resolve("bin/jvm"));
+    for (String script :
+        List.of("runner", "launch", "build", "jvm/system.options", "jvm/compiler.options")) {
       Files.copy(Path.of("../bin", script), home.resolve("bin").resolve(script));
     }
     Files.createFile(home.resolve("pom.xml"));
