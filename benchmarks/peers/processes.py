@@ -67,7 +67,7 @@ def garrison_rules(rules: Sequence[str], size: Size, rows: Path, programs: Path 
     return {rule: Timing(times[rule], ended.megabytes) for rule in rules if rule in times}
 
 
-def peer(script: str, words: Sequence[object], cases: Sequence[str], threads: int) -> dict[str, Timing | None]:
+def peer(script: str, words: Sequence[object], cases: Sequence[str], threads: int, **environment: str) -> dict[str, Timing | None]:
     """Times cases in a Python of their own. None is for one that failed; one that the peer lacks is left out."""
     found: dict[str, Timing | None] = {}
     left = list(cases)
@@ -75,6 +75,7 @@ def peer(script: str, words: Sequence[object], cases: Sequence[str], threads: in
         ended = run(
             [sys.executable, "-B", HERE / script, *words, *left],
             FLWR_TELEMETRY_ENABLED="0",
+            **environment,
             **dict.fromkeys(THREAD_VARIABLES, str(threads)),
         )
         for line in ended.out.splitlines():

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from processes import BIN
 from tables import print_head, print_row, shares
 
-BASELINE_TABLES = ("processes", "pytorch", "tls")
+BASELINE_TABLES = ("processes", "redteam", "pytorch", "opacus", "tls")
 FIRST_RUN = (
     "train --dataset digits --model mlp --aggregator caf --worker-momentum 0.9 --nb-workers 11"
     " --f 2 --nb-real-byz-workers 2 --attack random,std:10 --lr 0.3 --max-step 1000"
@@ -69,12 +69,14 @@ def is_asked(parser: argparse.ArgumentParser, options: argparse.Namespace) -> bo
     if options.table != "processes":
         if options.jdk or options.csv:
             parser.error("--jdk and --csv go with the table processes")
-        return False
+        if options.table != "redteam":
+            return False
     others = ("n", "f", "d", "rules", "peers", "install")
     if any(getattr(options, name) is not None for name in others):
-        parser.error("the table processes takes only --turns, --baseline, --jdk and --csv")
+        more = ", --baseline, --jdk and --csv" if options.table == "processes" else " and --baseline"
+        parser.error(f"the table {options.table} takes only --turns{more}")
     if not options.baseline:
-        parser.error("the table processes needs --baseline")
+        parser.error(f"the table {options.table} needs --baseline")
     if options.csv and not Path(options.csv.rpartition(":")[0]).is_file():
         parser.error(f"--csv: expected an existing FILE, a colon and its LABEL, got {options.csv}")
     return True

@@ -2,8 +2,10 @@
 
 The inputs are in memory and no DataLoader runs. The noise comes from PyTorch's fast, ordinary generator.
 The mode `site` is the step of Garrison's PyTorch site instead, with its cryptographic generator.
+PEERS_HOME names the clone of another Garrison for that.
 """
 
+import os
 import statistics
 import sys
 import warnings
@@ -16,6 +18,8 @@ from time_steps import EXAMPLES, build
 from torch import nn
 from torch.utils.data import DataLoader, TensorDataset
 
+MINILM, TOKENS = "sentence-transformers/all-MiniLM-L6-v2", 16
+
 
 def opacus_cnn() -> nn.Module:
     first = [nn.Conv2d(1, 16, 8, 2, padding=3), nn.ReLU(), nn.MaxPool2d(2, 1)]
@@ -25,15 +29,40 @@ def opacus_cnn() -> nn.Module:
     )
 
 
+class AdaptedMiniLm(nn.Module):
+    def __init__(self) -> None:
+        import peft
+        import transformers
+
+        super().__init__()
+        base = transformers.AutoModel.from_pretrained(MINILM, attn_implementation="eager")
+        self.body, self.head = peft.get_peft_model(base, peft.LoraConfig()), nn.Linear(384, 10)
+
+    def forward(self, tokens: torch.Tensor) -> torch.Tensor:
+        return self.head(self.body(input_ids=tokens).last_hidden_state.mean(1))
+
+
+def net_and_inputs(model: str) -> tuple[nn.Module, torch.Tensor]:
+    if model == "minilm-lora":
+        return AdaptedMiniLm().train(), torch.randint(1000, 9000, (EXAMPLES, TOKENS))
+    if model == "table":
+        net = nn.Sequential(nn.Linear(30, 64), nn.ReLU(), nn.Linear(64, 10))
+        return net, torch.randn(EXAMPLES, 30)
+    net = opacus_cnn() if model == "opacus-cnn" else build(model)[0]
+    return net, torch.rand(EXAMPLES, 1, 28, 28)
+
+
 def site_step(net: nn.Module, data: TensorDataset, batch: int) -> Callable[[], None]:
-    sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "python/src"))
+    home = os.environ.get("PEERS_HOME") or Path(__file__).resolve().parents[2]
+    sys.path.insert(0, str(Path(home, "python/src")))
     from garrison._sites.privacy import noise
     from garrison._sites.privacy.torch_learner import TorchLearner
 
     learner = TorchLearner(
         net, data, lambda model, one: nn.functional.cross_entropy(model(one[0]), one[1])
     )
-    tensors = {name: tensor.numpy().copy() for name, tensor in net.state_dict().items()}
+    # A server sends no frozen weights
+    tensors = {name: net.state_dict()[name].numpy().copy() for name in learner.places}
 
     def step() -> None:
         learner.load(tensors)
@@ -46,8 +75,8 @@ def site_step(net: nn.Module, data: TensorDataset, batch: int) -> Callable[[], N
 
 
 def private_step(model: str, batch: int, mode: str) -> Callable[[], None]:
-    net = opacus_cnn() if model == "opacus-cnn" else build(model)[0]
-    xs, ys = torch.rand(EXAMPLES, 1, 28, 28), torch.randint(10, (EXAMPLES,))
+    net, xs = net_and_inputs(model)
+    ys = torch.randint(10, (EXAMPLES,))
     if mode == "site":
         return site_step(net, TensorDataset(xs, ys), batch)
     # Opacus must not count towards the site's memory

@@ -6,7 +6,7 @@ from itertools import product
 from pathlib import Path
 from typing import NamedTuple
 
-from processes import BIN, CORES, Size, Timing, garrison_rules, peer
+from processes import BIN, CORES, Size, Timing, garrison, garrison_rules, peer
 from short_runs import Side
 from tables import Library, print_head, print_ratio, speed_up, with_version
 from training import TRAININGS, Training, garrison_step
@@ -54,7 +54,12 @@ def time_training(
 ) -> None:
     step = partial(garrison_step, training, folder, OPTIONS[defence])
     # Releases up to 0.3.0 lack the recommended defence
-    sides: list[list[Timing]] = [[] for _ in [BIN, *others]] if defence == "multi-krum" else [[]]
+    able = [
+        programs
+        for programs in others
+        if defence == "multi-krum" or "winsorize" in garrison("train", "--list", programs=programs).out
+    ]
+    sides: list[list[Timing]] = [[] for _ in [BIN, *able]]
     theirs, forms = [], training.forms
     for _ in range(turns):
         for side, programs in zip(sides, [BIN, *others]):
