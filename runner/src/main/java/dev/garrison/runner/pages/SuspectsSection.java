@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.records.internal.ProposalStatsFile;
-import dev.garrison.runner.suspects.Concern;
 import dev.garrison.runner.suspects.Finding;
 import dev.garrison.runner.suspects.Participant;
 import dev.garrison.runner.suspects.Roster;
@@ -52,6 +51,11 @@ final class SuspectsSection {
     }
     page.lead(suspects.headline());
     lines().forEach(line -> page.paragraph(Html.text(line)));
+    suspects.all().stream()
+        .flatMap(one -> suspects.concern(one).stream())
+        .distinct()
+        .forEach(
+            concern -> page.note(ConcernAdvice.of(concern, roster.noun(), roster.hasRealSites())));
     List<String> influence = suspects.influenceLines();
     if (!influence.isEmpty()) {
       page.paragraph(Html.text(String.join(" ", influence)));
@@ -59,18 +63,9 @@ final class SuspectsSection {
     if (roster.hasRealSites()) {
       suspects.worstSite().ifPresent(line -> page.paragraph(Html.text(line)));
     }
-    boolean unusual =
-        suspects.all().stream()
-            .anyMatch(one -> suspects.concern(one).orElseThrow() == Concern.UNUSUAL);
     page.paragraph(
         Html.text("A careful attack stays invisible here, and no finding proves bad intent."));
-    String limits =
-        (unusual
-                ? "An unusual %s may be an honest one whose data the defence suppresses. "
-                    .formatted(roster.noun())
-                : "")
-            + gaps()
-            + workers.simulated();
+    String limits = gaps() + workers.simulated();
     if (!limits.isEmpty()) {
       page.note(limits);
     }

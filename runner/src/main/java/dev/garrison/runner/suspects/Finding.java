@@ -2,6 +2,8 @@ package dev.garrison.runner.suspects;
 
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.records.internal.ProposalStats;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,8 +20,11 @@ public record Finding(Concern concern, String evidence, List<ProposalStats> rows
     this(concern, evidence, List.of());
   }
 
-  /** A value to three digits; empty for NaN. */
+  /** A value to three digits, without an exponent up to a billion; empty for NaN. */
   public static String number(double value) {
+    if (Math.abs(value) >= 999.5 && Math.abs(value) < 1e9) {
+      return String.format(Locale.ROOT, "%,.0f", new BigDecimal(value, new MathContext(3)));
+    }
     return Double.isNaN(value) ? "" : value == 0 ? "0" : String.format(Locale.ROOT, "%.3g", value);
   }
 

@@ -14,6 +14,7 @@ import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.records.internal.ProposalStatsFile;
+import dev.garrison.runner.suspects.Finding;
 import dev.garrison.runner.suspects.Suspects;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,6 +110,19 @@ class SuspectsSectionTest {
             "Site hurt is unusual: the model's accuracy on its data is 0.500 (median site: 0.800).",
             "Site frozen is absent: missing at 25 of 40 steps; missing ever since step 16."),
         section().lines());
+  }
+
+  @Test
+  void thePageSaysWhatEachOfItsLabelsMeansAndWhatToDo() throws IOException {
+    Html page = new Html("");
+    section().findings(page);
+    String html = page.toString();
+    for (String advice :
+        List.of("Opposed or oversized means", "garrison site revoke", "An absent site missed")) {
+      assertTrue(html.contains(advice), advice);
+    }
+    assertFalse(html.contains("Defective means"), html);
+    assertEquals("23,600", Finding.number(23_578.9));
   }
 
   @Test
