@@ -194,6 +194,12 @@ def write_through_a_view(x):
     return x
 
 
+def binarize(x):
+    x = x * 1
+    x.data = x.data.sgn()
+    return x
+
+
 def swallow(x):
     try:
         return x.sin()
@@ -212,6 +218,7 @@ UNLISTED = {
     "numpy's generator": lambda x: x * np.random.rand(),
     "other draws": lambda x: x * torch.randint(1, 3, (12,)),
     "view": write_through_a_view,
+    "data": binarize,
     "buffer": lambda x: torch.zeros(1, 12).add_(x),
     "swallowed": swallow,
     "record": lambda x: KEPT["deep"]["deeper"]["deepest"].update(last=x.detach()) or x,
@@ -223,6 +230,10 @@ def test_all_else_is_computed_alone_with_one_note(name, calls, caplog):
     caplog.set_level(logging.INFO)
     assert_as_alone(around(Apply(UNLISTED[name])), table(), classify, calls, in_slots=False)
     assert caplog.text.count("examples are computed alone") == 1
+
+
+def test_an_empty_sample_sums_to_zero():
+    assert not TorchLearner(MODELS["dropout"](), table(), classify).clipped_sum([], 1).any()
 
 
 def test_a_hidden_generator_still_draws_for_each_example(calls):

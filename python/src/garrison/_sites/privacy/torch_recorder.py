@@ -99,7 +99,7 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
             return result
         if name in listed.SHAPE_ONLY or not any(map(self._varies, given)):
             return self._constant(operation, arguments, options)
-        if name == "_local_scalar_dense" and arguments[0].dtype == torch.bool:
+        if name == "_local_scalar_dense":
             return self._branch(arguments[0])
         if writes and not self._varies(arguments[0]):
             raise self._refusal(f"calls {name} on a tensor that all examples share")
@@ -182,6 +182,8 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
 
     def _branch(self, condition: torch.Tensor) -> bool:
         """The tape then holds only for examples that take the blank's branch."""
+        if condition.dtype != torch.bool:
+            raise self._refusal("reads an example's values")
         self.may_depend_on_weights = True
         self.tape.conditions.append((self._recorded(condition), taken := bool(condition)))
         return taken
@@ -247,8 +249,10 @@ class ReadGuard(TorchFunctionMode):  # type: ignore[misc]
         name = getattr(function, "__name__", "")
         # These read the tensors within a list
         nested = name in ("tensor", "as_tensor", "asarray", "new_tensor")
+        # Assigning to `data` gives a tensor other memory
+        assigns = name == "__set__" and getattr(function.__self__, "__name__", "") == "data"
         for argument in arguments:
-            if name in _READERS or (nested and isinstance(argument, (list, tuple))):
+            if name in _READERS or assigns or (nested and isinstance(argument, (list, tuple))):
                 for tensor in _tensors([argument]):
                     self._recorder.read(tensor)
         return function(*arguments, **(options or {}))
