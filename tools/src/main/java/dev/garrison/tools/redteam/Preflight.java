@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.DoublePredicate;
 import java.util.function.Supplier;
 
 /** Checks all runs before the first one starts. */
@@ -54,11 +55,11 @@ final class Preflight {
         });
   }
 
-  /** That of a clean run in this process; infinite if it is unknown. */
-  double secondsPerStep() {
+  /** Whether a clean run in this process soon has a step whose seconds pass a test. */
+  boolean hasStep(DoublePredicate fast) {
     RunConfig clean = plan.config(new TrialKey(RedTeamRequest.NONE, plan.request().firstSeed()));
     // The real runs say it all again, and this one also that it was stopped
-    return saying(line -> {}, () -> StepTimer.secondsPerStep(registry, clean, stop));
+    return saying(line -> {}, () -> StepTimer.hasStep(fast, registry, clean, stop));
   }
 
   private static <T> T saying(Consumer<String> said, Supplier<T> work) {

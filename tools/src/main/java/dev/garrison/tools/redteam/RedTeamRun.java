@@ -228,7 +228,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     }
     int processes = fitting(config);
     double steps = ATTACKED * (double) request.steps() * missingTrials.size();
-    return processes == 1 || !ProcessCost.pays(steps * preflight.secondsPerStep(), processes);
+    return processes == 1
+        || preflight.hasStep(seconds -> !ProcessCost.pays(steps * seconds, processes));
   }
 
   /** The chosen triggers are a second batch, since they follow from the clean runs. */

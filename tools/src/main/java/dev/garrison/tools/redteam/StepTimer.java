@@ -8,30 +8,39 @@ import dev.garrison.runner.training.ProgressView;
 import dev.garrison.runner.training.RunObserver;
 import dev.garrison.runner.training.Training;
 import java.time.Duration;
+import java.util.function.DoublePredicate;
 
-/** Times the first steps of a run, and then stops it. */
+/** Times the first steps of a run, until one is fast enough, and then stops it. */
 final class StepTimer implements RunObserver, ProgressView {
-  private static final int STEPS = 15;
-  private static final Duration LONGEST = Duration.ofMillis(500);
+  /** Steps are many times slower until Java has compiled the rule. */
+  private static final Duration WARMING = Duration.ofSeconds(2);
 
   private final StopSignal enough = new StopSignal();
+  private final DoublePredicate fast;
   private long first;
   private long latest;
-  private double shortest = Double.POSITIVE_INFINITY;
+  private volatile boolean found;
 
-  private StepTimer() {}
+  private StepTimer(DoublePredicate fast) {
+    this.fast = fast;
+  }
 
-  /** The seconds of the shortest step; infinite if the run has no two steps. */
-  static double secondsPerStep(PluginRegistry registry, RunConfig config, StopSignal stop) {
-    StepTimer timer = new StepTimer();
+  /**
+   * Whether the run soon has a fast step.
+   *
+   * @param fast gets a step's seconds
+   */
+  static boolean hasStep(
+      DoublePredicate fast, PluginRegistry registry, RunConfig config, StopSignal stop) {
+    StepTimer timer = new StepTimer(fast);
     stop.whenAsked(timer.enough::ask);
     try (Training training = Training.observed(registry, config, timer.enough, timer)) {
       training.run();
+      return timer.found;
     } catch (DivergedException e) {
       // The real run reports that
-      return timer.shortest;
+      return timer.found;
     }
-    return timer.shortest;
   }
 
   @Override
@@ -44,11 +53,11 @@ final class StepTimer implements RunObserver, ProgressView {
     long now = System.nanoTime();
     if (step == 1) {
       first = now;
-    } else {
-      shortest = Math.min(shortest, (now - latest) / 1e9);
+    } else if (fast.test((now - latest) / 1e9)) {
+      found = true;
     }
     latest = now;
-    if (step >= STEPS || now - first > LONGEST.toNanos()) {
+    if (found || now - first > WARMING.toNanos()) {
       enough.ask();
     }
   }
