@@ -29,7 +29,7 @@ def opacus_cnn() -> nn.Module:
     )
 
 
-class AdaptedMiniLm(nn.Module):
+class AdaptedMiniLm(nn.Module):  # type: ignore[misc]
     def __init__(self) -> None:
         import peft
         import transformers

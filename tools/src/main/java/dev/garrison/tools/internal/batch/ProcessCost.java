@@ -14,6 +14,8 @@ public final class ProcessCost {
   private ProcessCost() {}
 
   /**
+   * Whether to start them.
+   *
    * @param seconds what the runs would take here, one after the other
    * @param processes how many cores, memory and runs allow
    */
