@@ -36,7 +36,7 @@ class GarrisonCommandTest {
     assertEquals(0, overview.status());
     for (Path script : MoreFiles.listFiles(Path.of("../bin"))) {
       String name = script.getFileName().toString();
-      if (!name.matches("garrison|launch|build|share-classes|studies")) {
+      if (!name.matches("garrison|launch|build|share-classes|jvm|studies")) {
         String verb = name.replace("runner", "train").replace("garrison-", "");
         assertTrue(overview.out().contains("\n  " + verb + " "), verb);
         Outcome direct = run("my*/bin/" + name + " --help");
