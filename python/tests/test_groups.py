@@ -17,6 +17,7 @@ from garrison._sites.privacy import groups, noise
 from garrison._sites.privacy.account import parse_budget
 from garrison._sites.privacy.groups import Groups
 from garrison._sites.privacy.private_loop import PrivateLoop
+from garrison._sites.privacy.torch_learner import TorchLearner
 from garrison._sites.stages import Poisson, PrivateGradient
 from garrison.torch import train_privately
 
@@ -116,7 +117,9 @@ def test_unit_and_groups_must_agree_before_the_site_dials(server, unit, keys, re
     assert not server.frames
 
 
-def test_an_audit_finds_a_patient_of_ten_rows_only_if_rows_are_sampled():
+# A real learner takes minutes for the 16,000 steps
+@pytest.mark.parametrize("in_slots", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_an_audit_finds_a_patient_of_ten_rows_only_if_rows_are_sampled(in_slots):
     rate, deviation, runs = 0.5, 1.5, 4000
     stages = {
         Poisson: SimpleNamespace(rate=rate),
@@ -131,6 +134,10 @@ def test_an_audit_finds_a_patient_of_ten_rows_only_if_rows_are_sampled():
             load=lambda tensors: None,
             clipped_sum=lambda rows, clip: np.array([sum(keys[r] == 0 for r in rows)], float),
         )
+        if in_slots:
+            data = torch.utils.data.TensorDataset(1000.0 * (torch.tensor(keys)[:, None] == 0))
+            learner = TorchLearner(torch.nn.Linear(1, 1, False), data, lambda net, x: net(x[0]))
+            learner.load = lambda tensors: None
         loop, task = (
             PrivateLoop(learner, keys if grouped else None),
             SimpleNamespace(pipeline=stages),
