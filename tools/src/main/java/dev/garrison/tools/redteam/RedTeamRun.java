@@ -214,15 +214,18 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     return conclude();
   }
 
+  /** Plugins get processes of their own, since they may crash or hang. */
+  private boolean mayStayHere() {
+    return engine.isLocal() && plan.request().plugins().isEmpty();
+  }
+
   /**
-   * Whether this process makes the runs sooner than new ones would. Plugins always get processes of
-   * their own, since they may crash or hang, and so do runs that wait for late workers.
+   * Whether this process makes the runs sooner than new ones. Waits for late workers are not timed.
    */
   private boolean isBrief(RunConfig config, Preflight preflight) {
     RedTeamRequest request = plan.request();
-    if (!engine.isLocal()
+    if (!mayStayHere()
         || request.processes().isPresent()
-        || !request.plugins().isEmpty()
         || !config.behaviour().stepWait().isEndless()) {
       return false;
     }
@@ -300,7 +303,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     missing.forEach(trial -> open.add(new Job(trial.key(), Role.CONTROL)));
     int processes = fitting(config);
     double seconds = missing.stream().mapToDouble(Trial::seconds).sum();
-    makeRuns(engine.isLocal() && !ProcessCost.pays(seconds, processes) ? 1 : processes, 0, 0);
+    makeRuns(mayStayHere() && !ProcessCost.pays(seconds, processes) ? 1 : processes, 0, 0);
   }
 
   private void leaveOutControl(String reason) {
