@@ -65,7 +65,15 @@ def arithmetic(x):
     return torch.where(x > 0, mixed.clamp(-2, 2), (1 + x * x).log() + (2 + x.abs()).rsqrt())
 
 
+def rearranged(x):
+    first, second = x.view(2, 6).unbind()
+    pair = torch.stack([first.maximum(second), first.minimum(-second)]).repeat(1, 2)
+    padded = F.pad(pair[:, 1:], (1, 0)).masked_fill(pair.isnan() | (pair >= 1), 0.5)
+    return F.hardtanh(padded).abs().log1p().softmax(1).sum(0, keepdim=True)
+
+
 MODELS = {
+    "rearranged": lambda: around(Apply(rearranged)),
     "relu": lambda: around(nn.ReLU()),
     "in place": lambda: around(nn.ReLU(inplace=True), nn.Linear(12, 12), nn.Dropout(inplace=True)),
     "activations": lambda: around(
