@@ -37,8 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -98,19 +96,20 @@ class GeneratedPagesIT {
     }
   }
 
-  @Test
-  void everyPluginThatTrainsOrTransportsSaysWhatItCombinesWith() throws IOException {
+  private static String combinations() {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-      String tables =
-          supported(Flags.TRAINER, registry.list(Trainer.KIND), Feature::concernsTrainers)
-              + supported(
-                  HostFlags.TRANSPORT, registry.list(Transport.KIND), Feature::concernsTransports)
-              + declared();
-      String page = Files.readString(Desk.ROOT.resolve("docs/modes.md"));
-      Matcher block =
-          Pattern.compile("(?s)(?<=<!-- generated -->\n).*(?=\n<!-- end -->)").matcher(page);
-      assertTrue(block.find());
-      assertPage("modes.md", block.replaceFirst(Matcher.quoteReplacement(tables)));
+      return """
+
+          ## What combines
+
+          These tables are generated from the declarations of `garrison train`'s options.
+          The *trainer* decides who holds a model, and the *transport* how the server reaches its workers. Each refuses the options that are marked "no" in its column.
+          Some values have further limits: `--codec sign`, for example, needs the synchronous server. [Shards](shards.md#what-is-refused) and [class weights](running.md#class-weights) have their own lists.
+          """
+          + supported(Flags.TRAINER, registry.list(Trainer.KIND), Feature::concernsTrainers)
+          + supported(
+              HostFlags.TRANSPORT, registry.list(Transport.KIND), Feature::concernsTransports)
+          + declared();
     }
   }
 
@@ -206,15 +205,20 @@ class GeneratedPagesIT {
     }
     plugin
         .arguments()
-        .forEach(argument -> facts.add("`%s`: %s".formatted(argument, argument.help())));
+        .forEach(argument -> facts.add("`%s`: %s".formatted(argument, literal(argument.help()))));
     if (!plugin.paper().isEmpty()) {
       facts.add(plugin.paper());
     }
     return "\n### %s\n\n%s\n%s"
         .formatted(
             plugin.name(),
-            plugin.summary(),
+            literal(plugin.summary()),
             facts.isEmpty() ? "" : "\n- " + String.join("\n- ", facts) + "\n");
+  }
+
+  /** A help text is no Markdown: the asterisks of a file pattern must not begin an emphasis. */
+  private static String literal(String help) {
+    return help.replace("*", "\\*");
   }
 
   @Test
@@ -222,7 +226,8 @@ class GeneratedPagesIT {
     Map<String, String> help = Commands.help(new Desk(folder));
     StringBuilder page =
         new StringBuilder(
-            "# Options\n\nThis page is generated from each verb's `--help`. Each also takes `--version`.\n");
+            "# Options\n\nThis page is generated from each verb's `--help`. Each also takes `--version`.\n"
+                + "The last section says [which options combine](#what-combines).\n");
     page.append(
         contents(help.keySet().stream().filter(words -> !words.contains(" ")), "garrison-"));
     help.forEach(
@@ -230,7 +235,7 @@ class GeneratedPagesIT {
             page.append(
                 "\n%s garrison %s\n\n```text\n%s\n```\n"
                     .formatted(words.contains(" ") ? "###" : "##", words, text.strip())));
-    assertPage("options.md", page.toString());
+    assertPage("options.md", page + combinations());
     help.forEach(
         (words, text) -> {
           assertTrue(text.lines().findFirst().orElseThrow().contains("garrison " + words), text);
