@@ -22,11 +22,16 @@ final class LinkFailure {
     } else if (cause instanceof NoSuchFieldError) {
       reason = "there is no field " + reason;
     }
-    String remedy =
-        cause instanceof UnsupportedClassVersionError
-            ? "compile it with --release " + Runtime.version().feature()
-            : "recompile it against this Garrison (see docs/upgrading.md), or add its libraries to --plugins";
-    return "plugin class %s cannot be loaded: %s; %s".formatted(className, reason, remedy);
+    return "plugin class %s cannot be loaded: %s; %s".formatted(className, reason, remedy(cause));
+  }
+
+  private static String remedy(Throwable cause) {
+    if (cause instanceof UnsupportedClassVersionError) {
+      return "compile it with --release " + Runtime.version().feature();
+    }
+    return String.valueOf(cause.getMessage()).contains("(wrong name: ")
+        ? "give --plugins the folder that you gave to javac -d"
+        : "recompile it against this Garrison (see docs/upgrading.md), or add its libraries to --plugins";
   }
 
   /**

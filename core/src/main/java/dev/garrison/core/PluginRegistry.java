@@ -292,10 +292,14 @@ public final class PluginRegistry implements AutoCloseable {
         NearestName.of(name, byAnyName.get(kind).keySet())
             .map(match -> "did you mean \"" + match + "\"? ")
             .orElse("");
+    String unannotated =
+        loadsClasses
+            ? MissingAnnotation.problem(kind, loader).map(why -> why + "; ").orElse("")
+            : "";
     String remedy =
         uncompiled.isEmpty() ? "available: " + String.join(", ", available) : uncompiled.get(0);
     throw new UserException(
-        "unknown %s \"%s\"; %s%s".formatted(kind.name(), name, nearest, remedy));
+        "unknown %s \"%s\"; %s%s%s".formatted(kind.name(), name, nearest, unannotated, remedy));
   }
 
   /** By name or alias. */

@@ -49,11 +49,7 @@ final class PluginScanner {
     ImmutableList.Builder<Class<?>> found = ImmutableList.builder();
     // A loader of the places alone: scanning the whole class path would open every jar on it.
     try (URLClassLoader only = new URLClassLoader(places.toArray(URL[]::new), null)) {
-      List<ClassPath.ClassInfo> infos =
-          ClassPath.from(only).getTopLevelClasses().stream()
-              .sorted(Comparator.comparing(ClassPath.ClassInfo::getName))
-              .toList();
-      for (ClassPath.ClassInfo info : infos) {
+      for (ClassPath.ClassInfo info : classes(only)) {
         byte[] classFile = bytes(info, only);
         if (!mentionsPlugin(classFile)) {
           continue;
@@ -72,6 +68,25 @@ final class PluginScanner {
       }
     }
     return found.build();
+  }
+
+  /** The names of the classes in a loader's own places that mention a type of Garrison's. */
+  static synchronized List<String> usersOfGarrison(URLClassLoader loader) throws IOException {
+    ImmutableList.Builder<String> names = ImmutableList.builder();
+    try (URLClassLoader only = new URLClassLoader(loader.getURLs(), null)) {
+      for (ClassPath.ClassInfo info : classes(only)) {
+        if (new String(bytes(info, only), StandardCharsets.ISO_8859_1).contains("dev/garrison/")) {
+          names.add(info.getName());
+        }
+      }
+    }
+    return names.build();
+  }
+
+  private static List<ClassPath.ClassInfo> classes(ClassLoader places) throws IOException {
+    return ClassPath.from(places).getTopLevelClasses().stream()
+        .sorted(Comparator.comparing(ClassPath.ClassInfo::getName))
+        .toList();
   }
 
   /**

@@ -190,6 +190,30 @@ class PluginPlacesTest {
   }
 
   @Test
+  void aClassWithoutTheAnnotationIsNamedUnlessTheNameCameFromAnotherMachine() throws IOException {
+    Path folder = compile("Hey", Compiler.greeting("public final", "Hey", "", "public Hey() {}"));
+    try (PluginRegistry registry = load(folder)) {
+      assertEquals(
+          "unknown greeting \"howdy\"; the class org.example.Hey needs the annotation @Plugin to be"
+              + " found; available: bare, everything, hello",
+          assertThrows(UserException.class, () -> text(registry, "howdy")).getMessage());
+      assertEquals(
+          "unknown greeting \"howdy\"; available: bare, everything, hello",
+          assertThrows(UserException.class, () -> text(registry.foundOnly(), "howdy"))
+              .getMessage());
+    }
+  }
+
+  @Test
+  void aPackagesOwnFolderIsNotTakenForAStaleBuild() throws IOException {
+    Path folder = compile("Hey", Compiler.greeting("Hey", "hey"));
+    try (PluginRegistry registry = load(folder.resolve("org/example"))) {
+      String message = assertThrows(UserException.class, () -> text(registry, "hey")).getMessage();
+      assertTrue(message.endsWith("give --plugins the folder that you gave to javac -d"), message);
+    }
+  }
+
+  @Test
   void twoPluginsOfOneNameAreRefused() throws IOException {
     Path folder = compile("Hey", Compiler.greeting("Hey", "hello"));
     assertRefused(
