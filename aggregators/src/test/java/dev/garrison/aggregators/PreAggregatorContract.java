@@ -210,7 +210,9 @@ public abstract class PreAggregatorContract {
     assertEquals(
         Integer.toHexString(golden),
         Integer.toHexString(hash),
-        "seed 9; the kernels, the JVM or the machine changed a bit");
+        golden == 0
+            ? "put the hash 0x" + Integer.toHexString(hash) + " into the test's constructor"
+            : "seed 9; the rule, the kernels, the JVM or the machine changed a bit");
   }
 
   @Test
