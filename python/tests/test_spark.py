@@ -16,7 +16,7 @@ from pyspark.ml.evaluation import (
     MulticlassClassificationEvaluator,
     RegressionEvaluator,
 )
-from pyspark.ml.feature import SQLTransformer, VectorAssembler
+from pyspark.ml.feature import SQLTransformer, StringIndexer, VectorAssembler
 from pyspark.ml.linalg import Vectors
 from pyspark.ml.tuning import TrainValidationSplit
 from pyspark.sql import DataFrame, SparkSession
@@ -121,7 +121,7 @@ def test_rows_keep_their_cells_and_their_order(pipeline, new):
 
 def test_a_table_that_does_not_fit_the_model_is_refused_by_name(pipeline, new):
     model = pipeline.stages[-1]
-    with pytest.raises(GarrisonError, match='expected one column "x"'):
+    with pytest.raises(GarrisonError, match='the table has no column "x"'):
         model.transform(new.drop("x"))
     with pytest.raises(GarrisonError, match="column x is of type array"):
         model.transform(new.selectExpr("array(x) AS x", *(f"`{name}`" for name in INPUTS[1:])))
@@ -158,11 +158,12 @@ def test_a_damaged_or_later_model_is_refused(saved, tmp_path):
 @pytest.mark.parametrize(
     ("given", "message"),
     [
-        ({"labelCol": "left"}, 'labelCol: expected one column "left"'),
+        ({"labelCol": "left"}, 'labelCol: the table has no column "left"'),
         ({"labelCol": "day"}, "labelCol: expected numbers, strings or booleans"),
         ({"featuresCols": ["x", "churn"]}, "not the label"),
         ({"featuresCol": "x", "featuresCols": ["x"]}, "set one of them"),
         ({"numWorkers": 0}, "numWorkers given invalid value 0"),
+        ({"numWorkers": 4, "f": 2}, "f=2 needs numWorkers of at least 5, got 4"),
         ({"numworker": 3}, "numworker"),
         ({"numWorker": 3}, "numWorker: neither an option"),
         ({"checkpoint_dir": "hdfs://127.0.0.1:1/models"}, '"hdfs:…" is a URL'),
@@ -181,6 +182,27 @@ def test_the_column_by_which_tuning_splits_is_no_input(spark):
     rows = spark.sql("SELECT 1 AS label, rand() AS CrossValidator_fb88dbe8c9d5_rand")
     with pytest.raises(GarrisonError, match="expected at least one column"):
         GarrisonClassifier().fit(rows)
+
+
+@pytest.mark.parametrize("answer", ["if(id % 3 = 0, 'a', 'b')", "id % 3 + 5", "nullif(id % 3, 0)"])
+def test_the_source_of_an_indexed_label_is_no_input(spark, answer):
+    rows = spark.sql(f"SELECT {answer} AS answer FROM range(30)")
+    indexer = StringIndexer(inputCol="answer", outputCol="label", handleInvalid="keep")
+    with pytest.raises(GarrisonError, match="only the label and its source"):
+        Pipeline(stages=[indexer, GarrisonClassifier()]).fit(rows)
+
+
+def test_a_column_that_differs_from_an_indexed_label_in_one_row_stays(spark):
+    rows = spark.sql("SELECT id % 2 AS answer, if(id = 29, NULL, id % 2) AS before FROM range(30)")
+    indexer = StringIndexer(inputCol="answer", outputCol="label")
+    with pytest.raises(GarrisonError, match="has 30 rows"):
+        Pipeline(stages=[indexer, GarrisonClassifier()]).fit(rows)
+
+
+def test_an_estimator_names_the_class_that_loads_a_model(saved):
+    (stage,) = saved.glob("stages/1_*")
+    with pytest.raises(GarrisonError, match="load it with GarrisonModel.load"):
+        GarrisonClassifier.load(str(stage))
 
 
 def test_spark_connect_is_refused_by_name():

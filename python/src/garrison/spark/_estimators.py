@@ -59,6 +59,15 @@ class _Estimator(
         self._set(**given)
         return self
 
+    @classmethod
+    def load(cls, path: str) -> Self:
+        """Loads a saved estimator. A fitted model needs `GarrisonModel.load`."""
+        reader = cls.read()
+        if reader.loadMetadata(path, reader.sc)["class"].endswith(".GarrisonModel"):
+            raise GarrisonError(f"{path}: is a fitted model; load it with GarrisonModel.load")
+        loaded: Self = reader.load(path)
+        return loaded
+
     def setLabelCol(self, value: str) -> Self:
         return self.setParams(labelCol=value)
 

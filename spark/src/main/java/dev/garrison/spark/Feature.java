@@ -102,8 +102,12 @@ record Feature(String column, List<String> elements) implements Serializable {
             .toList();
     if (found.size() != 1) {
       throw new Refusal(
-          "%s: expected one column \"%s\", and the table has %d; its columns are %s"
-              .formatted(subject, name, found.size(), String.join(", ", table.fieldNames())));
+          "%s: the table has %s \"%s\"; its columns are %s"
+              .formatted(
+                  subject,
+                  found.isEmpty() ? "no column" : "several columns called",
+                  name,
+                  String.join(", ", table.fieldNames())));
     }
     return found.get(0);
   }

@@ -55,7 +55,6 @@ final class Fit {
     Folders.refuseUrl(String.join(" ", estimator.getOptions()));
     estimator.transformSchema(table.schema());
     StructField label = estimator.labelIn(table.schema());
-    List<StructField> fields = estimator.featuresIn(table.schema());
     Installation programs = Installation.of(spark);
     try (ShardFolder scratch = ShardFolder.create(programs)) {
       ObjectNode options = options(scratch);
@@ -64,8 +63,9 @@ final class Fit {
       if (!resumable) {
         options.put(FOLDER, scratch.path().resolve("run").toString());
       }
+      checkWorkers(options);
       checkNodes();
-      List<Feature> features = Feature.of(table, fields, label.name());
+      List<Feature> features = Feature.of(table, inputs(label, programs), label.name());
       Sharding sharding =
           new Sharding(
               settings(label), programs, validation, resumable, line -> say(programs, line));
@@ -92,6 +92,24 @@ final class Fit {
             warnings);
       }
     }
+  }
+
+  private List<StructField> inputs(StructField label, Installation programs) {
+    List<StructField> fields = new ArrayList<>(estimator.featuresIn(table.schema()));
+    if (estimator.getFeaturesCols().length == 0 && !estimator.isSet(estimator.featuresCol())) {
+      for (StructField source : LabelSources.among(fields, label, table)) {
+        fields.remove(source);
+        say(
+            programs,
+            WARNING
+                + "column %s spells the label's classes, so it is no input"
+                    .formatted(source.name()));
+      }
+    }
+    if (fields.isEmpty()) {
+      throw new Refusal("the table has only the label and its source; add a column of inputs");
+    }
+    return fields;
   }
 
   /** A net can stay on a plateau for long, and only a large table lets it learn more after that. */
@@ -175,6 +193,16 @@ final class Fit {
     return given != null ? given.asDouble() : needed ? VALIDATION_SHARE : 0;
   }
 
+  /** The run would say so only after the table has been read, and in the command line's terms. */
+  private void checkWorkers(ObjectNode options) {
+    long needed = 2L * estimator.getF() + 1;
+    if (!options.has("aggregator") && estimator.getNumWorkers() < needed) {
+      throw new Refusal(
+          "f=%d needs numWorkers of at least %d, got %d; lower f, or raise numWorkers"
+              .formatted(estimator.getF(), needed, estimator.getNumWorkers()));
+    }
+  }
+
   private void checkNodes() throws InterruptedException {
     int nodes = estimator.getNumNodes();
     if (nodes > estimator.getNumWorkers()) {
@@ -251,7 +279,8 @@ final class Fit {
       programs.forward(line);
       return;
     }
-    String text = line.substring(WARNING.length());
+    String text =
+        line.substring(WARNING.length()).replaceFirst("out with '?drop:.*$", "out of the inputs");
     Matcher file = OWN_FILE.matcher(text);
     if (file.matches()) {
       if (!saidOfShards.add(file.group(2).replaceAll("\\b\\d+\\b", ""))) {

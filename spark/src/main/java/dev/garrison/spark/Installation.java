@@ -133,7 +133,11 @@ record Installation(String own, String archive, boolean embedded) implements Ser
     if (!embedded) {
       System.out.println(line);
     } else if (line.startsWith("warn: ") || line.startsWith("error: ")) {
-      LOG.warn(line.substring(line.indexOf(' ') + 1));
+      // The user has given neither a CSV file nor these paths
+      LOG.warn(
+          line.substring(line.indexOf(' ') + 1)
+              .replaceFirst("^csv: .*?/shards-\\d+/(test|validation)\\.csv: ", "the $1 rows: ")
+              .replaceFirst("^csv: (?=a partition: )", ""));
     } else {
       LOG.info(line);
     }
