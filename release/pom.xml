@@ -59,6 +59,19 @@
     </dependency>
     <dependency>
       <groupId>dev.garrison</groupId>
+      <artifactId>garrison-deploy</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
       <artifactId>garrison-spark</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -39,9 +39,6 @@ public abstract class HostsSuite extends EngineSuite {
     run("mkdir -p garrison/lib");
     run("cp -r \"$GARRISON_HOME\"/{bin,runner/target/garrison/lib} garrison");
     run("cp -r \"$GARRISON_HOME\"/deploy/target/lib garrison/lib/deploy");
-    if (Files.isDirectory(root.resolve("tools/target/lib"))) {
-      run("cp -r \"$GARRISON_HOME\"/tools/target/lib garrison/lib/tools");
-    }
     run("chmod -R a+rX garrison");
     // The hosts' variables cannot hold spaces
     Files.writeString(

@@ -1,10 +1,10 @@
-package dev.garrison.deploy;
+package dev.garrison.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.garrison.deploy.HostsSuite;
 import dev.garrison.testing.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Hosts that each hold only their own shards, and a server that holds none. */
+/**
+ * Hosts that each hold only their own shards, and a server that holds none. They need both the
+ * deployer and {@code garrison data}, which only this module is sure to find built.
+ */
 class ShardsIT extends HostsSuite {
   private static final List<String> NODES = List.of("beta", "gamma", "delta", "epsilon");
   private static final String TRAIN =
@@ -29,6 +31,11 @@ class ShardsIT extends HostsSuite {
                 Stream.of("x,y"),
                 new Random(seed).doubles(2000).mapToObj(x -> x + (x < 0.5 ? ",a" : ",b")))
             .toList());
+  }
+
+  private void bootWithTools() throws Exception {
+    run("mkdir -p garrison/lib && cp -r \"$GARRISON_HOME\"/tools/target/lib garrison/lib/tools");
+    boot("alpha", NODES.toArray(String[]::new));
   }
 
   /** Makes a schema and a manifest of what the hosts have now, as the manual does. */
@@ -69,9 +76,8 @@ class ShardsIT extends HostsSuite {
   }
 
   @Test
-  @Tag("long")
   void aMovingWindowKeepsItsAccuracyAlthoughItsManifestHasAnotherSchema() throws Exception {
-    boot("alpha", NODES.toArray(String[]::new));
+    bootWithTools();
     writeDay(folder.resolve("test.csv"), 9, "d0");
     for (int k = 0; k < NODES.size(); k++) {
       writeDay(home(NODES.get(k)).resolve("data/day.csv"), k, k == 0 ? "closed" : "d0");
@@ -92,8 +98,7 @@ class ShardsIT extends HostsSuite {
 
   @Test
   void aKilledRunEndsWithTheBitsOfOneProcessAndAChangedShardIsNamed() throws Exception {
-    assumeTrue(Files.isDirectory(root.resolve("tools/target/lib")), "needs garrison data");
-    boot("alpha", NODES.toArray(String[]::new));
+    bootWithTools();
     write(folder.resolve("test.csv"), 9);
     for (int k = 0; k < NODES.size(); k++) {
       write(home(NODES.get(k)).resolve("data/part.csv"), k);
