@@ -226,8 +226,12 @@ class GeneratedPagesIT {
     Map<String, String> help = Commands.help(new Desk(folder));
     StringBuilder page =
         new StringBuilder(
-            "# Options\n\nThis page is generated from each verb's `--help`. Each also takes `--version`.\n"
-                + "The last section says [which options combine](#what-combines).\n");
+            """
+            # Options
+
+            This page is generated from each verb's `--help`. Each also takes `--version`.
+            The last section says [which options combine](#what-combines).
+            """);
     page.append(
         contents(help.keySet().stream().filter(words -> !words.contains(" ")), "garrison-"));
     help.forEach(
