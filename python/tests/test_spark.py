@@ -10,6 +10,7 @@ import sys
 
 import pytest
 from conftest import HOME
+from pyspark import SparkContext
 from pyspark.ml import Pipeline, PipelineModel
 from pyspark.ml.evaluation import (
     BinaryClassificationEvaluator,
@@ -44,10 +45,13 @@ def spark(tmp_path_factory):
         .getOrCreate()
     )
     yield session
-    jvm = session.sparkContext._gateway.proc
+    gateway = session.sparkContext._gateway
     session.stop()
-    jvm.stdin.close()
-    jvm.wait()
+    gateway.close()
+    gateway.proc.stdin.close()
+    gateway.proc.wait()
+    # Otherwise the next module's session would call the JVM that has ended
+    SparkContext._gateway = SparkContext._jvm = None
 
 
 @pytest.fixture(scope="module")
@@ -203,6 +207,21 @@ def test_an_estimator_names_the_class_that_loads_a_model(saved):
     (stage,) = saved.glob("stages/1_*")
     with pytest.raises(GarrisonError, match="load it with GarrisonModel.load"):
         GarrisonClassifier.load(str(stage))
+
+
+def test_fit_leaves_alone_the_properties_that_tuning_shares_among_threads(spark, new):
+    context = spark.sparkContext._jsc.sc()
+    own = context.getLocalProperties()
+    shared = own.clone()
+    # Adding or removing a tag would drop the repetition
+    shared.setProperty("spark.job.tags", "other,other")
+    context.setLocalProperties(shared)
+    try:
+        with pytest.raises(GarrisonError):
+            GarrisonClassifier(labelCol="left").fit(new)
+        assert context.getLocalProperties().getProperty("spark.job.tags") == "other,other"
+    finally:
+        context.setLocalProperties(own)
 
 
 def test_spark_connect_is_refused_by_name():

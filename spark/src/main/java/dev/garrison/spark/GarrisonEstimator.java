@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -51,6 +52,9 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
     Query.refuseConnect(table);
     SparkContext spark = table.sparkSession().sparkContext();
     String tag = "garrison-" + UUID.randomUUID();
+    // PySpark's tuning gives all its threads one object, in which their tags would meet
+    Properties shared = spark.getLocalProperties();
+    spark.setLocalProperties((Properties) shared.clone());
     spark.addJobTag(tag);
     runsIn(Thread.currentThread());
     try {
@@ -64,7 +68,7 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
       throw new IllegalStateException("Spark has ended the nodes: " + e.getMessage(), e.getCause());
     } finally {
       runsIn(null);
-      spark.removeJobTag(tag);
+      spark.setLocalProperties(shared);
       if (!spark.isStopped()) {
         // Spark goes on with a job whose thread was interrupted
         spark.cancelJobsWithTag(tag);
