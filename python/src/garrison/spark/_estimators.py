@@ -87,7 +87,8 @@ class _Estimator(
         with _jvm.refusals():
             _jvm.copy_params(session, self, java, options=words(self.getOrDefault("options")))
             try:
-                fitted = java.fit(dataset._jdf)
+                with _jvm.plain_interrupts():
+                    fitted = java.fit(dataset._jdf)
             except BaseException:
                 # After Ctrl-C, Java's thread would go on
                 java.cancel()

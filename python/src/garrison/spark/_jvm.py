@@ -1,6 +1,8 @@
 """Brings Garrison's classes into the JVM of a Spark application that is already running."""
 
 import re
+import signal
+import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -98,6 +100,26 @@ def copy_params(session: Any, stage: Any, java: Any, **replaced: Any) -> None:
     for name, value in given.items():
         setter = getattr(java, "set" + name[0].upper() + name[1:])
         setter(strings(session, value) if isinstance(value, list) else value)
+
+
+@contextmanager
+def plain_interrupts() -> Iterator[None]:
+    """Makes Ctrl-C raise `KeyboardInterrupt` during a long call into Java.
+
+    PySpark's own handler calls Java on the connection that is waiting, so in 3.5 it raises an
+    error of Py4J's instead. A handler of the user's stays.
+    """
+    handler = signal.getsignal(signal.SIGINT)
+    replaced = threading.current_thread() is threading.main_thread() and str(
+        getattr(handler, "__module__", "")
+    ).startswith("pyspark.")
+    if replaced:
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        yield
+    finally:
+        if replaced:
+            signal.signal(signal.SIGINT, handler)
 
 
 @contextmanager
