@@ -34,7 +34,8 @@ class ShardsIT extends HostsSuite {
   }
 
   private void bootWithTools() throws Exception {
-    run("mkdir -p garrison/lib && cp -r \"$GARRISON_HOME\"/tools/target/lib garrison/lib/tools");
+    run("mkdir -p garrison/lib");
+    run("cp -r \"$GARRISON_HOME\"/tools/target/lib garrison/lib/tools");
     boot("alpha", NODES.toArray(String[]::new));
   }
 
