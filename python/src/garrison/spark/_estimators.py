@@ -87,10 +87,10 @@ class _Estimator(
         with _jvm.refusals():
             _jvm.copy_params(session, self, java, options=words(self.getOrDefault("options")))
             try:
-                with _jvm.plain_interrupts():
+                with _jvm.cancelled_by_ctrl_c(java.cancel):
                     fitted = java.fit(dataset._jdf)
             except BaseException:
-                # After Ctrl-C, Java's thread would go on
+                # After an exception in this thread, Java's would go on
                 java.cancel()
                 raise
         model: GarrisonModel = self._copyValues(GarrisonModel(fitted))

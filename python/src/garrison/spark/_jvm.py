@@ -3,7 +3,7 @@
 import re
 import signal
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -103,23 +103,30 @@ def copy_params(session: Any, stage: Any, java: Any, **replaced: Any) -> None:
 
 
 @contextmanager
-def plain_interrupts() -> Iterator[None]:
-    """Makes Ctrl-C raise `KeyboardInterrupt` during a long call into Java.
+def cancelled_by_ctrl_c(cancel: Callable[[], object]) -> Iterator[None]:
+    """Makes the first Ctrl-C cancel a long call into Java, and then raise `KeyboardInterrupt`.
 
-    PySpark's own handler calls Java on the connection that is waiting, so in 3.5 it raises an
-    error of Py4J's instead. A handler of the user's stays.
+    PySpark's own handler breaks the connection that is waiting, and Py4J then may close the next
+    one too, before it has cancelled anything. A handler of the user's stays.
     """
     handler = signal.getsignal(signal.SIGINT)
-    replaced = threading.current_thread() is threading.main_thread() and str(
-        getattr(handler, "__module__", "")
-    ).startswith("pyspark.")
-    if replaced:
-        signal.signal(signal.SIGINT, signal.default_int_handler)
+    is_sparks = str(getattr(handler, "__module__", "")).startswith("pyspark.")
+    if not is_sparks or threading.current_thread() is not threading.main_thread():
+        yield
+        return
+    cancelling = threading.Thread(target=cancel, daemon=True)
+
+    def interrupted(*_: object) -> None:
+        signal.signal(signal.SIGINT, handler)
+        cancelling.start()
+
+    signal.signal(signal.SIGINT, interrupted)
     try:
         yield
     finally:
-        if replaced:
-            signal.signal(signal.SIGINT, handler)
+        signal.signal(signal.SIGINT, handler)
+        if cancelling.ident is not None:
+            raise KeyboardInterrupt from None
 
 
 @contextmanager
