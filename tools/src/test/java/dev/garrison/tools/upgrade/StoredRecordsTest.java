@@ -10,6 +10,8 @@ import com.google.common.collect.Iterables;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationFile;
@@ -24,8 +26,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What release 0.4.0 was the first to store. */
+/** What releases 0.4.0 and 0.5.0 were the first to store. */
 @Tag("gate")
 class StoredRecordsTest {
   /** Another processor may give other last bits; a step moves each value by far more. */
@@ -46,9 +51,30 @@ class StoredRecordsTest {
     return Files.readAllLines(file).stream().skip(1).mapToDouble(Double::parseDouble).toArray();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"recommended", "local-steps", "short", "random", "ensemble"})
+  void aRunIsRepeatedAndResumesWithTheChoicesOfItsRelease(String name) throws IOException {
+    StoredFolder run = StoredFolder.copy("0532cd6c/" + name, folder);
+    // The result line has four decimals
+    assertEquals(
+        RunOutcome.read(run.dir()).scores().get(EvaluationLine.LOSS),
+        run(0, Main.class, "--from", run.dir(), "--checkpoint-dir", "-").result("loss"),
+        1e-4);
+    assertEquals(contents(run.original()), contents(run.dir()));
+    run.again(0);
+    assertResumedLikeItsRelease(run);
+  }
+
   @Test
-  void aShortFormPredictsAndResumesWithItsSplitByCodes() throws IOException {
-    StoredFolder run = StoredFolder.copy("49a17966/short", folder);
+  void aSchemaOfFormat3IsReadWhole() throws IOException {
+    Path file = StoredFolder.copy("0532cd6c/schema.json", folder).dir();
+    assertEquals(Files.readString(file), SchemaAnnotations.read(file).toJson(Schema.read(file)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"49a17966/short, true", "0532cd6c/short, false"})
+  void aShortFormPredictsAndResumesWithItsSplit(String name, boolean byCodes) throws IOException {
+    StoredFolder run = StoredFolder.copy(name, folder);
     Path output = folder.resolve("predicted.csv");
     run(
         0,
@@ -61,7 +87,7 @@ class StoredRecordsTest {
     assertArrayEquals(
         predictions(Path.of(run.original() + ".predicted")), predictions(output), LAST_BITS);
     assertEquals(contents(run.original()), contents(run.dir()));
-    assertTrue(run.again(0).out().contains("split-by:lot"));
+    assertEquals(byCodes, run.again(0).out().contains(",split-by:lot"));
     assertResumedLikeItsRelease(run);
   }
 
@@ -72,10 +98,11 @@ class StoredRecordsTest {
     assertEquals(Files.readString(schema.original()), Files.readString(schema.dir()));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"49a17966/sharded", "0532cd6c/sharded"})
   @Tag("process") // Only the environment moves the shards' cache
-  void aRunOnAManifestResumes() throws Exception {
-    StoredFolder run = StoredFolder.copy("49a17966/sharded", folder);
+  void aRunOnAManifestResumes(String name) throws Exception {
+    StoredFolder run = StoredFolder.copy(name, folder);
     ProcessBuilder program = OwnJvm.brief(Main.class, run.words().toArray(String[]::new));
     program.environment().put("GARRISON_SHARD_CACHE", folder.resolve("cache").toString());
     Outcome outcome = Outcome.of(program);

@@ -34,7 +34,8 @@ class StoredResultsTest {
         "977222c0/redteam",
         "92ac3638/redteam",
         "b80da6d9/redteam",
-        "49a17966/redteam"
+        "49a17966/redteam",
+        "0532cd6c/redteam"
       })
   @Tag("gate")
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
