@@ -260,7 +260,7 @@ def train_privately(
         from garrison._sites.privacy.private_loop import PrivateLoop
         from garrison._sites.privacy.torch_copies import warn_of_copies
         from garrison._sites.privacy.torch_learner import TorchLearner
-    if site._ranks.count > 1:
+    if site._begin(admits_late=False):
         raise GarrisonError("a private site is one process; start the script without torchrun")
     given = site._offer.tensors
     if given is None or given.module is not model:

@@ -1,5 +1,6 @@
 """Takes the other processes of a site through the rounds and evaluations of the first."""
 
+import copy
 import logging
 from collections.abc import Callable, Generator
 from contextlib import closing
@@ -63,13 +64,16 @@ class Relay:
                     self._tell("round", fields, round.tensors)
                     names = list(round.tensors)
                     yield round
-                    self._compare(self._ranks.gather(_sample(self._module, names)))
+                    self._end_round(_sample(self._module, names))
                     self._others_listen = True
         except GarrisonError as error:
             if self._others_listen:
                 self._tell("error", str(error), {})
             raise
         self._tell("end", None, final())
+
+    def _end_round(self, sample: list[float]) -> None:
+        self._ranks.deliver(lambda _: self._compare(self._ranks.gather(sample)), {})
 
     def _compare(self, samples: list[list[float]]) -> None:
         own = samples[0]
@@ -83,8 +87,13 @@ class Relay:
 
     def _tell(self, kind: str, detail: Any, tensors: Tensors) -> None:
         self._others_listen = False
-        self._ranks.share((kind, detail, self._standing()))
-        self._ranks.share_tensors(tensors)
+        header = copy.deepcopy((kind, detail, self._standing()))
+
+        def send(arrays: Tensors) -> None:
+            self._ranks.share(header)
+            self._ranks.share_tensors(arrays)
+
+        self._ranks.deliver(send, tensors)
 
 
 class Follower:

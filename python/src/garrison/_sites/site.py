@@ -87,7 +87,8 @@ class Site:
             site, the operator's file decides instead.
         distributed: Whether all processes of PyTorch's default group are this one site. They all
             get each round and call `evaluate`, and the first sends its model, loss and scores.
-            None makes them one site if all make a `Site` with the same invitation within 30 s.
+            None makes them one site if all make a `Site` with the same invitation within 30 s,
+            and all iterate over it.
 
     Raises:
         GarrisonError: If an argument, the invitation or the home cannot be used. Iterating raises
@@ -168,9 +169,8 @@ class Site:
             self._relay = Relay(ranks, module, self._standing)
             evaluate = self._relay.scoring("evaluate", evaluate)
             validator = self._relay.scoring("validate", validator)
-        with ranks.sharing_errors():
-            if self._follower:
-                return
+
+        def open_home() -> None:
             self._home = Home(self._folder, invited.token_hash)
             of_budget = {"budget_per_run": budget_per_run, "answer_time": answer_time}
             for name, value in of_budget.items():
@@ -181,8 +181,14 @@ class Site:
             if budget:
                 set_budget(self._home, budget)
             self._identity = Identity(invited, self._home)
-        self._results = Results(self._home, evaluate, np.dtype(dtype))
-        self._results.validate = validator
+            self._results = Results(self._home, evaluate, np.dtype(dtype))
+            self._results.validate = validator
+
+        with ranks.opening():
+            if self._follower:
+                self._open_home = open_home
+            else:
+                open_home()
 
     @property
     def has_final_model(self) -> bool:
@@ -220,13 +226,23 @@ class Site:
         has_module = self._offer.tensors is not None and self._offer.tensors.module is not None
         return has_module and not (self._stay or self._results.has_any_model())
 
+    def _begin(self, admits_late: bool = True) -> bool:
+        """Settles this process's role. Returns False if it is the site on its own."""
+        has_others = self._ranks.begin(admits_late)
+        if self._follower and not has_others:
+            self._open_home()
+            self._follower = None
+        return has_others
+
     def _rounds(self, loop: Loop) -> Generator[Round, None, None]:
+        self._begin()
         if self._follower:
-            return self._follower.rounds()
+            yield from self._follower.rounds()
+            return
         rounds = self._runs(loop)
         if self._copies and not loop.is_private:
             rounds = self._copies.watching(rounds)
-        return self._relay.rounds(rounds, self._results.tensors) if self._relay else rounds
+        yield from self._relay.rounds(rounds, self._results.tensors) if self._relay else rounds
 
     def _runs(self, loop: Loop) -> Generator[Round, None, None]:
         dialler = Dialler(self._identity, self._offer.max_wait, self._stay)
