@@ -161,7 +161,8 @@ def export(
         model: A model of PEFT or Transformers, which may be wrapped.
         folder: Where to write it. An earlier export there is replaced.
         labels: The classes' names for `labels.json`; by default, those of `config.id2label`.
-        processor: The tokenizer or processor, as for `save`.
+        processor: The tokenizer or processor, or a list of them. By default, one that you have
+            saved in `folder` stays, and otherwise the export gets the same one as in `save`.
 
     Raises:
         GarrisonError: If the loader would not restore a tensor, or the folder cannot be written.

@@ -9,6 +9,7 @@ from safetensors import SafetensorError
 
 from garrison._errors import GarrisonError
 from garrison._exports.companions import processors_of
+from garrison._exports.existing_files import ExistingFiles
 from garrison._exports.export import BASE, Export, has_loader
 from garrison._exports.loaders import LoadFailed
 from garrison._sites.model.labels import Labels
@@ -25,9 +26,10 @@ def write_export(module: Any, folder: Path, labels: Labels, processor: Any) -> N
     processors = processors_of(processor)
     with accessing(folder):
         folder.mkdir(parents=True, exist_ok=True)
+        existing = ExistingFiles(folder)
         with tempfile.TemporaryDirectory(prefix=".new-", dir=folder) as draft:
             try:
-                export = Export(module, labels, processors)
+                export = Export(module, labels, processors, existing=existing)
                 export.write_verified(Path(draft), export.tensors)
             except (GarrisonError, LoadFailed) as error:
                 raise GarrisonError(f"the model cannot be exported: {error}; {remedy}") from error
@@ -35,6 +37,10 @@ def write_export(module: Any, folder: Path, labels: Labels, processor: Any) -> N
                 raise GarrisonError(f"{folder}: cannot be written: {error}") from None
             if not export.is_adapter and (folder / "adapter_config.json").exists():
                 raise GarrisonError(f"{folder}: has an adapter, which would load too; name another")
+            for name in existing.kept:
+                Path(draft, name).unlink()
+            for name in existing.outdated:
+                (folder / name).unlink()
             _publish(Path(draft), folder, labels)
 
 

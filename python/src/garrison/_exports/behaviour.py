@@ -3,32 +3,49 @@
 import copy
 import json
 import logging
+import shutil
 import sys
+import tempfile
 from pathlib import Path
 from typing import Any
 
 import torch
 
 from garrison._exports import answers, companions
+from garrison._exports.existing_files import ExistingFiles
 from garrison._exports.loaders import LoadFailed, isolated
 
 LOG = logging.getLogger("garrison")
 _INPUTS = "input_ids", "pixel_values", "input_features", "input_values"
 _WITHOUT_EFFECT = "architectures", "dtype", "transformers_version", "use_cache"
+_SET_BY_SOME_LOADERS = "output_attentions", "output_hidden_states"
 _TOKENIZER = "tokenizer.json", "tokenizer_config.json", "vocab.txt", "vocab.json"
 
 
 class Behaviour:
-    """Of a model of Transformers. Without `processors`, those of its own folder serve."""
+    """Of a model of Transformers. Without `processors`, `existing` ones or its origin's serve."""
 
-    def __init__(self, model: Any, processors: list[Any]) -> None:
+    def __init__(self, model: Any, processors: list[Any], existing: ExistingFiles | None) -> None:
         self._model, self._given = model, answers.parts_of(processors)
         self._origin = companions.origin(model)
         self._found = companions.files_in(self._origin)
         self._is_guessed = not processors
         self._parts: dict[str, Any] = {}
         self._processing = companions.saved_files(processors) if processors else self._found
-        self.files = self._processing | companions.generation_settings(model)
+        self._has_other_processor = self._processing != self._found
+        self._own_parts: list[str] = []
+        """The parts that the export's folder keeps, and that differ from the origin's."""
+        generation = companions.generation_settings(model)
+        if existing:
+            given = self._processing if processors else None
+            self._processing = existing.choose_processor(given, self._found)
+            if existing.kept and self._processing != self._found:
+                self._compare_kept_parts(existing.folder)
+            if generation:
+                is_default = self._has_default_generation(ignored=_SET_BY_SOME_LOADERS)
+                generation = existing.choose_generation(generation, is_default)
+        self._keeps_generation = bool(existing and companions.GENERATION in existing.kept)
+        self.files = self._processing | generation
         """By their paths in the export."""
         if not self._processing and model.main_input_name in _INPUTS:
             LOG.warning(
@@ -38,26 +55,50 @@ class Behaviour:
 
     def differs_from_origin(self, config: Any) -> bool:
         """Whether the model's own folder lacks a setting. `config` is the export's."""
-        if self._origin is None or self._processing != self._found:
+        if self._origin is None or self._has_other_processor or self._own_parts:
             return True
-        library = sys.modules["transformers"]
+        if companions.GENERATION in self.files and not self._has_default_generation():
+            return True
         try:
             with isolated():
-                stored = type(config).from_pretrained(self._origin)
-                pairs = [(config, stored)]
-                if companions.GENERATION in self.files:
-                    settings = type(self._model.generation_config)
-                    pairs.append(
-                        (
-                            self._model.generation_config,
-                            settings.from_pretrained(self._origin)
-                            if (self._origin / companions.GENERATION).exists()
-                            else library.GenerationConfig.from_model_config(stored),
-                        )
-                    )
-                return any(_settings(ours) != _settings(theirs) for ours, theirs in pairs)
+                return _settings(config) != _settings(type(config).from_pretrained(self._origin))
         except LoadFailed:
             return True
+
+    def _has_default_generation(self, ignored: tuple[str, ...] = ()) -> bool:
+        """Returns whether the model still has the generation settings that it was made with."""
+        own, config = self._model.generation_config, self._model.config
+        try:
+            with isolated():
+                if self._origin and (self._origin / companions.GENERATION).exists():
+                    default = type(own).from_pretrained(self._origin)
+                else:
+                    stored = type(config).from_pretrained(self._origin) if self._origin else config
+                    default = sys.modules["transformers"].GenerationConfig.from_model_config(stored)
+                blanks = dict.fromkeys(ignored)
+                return _settings(own) | blanks == _settings(default) | blanks
+        except LoadFailed:
+            return False
+
+    def _compare_kept_parts(self, folder: Path) -> None:
+        """Warns of kept parts that differ from the origin's, as they may be another model's."""
+        if not (self._origin and self._found):
+            return
+        with tempfile.TemporaryDirectory() as scratch:
+            companions.write(self._processing, chosen := Path(scratch))
+            # Some loaders take the part's class from the model's configuration.
+            if (config := self._origin / "config.json").exists():
+                shutil.copy(config, chosen)
+            names = self._guessed_parts()
+            self._own_parts = [n for n in names if not _load_alike(n, chosen, self._origin)]
+        for name in self._own_parts:
+            LOG.warning(
+                "%s keeps its own %s, which differs from that of %s; to replace it, give"
+                " processor=...",
+                folder,
+                name.replace("_", " "),
+                self._model.name_or_path,
+            )
 
     def verify(self, own: Any, loaded: Any, is_whole: bool) -> None:
         """Warns if `loaded` does not behave as `own` does. An adapter alone has no settings."""
@@ -75,7 +116,13 @@ class Behaviour:
                 _settings(self._model.generation_config),
                 _settings(loaded.generation_config),
             )
-            if lost := sorted(key for key in ours if ours[key] != theirs.get(key)):
+            if self._keeps_generation and ours != theirs:
+                LOG.warning(
+                    "the export's folder keeps its own %s, which differs from the model's"
+                    " settings; delete it first to export those",
+                    companions.GENERATION,
+                )
+            elif lost := sorted(key for key in ours if ours[key] != theirs.get(key)):
                 LOG.warning("the export does not restore the generation's %s", ", ".join(lost))
 
     def answers_alike(self, own: Any, loaded: Any) -> bool:
@@ -98,7 +145,8 @@ class Behaviour:
                 self._parts[name] = part
             except LoadFailed as error:
                 LOG.warning("the export does not restore the %s (%s); use your own", kind, error)
-        if self._is_guessed and "tokenizer" in self._parts and self._was_resized():
+        is_of_origin = self._is_guessed and self._found and "tokenizer" not in self._own_parts
+        if is_of_origin and "tokenizer" in self._parts and self._was_resized():
             LOG.warning(
                 "the export's tokenizer is from %s, but the model has another vocabulary by now;"
                 " give yours as processor=...",
@@ -120,6 +168,13 @@ class Behaviour:
             return False
         before, now = (one.get_text_config() for one in (stored, self._model.config))
         return getattr(before, "vocab_size", 0) != getattr(now, "vocab_size", 0)
+
+
+def _load_alike(name: str, first: Path, second: Path) -> bool:
+    try:
+        return _prepare_alike(name, answers.load_part(name, first), answers.load_part(name, second))
+    except LoadFailed:
+        return False
 
 
 def _prepare_alike(name: str, own: Any, loaded: Any) -> bool:

@@ -92,7 +92,12 @@ def files_in(folder: Path | None) -> dict[str, bytes]:
         return {}
     paths = [*folder.glob("*"), *folder.glob("additional_chat_templates/*")]
     names = sorted(path.relative_to(folder).as_posix() for path in paths if path.is_file())
-    return {n: (folder / n).read_bytes() for n in names if _is_data(n) and _USUAL.fullmatch(n)}
+    return {n: (folder / n).read_bytes() for n in names if is_usual(n)}
+
+
+def is_usual(name: str) -> bool:
+    """Returns whether Transformers gives this name to a file of a tokenizer or processor."""
+    return _is_data(name) and bool(_USUAL.fullmatch(name))
 
 
 def _is_data(name: str) -> bool:

@@ -15,6 +15,8 @@ from safetensors.numpy import save_file
 from garrison._errors import GarrisonError
 from garrison._exports import companions, loaders
 from garrison._exports.behaviour import Behaviour
+from garrison._exports.existing_files import ExistingFiles
+from garrison._header import sort_header
 from garrison._sites.model.description import arrays_of, inner_model, state_of
 from garrison._sites.model.hugging_face import adapter_names, is_peft, is_replaced, is_transformers
 from garrison._sites.model.labels import Labels
@@ -35,8 +37,14 @@ class Export:
     """Raises GarrisonError for a model that its loader cannot give back."""
 
     def __init__(
-        self, module: Any, labels: Labels, processors: Sequence[Any], local: Collection[str] = ()
+        self,
+        module: Any,
+        labels: Labels,
+        processors: Sequence[Any],
+        local: Collection[str] = (),
+        existing: ExistingFiles | None = None,
     ) -> None:
+        self._existing = existing
         self._model = model = inner_model(module)
         tensors, self._marks = state_of(module)
         self._names = set(map(unwrapped, tensors))
@@ -51,7 +59,7 @@ class Export:
         self._behaviour: Behaviour | None = None
         if not self.is_adapter:
             self.files = _saved(_model_config(model, labels), "config.json")
-            self._behaviour = Behaviour(model, list(processors))
+            self._behaviour = Behaviour(model, list(processors), existing)
             return
         adapter = adapter_names(module)
         if lacking := sorted(n for n in self._marks.trained if n in local or not adapter):
@@ -62,7 +70,7 @@ class Export:
         self.tensors |= {name: tensors[name] for name in self.stored.values()}
         self.files = _adapter_config(model.active_peft_config)
         if is_transformers(base := model.get_base_model()):
-            self._behaviour = Behaviour(base, list(processors))
+            self._behaviour = Behaviour(base, list(processors), existing)
             self._base_config, self._of_adapter = _model_config(base, labels), set(adapter.values())
             if self._behaviour.differs_from_origin(self._base_config):
                 self._include_base()
@@ -164,7 +172,10 @@ class Export:
 
     def _write(self, file: Path, values: Mapping[str, Any], names: Mapping[str, str]) -> None:
         arrays = arrays_of(values, names.values())
-        save_file({key: arrays[name] for key, name in names.items()}, file, {"format": "pt"})
+        metadata = {"format": "pt", **(self._existing.metadata() if self._existing else {})}
+        save_file({key: arrays[name] for key, name in names.items()}, file, metadata)
+        if len(metadata) > 1:
+            sort_header(file)
         texts = {name: text.encode() for name, text in self.files.items()}
         companions.write(self.companions | texts, file.parent)
 
