@@ -25,3 +25,9 @@ def extra(name: str) -> Iterator[None]:
             f' Garrison, as in: pip install "$GARRISON_HOME/python[{name}]"',
             name=error.name,
         ) from None
+
+
+def check_optional_bool(name: str, value: object) -> None:
+    """Refuses other types, since a text like "false" would count as true."""
+    if not isinstance(value, bool | None):
+        raise GarrisonError(f"{name}: expected True, False or None, got {value!r}")

@@ -86,6 +86,7 @@ def save(
     labels: Iterable[str] | None = None,
     verify: bool = True,
     processor: Any = None,
+    include_base: bool | None = None,
 ) -> None:
     """Writes the initial file for `--experiment tensors`.
 
@@ -104,6 +105,8 @@ def save(
             This loads a second copy of the model.
         processor: The tokenizer or processor for the export, or a list of them. By default, a
             Transformers model gets the one in the folder that it was loaded from.
+        include_base: Whether an adapter's export also holds the whole base model. None includes
+            it, with a warning, where `pipeline` needs it.
 
     Raises:
         GarrisonError: If a layer does not exist, or the server could not hold a value.
@@ -119,7 +122,7 @@ def save(
     own = with_ties(in_layers("local", local, tensors))
     constant = with_ties(in_layers("frozen", frozen, tensors) | marks.frozen)
     named = labels_of(model, labels)
-    exported = export_marks(model, named, processor, own, constant, verify)
+    exported = export_marks(model, named, processor, own, constant, verify, include_base)
     if named.are_stated or (named.names and "config.json" not in exported.get("files", ())):
         exported["labels"] = named.names
     arrays = arrays_of(tensors, (name for name in tensors if name not in own))
@@ -150,6 +153,7 @@ def export(
     *,
     labels: Iterable[str] | None = None,
     processor: Any = None,
+    include_base: bool | None = None,
 ) -> None:
     """Writes a folder for `from_pretrained` and `pipeline`, and verifies that it gives this model.
 
@@ -163,13 +167,13 @@ def export(
         labels: The classes' names for `labels.json`; by default, those of `config.id2label`.
         processor: The tokenizer or processor, or a list of them. By default, one that you have
             saved in `folder` stays, and otherwise the export gets the same one as in `save`.
+        include_base: Whether an adapter comes with its whole base model, as for `save`.
 
     Raises:
         GarrisonError: If the loader would not restore a tensor, or the folder cannot be written.
     """
-    write_export(
-        model, local_path("folder", folder).expanduser(), labels_of(model, labels), processor
-    )
+    path = local_path("folder", folder).expanduser()
+    write_export(model, path, labels_of(model, labels), processor, include_base)
 
 
 def _readable(name: str, array: NDArray[Any], constant: bool) -> NDArray[Any]:

@@ -10,7 +10,7 @@ from safetensors import SafetensorError
 
 from garrison._errors import GarrisonError
 from garrison._exports import companions
-from garrison._exports.export import Export, has_loader
+from garrison._exports.export import Export, check_include_base, has_loader
 from garrison._exports.loaders import LoadFailed
 from garrison._sites.model.description import ties
 from garrison._sites.model.labels import Labels
@@ -26,13 +26,15 @@ def export_marks(
     local: set[str],
     constant: set[str],
     verify: bool,
+    include_base: bool | None,
 ) -> dict[str, Any]:
     """The metadata from which the server writes an export for from_pretrained."""
+    check_include_base(module, include_base)
     processors = companions.processors_of(processor)
     if not has_loader(module):
         return _packed(companions.saved_files(processors))
     try:
-        export = Export(module, labels, processors, local)
+        export = Export(module, labels, processors, local, include_base=include_base)
         if not export.is_adapter and any(key != name for key, name in export.stored.items()):
             raise GarrisonError("the model is wrapped")
         travelling = export.tensors.keys() - constant
@@ -54,6 +56,7 @@ def export_marks(
             " use garrison.torch.export, or name such layers in modules_to_save, which trains them",
             listed(added),
         )
+    export.announce_base()
     marks = {"files": export.files, **_packed(export.companions)}
     if export.is_adapter:
         marks["adapter"] = export.stored

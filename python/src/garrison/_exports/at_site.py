@@ -10,7 +10,7 @@ from safetensors import SafetensorError
 from garrison._errors import GarrisonError
 from garrison._exports.companions import processors_of
 from garrison._exports.existing_files import ExistingFiles
-from garrison._exports.export import BASE, Export, has_loader
+from garrison._exports.export import BASE, Export, check_include_base, has_loader
 from garrison._exports.loaders import LoadFailed
 from garrison._sites.model.labels import Labels
 from garrison._sites.storage.files import accessing, sync, sync_folder
@@ -18,18 +18,21 @@ from garrison._sites.storage.files import accessing, sync, sync_folder
 _LABELS = "labels.json"
 
 
-def write_export(module: Any, folder: Path, labels: Labels, processor: Any) -> None:
+def write_export(
+    module: Any, folder: Path, labels: Labels, processor: Any, include_base: bool | None
+) -> None:
     """The folder's files stay as they are until the new ones are verified."""
     remedy = "write it with garrison.torch.save, and load that with set_tensors"
     if not has_loader(module):
         raise GarrisonError(f"expected a PeftModel or a plain model of Transformers; {remedy}")
+    check_include_base(module, include_base)
     processors = processors_of(processor)
     with accessing(folder):
         folder.mkdir(parents=True, exist_ok=True)
         existing = ExistingFiles(folder)
         with tempfile.TemporaryDirectory(prefix=".new-", dir=folder) as draft:
             try:
-                export = Export(module, labels, processors, existing=existing)
+                export = Export(module, labels, processors, (), existing, include_base)
                 export.write_verified(Path(draft), export.tensors)
             except (GarrisonError, LoadFailed) as error:
                 raise GarrisonError(f"the model cannot be exported: {error}; {remedy}") from error
@@ -42,6 +45,7 @@ def write_export(module: Any, folder: Path, labels: Labels, processor: Any) -> N
             for name in existing.outdated:
                 (folder / name).unlink()
             _publish(Path(draft), folder, labels)
+    export.announce_base()
 
 
 def _publish(draft: Path, folder: Path, labels: Labels) -> None:

@@ -4,6 +4,7 @@ import copy
 import json
 import logging
 import re
+import sys
 import tempfile
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
@@ -12,7 +13,7 @@ from typing import Any
 import torch
 from safetensors.numpy import save_file
 
-from garrison._errors import GarrisonError
+from garrison._errors import GarrisonError, check_optional_bool
 from garrison._exports import companions, loaders
 from garrison._exports.behaviour import Behaviour
 from garrison._exports.existing_files import ExistingFiles
@@ -33,6 +34,15 @@ def has_loader(module: Any) -> bool:
     return is_peft(model) or (is_transformers(model) and not hasattr(model, "peft_config"))
 
 
+def check_include_base(module: Any, include_base: bool | None) -> None:
+    """Refuses a value of another type, and warns if the argument cannot act on this model."""
+    check_optional_bool("include_base", include_base)
+    model = inner_model(module)
+    has_base = is_peft(model) and is_transformers(model.get_base_model())
+    if include_base is not None and not has_base:
+        LOG.warning("include_base is ignored, since this is no adapter of a Transformers model")
+
+
 class Export:
     """Raises GarrisonError for a model that its loader cannot give back."""
 
@@ -43,8 +53,9 @@ class Export:
         processors: Sequence[Any],
         local: Collection[str] = (),
         existing: ExistingFiles | None = None,
+        include_base: bool | None = None,
     ) -> None:
-        self._existing = existing
+        self._existing, self._wants_base = existing, include_base
         self._model = model = inner_model(module)
         tensors, self._marks = state_of(module)
         self._names = set(map(unwrapped, tensors))
@@ -72,11 +83,13 @@ class Export:
         if is_transformers(base := model.get_base_model()):
             self._behaviour = Behaviour(base, list(processors), existing)
             self._base_config, self._of_adapter = _model_config(base, labels), set(adapter.values())
-            if self._behaviour.differs_from_origin(self._base_config):
+            if include_base or self._behaviour.differs_from_origin(self._base_config):
                 self._include_base()
 
     def _include_base(self) -> None:
         """`pipeline` takes labels, settings and tokenizer only from a base model's folder."""
+        if self._wants_base is False:
+            return
         if self.files and (saved := _saved(self._base_config, "config.json")):
             pointing = json.loads(saved["config.json"]) | {"transformers_weights": BASE}
             self.files["config.json"] = json.dumps(pointing, indent=2, sort_keys=True) + "\n"
@@ -84,6 +97,18 @@ class Export:
                 n for n in self.tensors if n not in self._of_adapter or ".modules_to_save." in n
             )
             self.base = {_PEFTS_PARTS.sub("", unwrapped(name)): name for name in names}
+
+    def announce_base(self) -> None:
+        """Says that the export has a base model, unless the caller has asked for it."""
+        if self.base and self._wants_base is None:
+            megabytes = 4 * sum(self.tensors[name].numel() for name in self.base.values()) / 1e6
+            # This bypasses the log, in which a warning tells programs that the export has a flaw.
+            print(
+                f"warn: the adapter's export includes the whole base model for pipeline ({BASE},"
+                f" {megabytes:.1f} MB); give include_base=False for the adapter alone, or True to"
+                " confirm this",
+                file=sys.stderr,
+            )
 
     @property
     def companions(self) -> dict[str, bytes]:
