@@ -228,3 +228,15 @@ def test_a_simulation_forgets_earlier_records_but_not_the_users_changes(capsys):
     rule.log.append(0)
     simulate_a_step(rule)
     assert rule.log == [9, 0, 9] and "`log` was edited" in capsys.readouterr().err
+
+
+def test_a_rule_made_before_a_simulation_warns_once_unless_the_state_was_reset(capsys):
+    rule = Rule(own := Clipping(1), 9, 1)
+    simulate_a_step(own)
+    for step in range(2):
+        rule(rows(step))
+    assert capsys.readouterr().err.count("`centre` that a simulation left") == 1
+    simulate_a_step(own := Clipping(1))
+    own.centre = 0
+    Rule(own, 9, 1)(rows())
+    assert not capsys.readouterr().err

@@ -13,7 +13,7 @@ from torch import nn
 from torch.nn.functional import cross_entropy
 from torch.utils.data import TensorDataset, default_collate
 
-from garrison import GarrisonError, compare, redteam, simulate
+from garrison import GarrisonError, Rule, compare, redteam, simulate
 
 long = pytest.mark.long
 pytestmark = pytest.mark.usefixtures("simulations")
@@ -207,6 +207,19 @@ def test_an_object_ends_with_the_records_of_the_real_steps_and_gives_the_same_ru
     assert torch.equal(*(flat(model.parameters()) for model in models))
 
 
+@pytest.mark.parametrize(
+    "given, steps, warnings",
+    [({}, 3, 1), ({"update_objects": True}, 3, 0), ({"update_objects": False}, 1, 0)],
+)
+def test_a_rule_goes_on_from_a_simulation_with_a_warning_or_as_told(given, steps, warnings, capsys):
+    rule = Counting(0.3)
+    options = {"aggregator": rule, "max_step": 2, "checkpoint_dir": "-"}
+    model = simulate(net(), SETS, cross_entropy, **USUAL, **options, **given).model
+    Rule(rule, 5, 1)(np.ones((5, len(flat(model.parameters())))))
+    assert rule.steps == steps
+    assert capsys.readouterr().err.count("`centre`, `steps` that a simulation left") == warnings
+
+
 STORED_SIMULATION = """
 import sys, torch, garrison
 class Counting:
@@ -226,7 +239,9 @@ print(rule.steps[0], run.model.weight.tolist())
 
 
 @long
-@pytest.mark.parametrize("commit, warnings, counted", [("b80da6d9", 1, 3), ("49a17966", 0, 5)])
+@pytest.mark.parametrize(
+    "commit, warnings, counted", [("b80da6d9", 1, 3), ("49a17966", 0, 5), ("0532cd6c", 0, 5)]
+)
 def test_a_releases_simulation_with_an_object_resumes(commit, warnings, counted, monkeypatch):
     def train(folder, steps):
         command = [sys.executable, "-c", STORED_SIMULATION, folder, str(steps)]
@@ -262,6 +277,41 @@ def test_triggers_and_models_get_a_plain_tuple_as_a_list():
     options = {"aggregator": "median", "max_step": 1, "checkpoint_dir": "-"}
     run = simulate(TwoInputs(10, 8), SETS, cross_entropy, **USUAL, **parts, **options)
     assert "attack-success" in run.result
+
+
+@pytest.mark.parametrize(
+    "given, accepted, expected, warning",
+    [
+        ({}, (list, tuple), list, "as lists"),
+        ({}, tuple, tuple, "stay tuples"),
+        ({"keep_tuples": True}, (list, tuple), tuple, None),
+        ({"keep_tuples": False}, (list, tuple), list, None),
+    ],
+)
+def test_the_form_of_a_tuple_is_announced_or_chosen(given, accepted, expected, warning, capsys):
+    seen = set()
+
+    class Masked(nn.Linear):
+        def forward(self, inputs):
+            values, mask = inputs if isinstance(inputs, accepted) else (inputs, 1)
+            outputs = super().forward(values * mask)
+            seen.add(("model", type(inputs)))
+            return outputs
+
+    def collate(examples):
+        x, y = default_collate(examples)
+        return (x, torch.ones_like(x)), y
+
+    def trigger(inputs):
+        seen.add(("trigger", type(inputs)))
+        return inputs[0] + 5, inputs[1]
+
+    parts = {"collate_fn": collate, "trigger": trigger, "attack": "backdoor,target:0"}
+    options = {"aggregator": "median", "max_step": 1, "checkpoint_dir": "-"}
+    simulate(Masked(10, 8), SETS, cross_entropy, **USUAL, **parts, **options, **given)
+    assert seen == {("model", expected), ("trigger", expected)}
+    lines = [line for line in capsys.readouterr().err.splitlines() if "keep_tuples" in line]
+    assert [warning in line for line in lines] == ([True] if warning else [])
 
 
 def test_privacy_refuses_running_statistics():

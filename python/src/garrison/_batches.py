@@ -21,9 +21,21 @@ def leaves(tree: Any, around: tuple[int, ...] = ()) -> Iterator[Any]:
             yield from leaves(part, (*around, id(tree)))
 
 
-def each_tensor(function: Callable[..., Any], tree: Any, *others: Any) -> Any:
-    """Applies a function to the tensors of batches of one form. Plain tuples become lists."""
-    return _apply(function, torch.is_tensor, list, (), tree, *others)
+def each_tensor(
+    function: Callable[..., Any], tree: Any, *others: Any, tuples_as: type = list
+) -> Any:
+    """Applies a function to the tensors of batches of one form. Plain tuples become `tuples_as`."""
+    return _apply(function, torch.is_tensor, tuples_as, (), tree, *others)
+
+
+def has_plain_tuple(tree: Any, around: tuple[int, ...] = ()) -> bool:
+    """Returns whether the batch has a tuple on which `tuples_as` acts."""
+    if isinstance(tree, tuple) and not hasattr(tree, "_make"):
+        return True
+    if id(tree) in around or not isinstance(tree, Mapping | list | tuple):
+        return False
+    parts = tree.values() if isinstance(tree, Mapping) else tree
+    return any(has_plain_tuple(part, (*around, id(tree))) for part in parts)
 
 
 def to_device(tree: Any, device: torch.device, tuples_as: type = tuple) -> Any:

@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.hidden_state import HiddenStateCheck, Result
-from garrison._bridge.records import leave_records
+from garrison._bridge.records import leave_records, set_reuse_warning, warn_of_reuse
 from garrison._bridge.snapshots import Snapshots, owner
 from garrison._errors import GarrisonError
 
@@ -99,11 +99,12 @@ class Part:
             )
         return result, self._settings + after
 
-    def end_simulation(self) -> None:
+    def end_simulation(self, warns_of_reuse: bool = True) -> None:
         """The object gets the state of the last call, since a step's trials precede the step."""
         if self._latest is not None and (copies := self.snapshots):
             first, last = copies.load(copies.initial), copies.load(self._latest)
             leave_records(self.given, first, last, copies.dump)
+            set_reuse_warning(self.given, warns_of_reuse)
 
     def on_batch(self, inputs: Any, targets: Any) -> Any:
         """Calls a function on batches, which all attackers and runs share."""
@@ -112,6 +113,7 @@ class Part:
 
     def in_trial(self, use: Use) -> Result:
         """Calls a copy of the object as it is now."""
+        warn_of_reuse(self.name, self.given)
 
         def call() -> Result:
             copies = self.snapshots
@@ -121,6 +123,7 @@ class Part:
 
     def in_own_loop(self, use: Use) -> Result:
         """Calls the object itself."""
+        warn_of_reuse(self.name, self.given)
         if self.snapshots is None or self.has_changed:
             return use(self.given), b""
         before = self._dump()

@@ -24,6 +24,8 @@ class _Change(NamedTuple):
 _CHANGES: dict[int, dict[str, _Change]] = {}
 # Objects without weak references stay alive, so that no other gets their id
 _HELD: list[Any] = []
+# The ids of the objects whose next use in the user's own loop gets a warning.
+_TO_WARN_OF: set[int] = set()
 
 
 @contextmanager
@@ -72,6 +74,30 @@ def leave_records(part: Any, first: Any, last: Any, dump: Callable[[Any], bytes]
                 changes[name] = _Change(given, new, settings_hash(new))
 
     update(owner(part), owner(first), owner(last))
+
+
+def set_reuse_warning(part: Any, is_due: bool) -> None:
+    """Decides whether `warn_of_reuse` will report the records that a simulation has just left."""
+    (_TO_WARN_OF.add if is_due else _TO_WARN_OF.discard)(id(owner(part)))
+
+
+def warn_of_reuse(name: str, part: Any) -> None:
+    """Warns once that the user's own loop starts from the state in which a simulation ended."""
+    if id(owner(part)) not in _TO_WARN_OF:
+        return
+    set_reuse_warning(part, False)
+    changed = {
+        f"`{attribute}`"
+        for holder in _with_helpers([owner(part)])
+        for attribute, change in _CHANGES.get(id(holder), {}).items()
+        if _stands(holder, attribute, change)
+    }
+    if changed:
+        print(
+            f"warn: {name}: goes on from the {', '.join(sorted(changed))} that a simulation left in"
+            " it; to start afresh, use a new object, or give simulate update_objects=False",
+            file=sys.stderr,
+        )
 
 
 def _start_anew(one: Any) -> dict[str, _Change]:

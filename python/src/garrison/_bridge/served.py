@@ -12,6 +12,7 @@ from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection, Value
 from garrison._bridge.functions import Functions
 from garrison._bridge.jvm import jvm
+from garrison._bridge.records import warn_of_reuse
 from garrison._bridge.rows import Rows, floats, unpack
 from garrison._errors import GarrisonError, NotEnoughRows
 
@@ -35,6 +36,8 @@ class Served:
             if not isinstance(value, int | np.integer) or not -limit <= int(value) < limit:
                 raise GarrisonError(f"{name}: expected an integer of {bits} bits, got {value!r}")
         self.n, self.f, self._seed = n, f, seed
+        for name, part in self._functions.items():
+            warn_of_reuse(name, part)
         self._start()
 
     def _start(self) -> None:

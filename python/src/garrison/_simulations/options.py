@@ -37,6 +37,7 @@ _REASONS = {
     "it is about TensorFlow; use torch.set_num_threads": "worker_threads onednn",
     "load those weights into the model instead": "init_from",
     "predict with the model that is returned": "predictions",
+    "several runs have no last step, so only simulate takes it": "update_objects",
 }
 
 

@@ -13,7 +13,7 @@ import numpy as np
 import torch
 from numpy.typing import NDArray
 
-from garrison._batches import each_tensor, leaves, to_device
+from garrison._batches import each_tensor, has_plain_tuple, leaves, to_device
 from garrison._bridge.adversary_view import KnownModel, forge
 from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
@@ -55,7 +55,9 @@ class SimulatedWorkers:
         trigger: Callable[[Any], Any] | None,
         functions: Functions,
         folder: Path,
+        keep_tuples: bool | None = None,
     ) -> None:
+        self._keep_tuples = keep_tuples
         self._model = copy.deepcopy(model).eval()
         self._is_training = False
         self._examples, self._trigger, self._functions = examples, trigger, functions
@@ -119,11 +121,43 @@ class SimulatedWorkers:
         _load(self._weights + self._state(), self._result)
         return self._model.eval()
 
-    def _describe(self, jvm: Connection) -> None:
+    @property
+    def _tuples_as(self) -> type:
+        return tuple if self._keep_tuples else list
+
+    def _first_batch(self) -> tuple[Any, Any]:
         self._seed(0)
-        inputs, targets = self._on_device(self._examples.batch(np.zeros(2, np.int64)))
+        return self._examples.batch(np.zeros(2, np.int64))
+
+    def _try_model(self, batch: Any) -> tuple[Any, Objective]:
+        inputs, targets = self._on_device(batch)
         with torch.no_grad(), order_of_use(self._model) as self._layers:
-            objective = Objective(self._loss, forward(self._model, inputs), targets, 2)
+            return inputs, Objective(self._loss, forward(self._model, inputs), targets, 2)
+
+    def _try_lists_then_tuples(self, batch: Any) -> tuple[Any, Objective]:
+        """Settles `keep_tuples`. Models were written for both forms, since releases gave both."""
+        try:
+            result = self._try_model(batch)
+            warning = (
+                "a batch's tuples reach the model, the loss and the trigger as lists; give"
+                " keep_tuples=True to keep them, or False to confirm this"
+            )
+        except Exception as error:
+            self._keep_tuples = True
+            result = self._try_model(self._first_batch())
+            warning = (
+                f"the model raises {type(error).__name__} if a batch's tuples become lists, so"
+                " they stay tuples; give keep_tuples=True to confirm this"
+            )
+        print(f"warn: {warning}", file=sys.stderr)
+        return result
+
+    def _describe(self, jvm: Connection) -> None:
+        batch = self._first_batch()
+        if self._keep_tuples is None and any(map(has_plain_tuple, batch)):
+            inputs, objective = self._try_lists_then_tuples(batch)
+        else:
+            inputs, objective = self._try_model(batch)
         *train, test = range(len(self._examples.starts) - 1)
         self._surveys = {
             part: self._examples.survey(sets, objective.has_outputs)
@@ -239,11 +273,16 @@ class SimulatedWorkers:
         if (asked != self._targets[indices]).any():
             targets = torch.from_numpy(asked).to(targets).reshape(targets.shape)
         if factor != 1:
-            inputs = each_tensor(lambda t: t * factor if t.is_floating_point() else t, inputs)
+            inputs = each_tensor(
+                lambda t: t * factor if t.is_floating_point() else t,
+                inputs,
+                tuples_as=self._tuples_as,
+            )
         for number in sorted(set(triggered) - {0}):
             trigger = partial(self._arrays.stamp, number)
             own = self._trigger if number == USERS_FUNCTION else None
-            inputs = _stamp(own or trigger, inputs, torch.tensor(triggered, device="cpu") == number)
+            chosen = torch.tensor(triggered, device="cpu") == number
+            inputs = _stamp(own or trigger, inputs, chosen, self._tuples_as)
         if not poison:
             return self._on_device((inputs, targets))
         name = list(self._functions)[poison - 1]
@@ -259,7 +298,7 @@ class SimulatedWorkers:
         return self._on_device(batch)
 
     def _on_device(self, batch: Any) -> Any:
-        return to_device(batch, self._device, tuples_as=list)
+        return to_device(batch, self._device, self._tuples_as)
 
     @contextmanager
     def _seeded(self, seed: int) -> Iterator[None]:
@@ -289,7 +328,7 @@ def _array(tensor: Any) -> Any:
     return (tensor.to_dense() if tensor.is_sparse else tensor).float().numpy(force=True)
 
 
-def _stamp(trigger: Callable[[Any], Any], inputs: Any, chosen: Any) -> Any:
+def _stamp(trigger: Callable[[Any], Any], inputs: Any, chosen: Any, tuples_as: type) -> Any:
     def mix(clean: Any, stamped: Any) -> Any:
         if clean.shape[:1] != chosen.shape:
             raise GarrisonError("trigger: needs inputs with one row for each example; pad them")
@@ -299,9 +338,9 @@ def _stamp(trigger: Callable[[Any], Any], inputs: Any, chosen: Any) -> Any:
     def shapes(tree: Any) -> list[Any]:
         return [getattr(leaf, "shape", None) for leaf in leaves(tree)]
 
-    stamped = trigger(each_tensor(torch.clone, inputs))
+    stamped = trigger(each_tensor(torch.clone, inputs, tuples_as=tuples_as))
     if shapes(stamped) != shapes(inputs) or None in shapes(inputs):
         raise GarrisonError(
             "trigger: expected tensors of the inputs' shapes; return the changed inputs"
         )
-    return each_tensor(mix, inputs, stamped)
+    return each_tensor(mix, inputs, stamped, tuples_as=tuples_as)

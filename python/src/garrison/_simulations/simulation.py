@@ -13,7 +13,7 @@ from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.program import Program
 from garrison._bridge.records import as_given
-from garrison._errors import GarrisonError, extra
+from garrison._errors import GarrisonError, check_optional_bool, extra
 from garrison._simulations import options as cli
 from garrison._simulations import reports
 from garrison._simulations.outcome import Outcome, read_outcome
@@ -32,6 +32,7 @@ class _Task(NamedTuple):
     test: Any
     trigger: _Function | None
     collate_fn: _Function | None
+    keep_tuples: bool | None
 
 
 def simulate(
@@ -42,6 +43,8 @@ def simulate(
     test: Any = None,
     trigger: _Function | None = None,
     collate_fn: _Function | None = None,
+    keep_tuples: bool | None = None,
+    update_objects: bool | None = None,
     **options: Any,
 ) -> Simulation:
     """Trains a copy of a PyTorch module with simulated workers, as `garrison train` would.
@@ -55,6 +58,10 @@ def simulate(
         test: The data set for the scores. Without it, they come from training examples.
         trigger: Takes a batch's inputs, and returns them with the mark of a backdoor.
         collate_fn: Joins a list of examples into a batch, as for a `DataLoader`.
+        keep_tuples: Whether plain tuples within a batch stay tuples, or become lists. None gives
+            lists unless the model fails on them, and warns.
+        update_objects: Whether a rule or attack object ends with the attributes of the last step.
+            None is like True, but a `Rule`, `PreAggregator` or `Attack` then warns of the object.
         **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
             With `f` and no `aggregator`, the run has the whole recommended defence.
             `aggregator` takes what `Rule` takes. `attack` may be a function that takes and returns
@@ -75,12 +82,15 @@ def simulate(
         print('warn: trigger= is ignored without an attack like "backdoor"', file=sys.stderr)
     if (export := options.get("export_dir")) and Path(export).exists():
         raise GarrisonError(f"export_dir: {export} exists; name a new folder")
-    task, functions = _Task(model, datasets, loss, test, trigger, collate_fn), Functions()
+    check_optional_bool("update_objects", update_objects)
+    task = _Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples)
+    functions = Functions()
     try:
         _, text, workers, outcome = _run("train", task, options, functions)
     finally:
-        for name in functions:
-            functions.part(name).end_simulation()
+        if update_objects is not False:
+            for name in functions:
+                functions.part(name).end_simulation(warns_of_reuse=update_objects is None)
     result, folder = reports.result_line(text)
     scores = options.get("evaluation_file") or (folder and folder / "eval")
     history = reports.evaluations(Path(scores)) if scores else []
@@ -96,6 +106,7 @@ def redteam(
     test: Any = None,
     trigger: _Function | None = None,
     collate_fn: _Function | None = None,
+    keep_tuples: bool | None = None,
     **options: Any,
 ) -> RedTeam:
     """Runs every attack against one defence, prints the tables, and writes the report.
@@ -109,9 +120,8 @@ def redteam(
     if options.get("report_dir") is None:
         options["report_dir"] = new_folder("redteam")
     folder = Path(options["report_dir"]).absolute()
-    passed, text, *_ = _run(
-        "redteam", _Task(model, datasets, loss, test, trigger, collate_fn), options, Functions()
-    )
+    task = _Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples)
+    passed, text, *_ = _run("redteam", task, options, Functions())
     attacks = reports.csv_rows(folder / "redteam-attacks.csv")
     return RedTeam(passed, reports.result_line(text)[0], attacks, folder / "redteam.html", text)
 
@@ -124,6 +134,7 @@ def advise(
     test: Any = None,
     trigger: _Function | None = None,
     collate_fn: _Function | None = None,
+    keep_tuples: bool | None = None,
     **options: Any,
 ) -> Advice:
     """Ranks defences on held-out training examples, and prints the call for the best one.
@@ -140,7 +151,7 @@ def advise(
         listed = (f"{k}={getattr(value, '__name__', repr(value))}" for k, value in best.items())
         return f"garrison.simulate(model, datasets, loss, {', '.join(listed)})\n"
 
-    task = _Task(model, datasets, loss, test, trigger, collate_fn)
+    task = _Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples)
     _, text, *_ = _run("advise", task, options, functions, translate)
     return Advice(best or None, reports.first_table(text), text)
 
@@ -178,7 +189,13 @@ def _run(
         as_given(functions.values()),
     ):
         workers = SimulatedWorkers(
-            task.model, examples, task.loss, task.trigger, functions, Path(scratch)
+            task.model,
+            examples,
+            task.loss,
+            task.trigger,
+            functions,
+            Path(scratch),
+            task.keep_tuples,
         )
         workers.settings = _settings(options, functions)
         workers.exports = bool(options.get("export_dir"))
@@ -211,6 +228,7 @@ def _check(task: _Task) -> None:
     if not isinstance(task.model, sys.modules["torch"].nn.Module):
         raise GarrisonError(f"model: expected a torch.nn.Module, got {type(task.model).__name__}")
     refuse_sharded(task.model)
+    check_optional_bool("keep_tuples", task.keep_tuples)
     if not any(weight.requires_grad for weight in task.model.parameters()):
         raise GarrisonError("model: has no parameters to train; unfreeze a layer")
     for name in "loss", "trigger", "collate_fn":
