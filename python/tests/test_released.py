@@ -1,6 +1,7 @@
 """Against the releases, which come from the history of this clone."""
 
 import csv
+import json
 import pickle
 import shutil
 import subprocess
@@ -209,3 +210,37 @@ def test_saved_tensors_of_0_4_0_start_a_run_with_their_labels(federation):
         one.send({"w": one.tensors["w"] + 2}, 0.5)
     finish(server)
     assert site.tensors["w"].tolist() == [3, 4]
+
+
+def test_saved_arrays_of_0_5_0_reach_a_site_in_their_order(federation):
+    stored = HOME / "python/tests/releases/0532cd6c/ordered.safetensors"
+    shutil.copy(stored, federation.folder / "initial.safetensors")
+    member = federation.invite("a")
+    server = federation.listen("--aggregator average --nb-workers 1 --max-step 1")
+    for round in (site := Site(*member)):
+        round.send({name: array + 2 for name, array in round.tensors.items()})
+    finish(server)
+    assert [(k, array.tolist()) for k, array in site.tensors.items()] == [("z", [3, 4]), ("a", [5])]
+
+
+@pytest.mark.long
+def test_a_home_of_0_5_0_keeps_the_model_that_it_trained_alone(federation, tmp_path):
+    """The release makes the home here, since it holds a private key."""
+    for name, sign in ("rows", 1), ("opposite", -1):
+        rows = (f"{x},{'yes' if sign * x > 0 else 'no'}\n" for x in range(-99, 99, 2))
+        (tmp_path / f"{name}.csv").write_text("x,ill\n" + "".join(rows))
+    federation.release = build("0532cd6c")
+    finish(federation.garrison("data csv,file:rows.csv,label:ill --write-schema schema.json"))
+    federation.experiment = "--schema schema.json --model jvm-logistic"
+    invitation, home = federation.invite("a")
+    server = federation.listen("--aggregator average --nb-workers 1 --max-step 60", 0.1)
+    finish(federation.garrison(f"site join {invitation} --home a --data csv,file:rows.csv"))
+    finish(server)
+    finish(federation.garrison("site report --home a --personal --data csv,file:opposite.csv"))
+    predict = "predict a --input rows.csv --output"
+    finish(federation.garrison(f"{predict} before.csv"))
+    Site(invitation, home, max_steps=100)
+    assert json.loads((home / "site.json").read_text())["format"] == 3
+    finish(federation.garrison(f"{predict} after.csv", HOME))
+    before, after = ((tmp_path / f"{name}.csv").read_text() for name in ("before", "after"))
+    assert before == after and "yes" in after.splitlines()[1]
