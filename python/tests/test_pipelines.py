@@ -1,6 +1,7 @@
 """An export works in Transformers' pipeline as the scored model does."""
 
 import json
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -10,8 +11,9 @@ import pytest
 import tiny_models
 import torch
 import transformers as T
+from conftest import HOME
 from safetensors import safe_open
-from test_exports import in_own_folder, real, shift  # noqa: F401
+from test_exports import adapted, assert_adapters_give, in_own_folder, real, shift  # noqa: F401
 from tiny_models import LABELS
 
 from garrison import GarrisonError
@@ -56,8 +58,8 @@ def adapter_with_a_new_head():
     model = T.AutoModelForSequenceClassification.from_pretrained(
         "bert", id2label=dict(enumerate("abcd")), ignore_mismatched_sizes=True
     )
-    adapted = peft.get_peft_model(model, peft.LoraConfig(task_type="SEQ_CLS"))
-    return "text-classification", adapted, parts
+    adapter = peft.get_peft_model(model, peft.LoraConfig(task_type="SEQ_CLS"))
+    return "text-classification", adapter, parts
 
 
 def generator():
@@ -212,3 +214,47 @@ def test_the_initial_file_has_the_same_bytes_each_time():
     for name in "first", "second":
         save(model, name, processor=parts["tokenizer"])
     assert Path("first").read_bytes() == Path("second").read_bytes()
+
+
+@pytest.mark.parametrize("include_base", [None, True, False])
+def test_a_base_model_is_announced_or_chosen(include_base, real, capsys):  # noqa: F811
+    # This adapter has new labels, and gains the base model's random pooler.
+    model = adapted("bert", task_type="SEQ_CLS")
+    options = {} if include_base is None else {"include_base": include_base}
+    save(model, "initial", labels=LABELS, **options)
+    with real.run():
+        shift(real.site(model))
+    export(model, "own", labels=LABELS, **options)
+    announcements = capsys.readouterr().err.count("includes the whole base model")
+    assert announcements == (2 if include_base is None else 0)
+    for folder in "out", "own":
+        assert json.loads(Path(folder, "labels.json").read_bytes()) == LABELS
+        for name in "base_model.safetensors", "config.json":
+            assert Path(folder, name).exists() == (include_base is not False)
+    assert_adapters_give(tiny_models.outputs("bert", model), "bert", "out", "own")
+
+
+def test_include_base_acts_or_is_reported(caplog):
+    _, model, _ = classifier()
+    export(model, "whole", include_base=False)
+    assert "include_base is ignored" in caplog.text
+    model = peft.get_peft_model(model, peft.LoraConfig(task_type="SEQ_CLS"))
+    for include_base in True, False:
+        export(model, "own", include_base=include_base)
+        assert Path("own/base_model.safetensors").exists() == include_base
+    with pytest.raises(GarrisonError, match="include_base: expected True"):
+        save(model, "initial", include_base="false")
+
+
+def test_an_adapters_initial_file_of_0_5_0_ends_as_a_pipeline(real):  # noqa: F811
+    shutil.copy(HOME / "python/tests/releases/0532cd6c/adapter.safetensors", "initial")
+    assert safe_open("initial", "np").metadata()["garrison.format"] == "4"
+    with real.run():
+        shift(site := real.site())
+    loaded = T.pipeline("text-classification", "out")
+    assert loaded.tokenizer.tokenize("good tea") == ["good", "[UNK]"]
+    assert {answer["label"] for answer in loaded("good", top_k=None)} == set(LABELS)
+    factors = {name: tensor for name, tensor in loaded.model.named_parameters() if "lora_" in name}
+    assert len(factors) == 4
+    for name, tensor in factors.items():
+        assert tensor.tolist() == site.tensors[f"base_model.model.{name}"].tolist()
