@@ -17,8 +17,10 @@ from mock_server import MockServer
 pytestmark = pytest.mark.filterwarnings("ignore:::lightning")
 KINDS = "transformers", "lightning", "loop"
 TRAINERS = KINDS[:2]
-RESTARTS = [f"{kind}-{case}" for kind in TRAINERS for case in ("whole", "restart", "restart")]
-CASES = [*KINDS, *RESTARTS, "loop-refused", "loop-apart", "impatient", "alone"]
+VARIANTS = "whole", "restart", "restart", "released", "released"
+RESTARTS = [f"{kind}-{variant}" for kind in TRAINERS for variant in VARIANTS]
+UNEVEN = "only-0", "only-1", "late-0", "late-1"
+CASES = [*KINDS, *RESTARTS, *UNEVEN, "loop-refused", "loop-apart", "impatient", "failures", "alone"]
 
 
 def scripted(folder, case):
@@ -31,9 +33,12 @@ def scripted(folder, case):
         # The script's own timeout has to expire
         server.calls = [[{}, 0, lambda: time.sleep(1), 1, "final"]]
         return server
+    if kind in ("only", "failures"):
+        server.calls = [[{}, 0, 1, 2, "final"]]
+        return server
     serve(server, model, 5, lambda weights: weights * 0.9)
     (call,) = server.calls
-    if variant == "restart":
+    if variant in ("restart", "released"):
         # The task, an evaluation, and two rounds of two messages each
         first = itertools.chain(itertools.islice(call, 6), [StatusCode.ABORTED])
         server.calls = [first, itertools.chain([{}], call)]
@@ -42,15 +47,13 @@ def scripted(folder, case):
     return server
 
 
-@pytest.fixture(scope="module")
-def launched(tmp_path_factory):
+def launch(folder, cases):
     """For each case, its server and what each rank returned last."""
-    folder = tmp_path_factory.mktemp("ddp")
-    servers = {case: scripted(folder, case) for case in dict.fromkeys(CASES)}
+    servers = {case: scripted(folder, case) for case in dict.fromkeys(cases)}
     where = ["--master-addr=127.0.0.1", f"--master-port={free_port()}", "--nproc-per-node=2"]
     command = [sys.executable, "-m", "torch.distributed.run", *where, ddp_site.__file__]
     environment = {**os.environ, "GLOO_SOCKET_IFNAME": "lo"}
-    with subprocess.Popen([*command, folder, *CASES], env=environment) as torchrun:
+    with subprocess.Popen([*command, folder, *cases], env=environment) as torchrun:
         try:
             assert torchrun.wait() == 0
         finally:
@@ -59,8 +62,13 @@ def launched(tmp_path_factory):
                 server.grpc.stop(0).wait()
     return {
         case: (servers[case], *(torch.load(folder / f"{k}-{rank}.pt") for rank in (0, 1)))
-        for k, case in enumerate(CASES)
+        for k, case in enumerate(cases)
     }
+
+
+@pytest.fixture(scope="module")
+def launched(tmp_path_factory):
+    return launch(tmp_path_factory.mktemp("ddp"), CASES)
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -106,3 +114,40 @@ def test_a_site_that_only_the_first_rank_makes_joins_alone(launched):
     _, (weights, _), second = launched["alone"]
     torch.testing.assert_close(weights, launched["loop"][1][0], atol=1e-5, rtol=0)
     assert second is None
+
+
+@pytest.mark.parametrize("rank", [0, 1])
+def test_a_site_that_all_ranks_make_and_one_iterates_needs_no_group(rank, launched):
+    server, first, second = launched[f"only-{rank}"]
+    assert first == second == [0, 1, 2] and len(server.got("answered")) == 3
+    assert "distributed=False" in server.home.with_name("log").read_text()
+
+
+@pytest.mark.parametrize("rank", [0, 1])
+def test_a_rank_that_begins_late_changes_nothing(rank, launched):
+    server, *results = launched[f"late-{rank}"]
+    torch.testing.assert_close(results, list(launched["loop"][1:]), atol=0, rtol=0)
+    assert len(server.got("joined")) == 1
+
+
+@pytest.mark.parametrize(
+    "cause, message",
+    [
+        ("stated", "set GLOO_SOCKET_IFNAME"),
+        ("detected", "set GLOO_SOCKET_IFNAME"),
+        ("home", "needs a privacy budget"),
+        ("private", "a private site is one process"),
+    ],
+)
+def test_all_ranks_learn_why_their_site_cannot_begin(cause, message, launched):
+    _, first, second = launched["failures"]
+    assert message in first[cause] and message in second[cause]
+
+
+@pytest.mark.skipif(torch.__version__ < "2.16", reason="its dropout draws other numbers")
+@pytest.mark.parametrize("kind", TRAINERS)
+def test_both_ranks_take_up_the_progress_of_release_0_5_0(kind, launched):
+    assert torch.load(ddp_site.RELEASED / f"{kind}-progress.pt")["format"] == 2
+    resumed, whole = (launched[f"{kind}-{variant}"][1:] for variant in ("released", "whole"))
+    # The optimizer's state has the last bits of the processor that made the files.
+    torch.testing.assert_close(resumed, whole, atol=1e-4, rtol=0)
