@@ -143,12 +143,32 @@ class TableDoubtsTest {
   }
 
   @Test
-  void aSummaryKeepsCodesUnlessTheUserCallsThemKeys() {
+  void aSummaryListsCellsThatLookLikeKeysOnlyOnRequest() {
     try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
       SiteData data =
           new SiteData(registry, PluginSpec.parse("csv,label:y,file:" + visits("fault", "E1%03d")));
-      assertTrue(data.summary(5).toJson().contains("E1007"));
+      assertFalse(data.summary(5).toJson().contains("E1007"));
+      assertTrue(data.with("category", "fault").summary(5).toJson().contains("E1007"));
       assertFalse(data.with("split-by", "fault").summary(5).toJson().contains("E1007"));
+    }
+  }
+
+  @Test
+  void trainingKeepsCellsThatLookLikeKeys() {
+    assertTrue(Tables.read(visits("fault", "E1%03d"), "").schema().toJson().contains("E1007"));
+  }
+
+  @Test
+  void aSummaryKeepsAFewCodesAndTheMomentsOfNumbersThatMayBeKeys() {
+    int[] labels = random.ints(60, 0, 2).toArray();
+    Path file =
+        Tables.write(
+            folder, "lot,fault,y", 600, k -> 7 * (k / 10) + ",E100" + k % 8 + "," + labels[k / 10]);
+    Tables.assertSays("column lot looks like the key", findings(file, "").doubts());
+    try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
+      String summary =
+          new SiteData(registry, PluginSpec.parse("csv,label:y,file:" + file)).summary(5).toJson();
+      assertTrue(summary.contains("E1007") && summary.contains("\"lot\""), summary);
     }
   }
 

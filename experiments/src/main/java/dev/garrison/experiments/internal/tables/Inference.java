@@ -170,14 +170,16 @@ final class Inference {
     }
   }
 
-  /** Cells alone do not tell a key from a code, so a usable input is left out only for its name. */
+  /**
+   * Leaves a key out if its values would be listed, or if its name says what it is. Cells alone do
+   * not tell a key from a code, so a column of which only the moments are told stays.
+   */
   private void treatInSummary(KeyColumn key) {
     int k = key.position();
     String name = names.get(k);
-    boolean unusable =
-        (kind(k) == Kind.CATEGORY && key.groups() > TableLimits.CATEGORIES)
-            || (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k));
-    if (key.name() != KeyName.NONE || unusable) {
+    boolean listed = kind(k) == Kind.CATEGORY || asWords.contains(name);
+    boolean unusable = options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k);
+    if (key.name() != KeyName.NONE || listed || unusable) {
       declared.put(k, Kind.DROP);
       notes.warn(
           "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s"
