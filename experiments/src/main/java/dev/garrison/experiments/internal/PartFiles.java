@@ -95,7 +95,8 @@ public final class PartFiles {
     return cells;
   }
 
-  private static String unescaped(String text) {
+  /** Decodes escapes like {@code %20}, and leaves any other percent sign alone. */
+  public static String unescaped(String text) {
     return ESCAPES
         .matcher(text)
         .replaceAll(bytes -> Matcher.quoteReplacement(URLDecoder.decode(bytes.group(), UTF_8)));

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.folders;
 
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -39,27 +41,40 @@ public final class CommitLogs {
       return files;
     }
     Path folder = root.toRealPath();
-    if (isVersioned(folder) || Files.exists(folder.resolve(".hoodie_partition_metadata"))) {
+    if (isVersioned(folder)) {
       throw new UserException("is a Delta Lake, Hudi or Iceberg table, " + EXPORT);
     }
     Set<Path> stale = new HashSet<>();
+    MissingFiles missing = new MissingFiles();
     ListMultimap<Path, Path> folders = byFolder(root, files);
     for (Path below : folders.keySet()) {
-      if (isVersioned(below)) {
-        throw new UserException(
-            "holds the Delta Lake, Hudi or Iceberg table %s, %s"
-                .formatted(Escape.excerpt(root.relativize(below).toString()), EXPORT));
-      }
       List<Path> own = folders.get(below);
-      stale.addAll(SparkCommits.unlistedByStream(below, own));
-      stale.addAll(SparkCommits.uncommitted(below, own));
+      List<Path> relative = Lists.transform(own, below::relativize);
+      Consumer<Set<String>> listing = listed -> missing.compare(listed, Path.of(""), relative);
+      if (isVersioned(below)) {
+        DeltaLog log = new DeltaLog(below);
+        if (log.problem().isPresent() || log.showsDeletedRows(relative)) {
+          throw new UserException(
+              "holds the Delta Lake, Hudi or Iceberg table %s, %s"
+                  .formatted(Escape.excerpt(root.relativize(below).toString()), EXPORT));
+        }
+        listing.accept(log.currentFiles());
+      }
+      stale.addAll(SparkCommits.unlistedByStream(below, own, listing));
+      stale.addAll(SparkCommits.uncommitted(below, own, listing));
     }
+    List<Path> absolute = Lists.transform(files, file -> folder.resolve(root.relativize(file)));
     Path table = folder;
-    while (isPartition(table)) {
+    while (isPartition(table) && !isVersioned(table)) {
       table = table.getParent();
-      stale.addAll(SparkCommits.unlistedByStream(table, files));
+      Path partition = table.relativize(folder);
+      List<Path> relative = Lists.transform(absolute, table::relativize);
+      stale.addAll(
+          SparkCommits.unlistedByStream(
+              table, files, listed -> missing.compare(listed, partition, relative)));
     }
-    checkAbove(table, files, warnings);
+    checkAbove(table, folder, absolute, missing, warnings);
+    missing.warning().ifPresent(warnings);
     if (!stale.isEmpty() && stale.size() == files.size()) {
       throw new UserException(
           "its writer's log lists none of its files as current; write it again");
@@ -92,28 +107,61 @@ public final class CommitLogs {
     return folder.getParent() != null && folder.getFileName().toString().contains("=");
   }
 
-  /** Takes the first folder from the root upwards that is no partition. */
-  private static void checkAbove(Path top, List<Path> files, Consumer<String> warnings)
+  /**
+   * Refuses a partition in which a deletion is seen, and warns if one cannot be ruled out.
+   *
+   * @param top the first folder from the partition upwards that is no partition
+   */
+  private static void checkAbove(
+      Path top, Path partition, List<Path> files, MissingFiles missing, Consumer<String> warnings)
       throws IOException {
     Path table = top.endsWith("data") && isIceberg(top.getParent()) ? top.getParent() : top;
-    if (!isVersioned(table)) {
+    boolean deleted;
+    Optional<String> problem = Optional.of("Garrison does not read its lists of files");
+    if (Files.isDirectory(table.resolve(DeltaLog.FOLDER))) {
+      DeltaLog log = new DeltaLog(table);
+      List<Path> relative = Lists.transform(files, table::relativize);
+      deleted = log.showsDeletedRows(relative);
+      problem = log.problem();
+      missing.compare(log.currentFiles(), table.relativize(partition), relative);
+    } else if (isIceberg(table)) {
+      deleted = DeletionEvidence.inIceberg(table);
+    } else if (isVersioned(table)
+        || Files.exists(partition.resolve(".hoodie_partition_metadata"))) {
+      // Hudi's partitions may also have plain names, like 2026/01
+      table = tableAbove(table).orElse(table);
+      deleted = DeletionEvidence.inHudi(table, files);
+    } else {
       warnOfTableAbove(top, warnings);
-    } else if (!DeltaLog.listsAsWhole(table, files)) {
-      throw new UserException(
-          "is part of the Delta Lake, Hudi or Iceberg table %s, %s".formatted(table, EXPORT));
+      return;
+    }
+    String subject = "is part of the Delta Lake, Hudi or Iceberg table " + table;
+    if (deleted) {
+      throw new UserException(subject + ", " + EXPORT);
+    } else if (problem.isPresent()) {
+      warnings.accept(
+          "%s, and may hold deleted rows, since %s; unless rows were only appended, export it as plain Parquet"
+              .formatted(subject, Escape.oneLine(problem.get())));
     }
   }
 
   /** What lies there may as well be an export that has nothing to do with the log. */
   private static void warnOfTableAbove(Path start, Consumer<String> warnings) throws IOException {
+    tableAbove(start)
+        .ifPresent(
+            table ->
+                warnings.accept(
+                    "lies within the Delta Lake, Hudi or Iceberg table %s, and may hold deleted rows; if it is part of that table, export it as plain Parquet"
+                        .formatted(table)));
+  }
+
+  private static Optional<Path> tableAbove(Path start) throws IOException {
     for (Path folder = start; folder != null; folder = folder.getParent()) {
       if (isVersioned(folder)) {
-        warnings.accept(
-            "lies within the Delta Lake, Hudi or Iceberg table %s, and may hold deleted rows; if it is part of that table, export it as plain Parquet"
-                .formatted(folder));
-        return;
+        return Optional.of(folder);
       }
     }
+    return Optional.empty();
   }
 
   private static boolean isVersioned(Path folder) throws IOException {
@@ -126,6 +174,6 @@ public final class CommitLogs {
     Path metadata = folder.resolve("metadata");
     return Files.isDirectory(folder.resolve("data"))
         && Files.isReadable(metadata)
-        && !LogFiles.named(metadata, ".*\\.metadata\\.json(\\.gz)?").isEmpty();
+        && !LogFiles.named(metadata, DeletionEvidence.ICEBERG_METADATA).isEmpty();
   }
 }

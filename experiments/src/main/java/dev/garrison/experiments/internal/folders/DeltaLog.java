@@ -1,39 +1,188 @@
 package dev.garrison.experiments.internal.folders;
 
 import com.google.gson.JsonObject;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.parquet.NestedStrings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Recognizes the files of a Delta Lake table that can be read without its log. */
+/**
+ * The files of a Delta Lake table, according to its latest checkpoint and the commits after it.
+ * Immutable once read.
+ */
 final class DeltaLog {
   static final String FOLDER = "_delta_log";
 
-  private DeltaLog() {}
+  /** Matches a checkpoint in one file, in numbered parts, or with a UUID and perhaps sidecars. */
+  private static final Pattern CHECKPOINT =
+      Pattern.compile(
+          "00\\d{18}\\.checkpoint(?:\\.\\d{10}\\.(\\d{10})|\\.[\\p{XDigit}-]{36})?\\.(?:parquet|json)");
 
-  /** Whether the log is complete, adds each of these files, and never takes a row from them. */
-  static boolean listsAsWhole(Path table, List<Path> files) throws IOException {
-    List<Path> commits = LogFiles.named(table.resolve(FOLDER), "\\d{20}\\.json");
-    Set<String> whole = new HashSet<>();
-    Set<String> changed = new HashSet<>();
-    for (int version = 0; version < commits.size(); version++) {
-      if (!LogFiles.name(commits.get(version)).matches("0*" + version + "\\.json")) {
-        return false;
-      }
-      LogFiles.read(
-          commits.get(version),
-          action -> {
-            if (action.get("add") instanceof JsonObject file) {
-              (file.get("deletionVector") instanceof JsonObject ? changed : whole)
-                  .add(LogFiles.name(file.get("path")));
-            } else if (action.get("remove") instanceof JsonObject file) {
-              changed.add(LogFiles.name(file.get("path")));
-            }
-          });
+  private static final String ADD = "add.path";
+  private static final String DELETION_VECTOR = "add.deletionVector.storageType";
+  private static final String REMOVE = "remove.path";
+  private static final String SIDECAR = "sidecar.path";
+
+  private final Path folder;
+
+  /** The {@link LogFiles#key keys} of the table's current files. */
+  private final Set<String> current = new HashSet<>();
+
+  /** The keys of files that were removed, or that have a deletion vector. */
+  private final Set<String> deleted = new HashSet<>();
+
+  private Optional<String> problem = Optional.empty();
+
+  /** Reads as much of a table's log as possible. */
+  DeltaLog(Path table) {
+    folder = table.resolve(FOLDER);
+    try {
+      replay();
+    } catch (IOException e) {
+      problem = Optional.of(FOLDER + " cannot be listed");
     }
-    whole.removeAll(changed);
-    return files.stream().map(LogFiles::name).allMatch(whole::contains);
+  }
+
+  /** Returns why the log is only partly known, or empty if it was read completely. */
+  Optional<String> problem() {
+    return problem;
+  }
+
+  /** Returns the keys of the current files, or none if the log is only partly known. */
+  Set<String> currentFiles() {
+    return problem.isEmpty() ? Set.copyOf(current) : Set.of();
+  }
+
+  /**
+   * Returns whether any of these files is known to hold rows that the table lacks. That includes a
+   * file that a complete log does not list, since checkpoints forget old removals.
+   *
+   * @param files relative to the table's folder
+   */
+  boolean showsDeletedRows(List<Path> files) {
+    Set<String> names = current.stream().map(LogFiles::name).collect(Collectors.toSet());
+    Set<String> deletedNames = deleted.stream().map(LogFiles::name).collect(Collectors.toSet());
+    for (Path file : files) {
+      String key = LogFiles.key(file.toString());
+      // In a partition's folder that was renamed, only the file's name still matches
+      String name = LogFiles.name(key);
+      if (current.contains(key)
+          ? deleted.contains(key)
+          : deletedNames.contains(name) || (problem.isEmpty() && !names.contains(name))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void replay() throws IOException {
+    NavigableMap<Long, Path> commits = new TreeMap<>();
+    LogFiles.named(folder, "00\\d{18}\\.json").forEach(file -> commits.put(version(file), file));
+    List<Path> checkpoint = latestCheckpoint();
+    long next = 0;
+    boolean hasAllCommits = !commits.isEmpty() && commits.lastKey() == commits.size() - 1;
+    if (!checkpoint.isEmpty()
+        && (!hasAllCommits || version(checkpoint.get(0)) > commits.lastKey())) {
+      apply(checkpoint);
+      next = problem.isEmpty() ? version(checkpoint.get(0)) + 1 : 0;
+    } else if (commits.isEmpty()) {
+      problem = Optional.of(FOLDER + " has no commit");
+    }
+    for (Path commit : commits.tailMap(next).values()) {
+      if (version(commit) != next && problem.isEmpty()) {
+        problem = Optional.of(FOLDER + " lacks version " + next);
+      }
+      apply(List.of(commit));
+      next++;
+    }
+  }
+
+  private static long version(Path file) {
+    return Long.parseLong(LogFiles.name(file).substring(0, 20));
+  }
+
+  /** Returns the files of the latest checkpoint that has all its parts, or none. */
+  private List<Path> latestCheckpoint() throws IOException {
+    List<Path> latest = List.of();
+    Map<List<Long>, List<Path>> found = new HashMap<>();
+    for (Path file : LogFiles.named(folder, CHECKPOINT.pattern())) {
+      Matcher name = CHECKPOINT.matcher(LogFiles.name(file));
+      long count = name.matches() && name.group(1) != null ? Long.parseLong(name.group(1)) : 1;
+      List<Path> parts =
+          found.computeIfAbsent(List.of(version(file), count), unused -> new ArrayList<>());
+      parts.add(file);
+      if (parts.size() == count) {
+        latest = List.copyOf(parts);
+      }
+    }
+    return latest;
+  }
+
+  /** Applies one version. Its actions have no order, and may remove and add the same file. */
+  private void apply(List<Path> files) {
+    List<Map<String, String>> actions = new ArrayList<>();
+    files.forEach(file -> read(file, actions));
+    for (Map<String, String> action : List.copyOf(actions)) {
+      if (action.containsKey(SIDECAR)) {
+        read(folder.resolve("_sidecars").resolve(LogFiles.name(action.get(SIDECAR))), actions);
+      }
+    }
+    for (Map<String, String> action : actions) {
+      if (action.containsKey(REMOVE)) {
+        String key = LogFiles.key(action.get(REMOVE));
+        current.remove(key);
+        deleted.add(key);
+      }
+    }
+    for (Map<String, String> action : actions) {
+      if (action.containsKey(ADD)) {
+        String key = LogFiles.key(action.get(ADD));
+        current.add(key);
+        // Some writers give a file without a vector an empty one
+        if (action.getOrDefault(DELETION_VECTOR, "").isEmpty()) {
+          deleted.remove(key);
+        } else {
+          deleted.add(key);
+        }
+      }
+    }
+  }
+
+  private void read(Path file, List<Map<String, String>> actions) {
+    try {
+      if (LogFiles.name(file).endsWith(".json")) {
+        LogFiles.read(file, action -> actions.add(fields(action)));
+      } else {
+        NestedStrings.read(file, Set.of(ADD, DELETION_VECTOR, REMOVE, SIDECAR), actions::add);
+      }
+    } catch (IOException | UserException e) {
+      problem = Optional.of(folder.getParent().relativize(file) + " cannot be read");
+    }
+  }
+
+  /** Flattens a commit's action to the fields that are read from a checkpoint's row. */
+  private static Map<String, String> fields(JsonObject action) {
+    Map<String, String> fields = new HashMap<>();
+    for (String kind : List.of("add", "remove", "sidecar")) {
+      if (action.get(kind) instanceof JsonObject file) {
+        fields.put(kind + ".path", file.get("path").getAsString());
+        if (file.get("deletionVector") instanceof JsonObject vector) {
+          fields.put(DELETION_VECTOR, vector.toString());
+        }
+      }
+    }
+    return fields;
   }
 }

@@ -1,14 +1,13 @@
 package dev.garrison.experiments.internal.folders;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import com.google.common.base.Splitter;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonStreamParser;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.PartFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,10 +35,27 @@ final class LogFiles {
     return file.getFileName().toString();
   }
 
-  /** The last name of a URI in a log. Writers make it unique, and it outlasts a move. */
-  static String name(JsonElement uri) {
-    String path = uri.getAsString();
-    return URLDecoder.decode(path.substring(path.lastIndexOf('/') + 1).replace("+", "%2B"), UTF_8);
+  /** Returns the last name of a key or URI. */
+  static String name(String key) {
+    return key.substring(key.lastIndexOf('/') + 1);
+  }
+
+  /**
+   * Reduces a path or URI to its partitions' folders and its last name, which outlast a move. It is
+   * fully decoded, since writers differ in how often they escape a partition's value.
+   */
+  static String key(String path) {
+    List<String> names = Splitter.on('/').splitToList(path);
+    int first = names.size() - 1;
+    while (first > 0 && decoded(names.get(first - 1)).contains("=")) {
+      first--;
+    }
+    return decoded(String.join("/", names.subList(first, names.size())));
+  }
+
+  private static String decoded(String text) {
+    String plain = PartFiles.unescaped(text);
+    return plain.equals(text) ? text : decoded(plain);
   }
 
   /** Hands over the JSON objects of a file, which may begin with a version such as v1. */

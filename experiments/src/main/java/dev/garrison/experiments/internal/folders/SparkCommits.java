@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.folders;
 
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,8 +9,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the files that a failed, repeated or replaced job of Spark has left behind. */
 final class SparkCommits {
@@ -18,8 +21,13 @@ final class SparkCommits {
 
   private SparkCommits() {}
 
-  /** Those that a streaming query's log in this folder lacks; none if there is no such log. */
-  static List<Path> unlistedByStream(Path folder, List<Path> files) throws IOException {
+  /**
+   * Returns the files that a streaming query's log lacks, or none if there is no such log.
+   *
+   * @param listing receives the {@link LogFiles#key keys} of the log's current files
+   */
+  static List<Path> unlistedByStream(Path folder, List<Path> files, Consumer<Set<String>> listing)
+      throws IOException {
     Path log = folder.resolve("_spark_metadata");
     if (!Files.isDirectory(log)) {
       return List.of();
@@ -37,17 +45,26 @@ final class SparkCommits {
           batch,
           entry -> {
             if (entry.get("action").getAsString().equals("add")) {
-              listed.add(LogFiles.name(entry.get("path")));
+              listed.add(LogFiles.key(entry.get("path").getAsString()));
             } else {
-              listed.remove(LogFiles.name(entry.get("path")));
+              listed.remove(LogFiles.key(entry.get("path").getAsString()));
             }
           });
     }
-    return files.stream().filter(file -> !listed.contains(LogFiles.name(file))).toList();
+    listing.accept(listed);
+    Set<String> names = listed.stream().map(LogFiles::name).collect(Collectors.toSet());
+    return files.stream()
+        .filter(file -> !names.contains(LogFiles.key(LogFiles.name(file))))
+        .toList();
   }
 
-  /** Those in this very folder that Databricks' markers do not commit, or remove again. */
-  static List<Path> uncommitted(Path folder, List<Path> files) throws IOException {
+  /**
+   * Returns the files in this very folder that Databricks' markers do not commit, or remove again.
+   *
+   * @param listing receives the names of the committed files
+   */
+  static List<Path> uncommitted(Path folder, List<Path> files, Consumer<Set<String>> listing)
+      throws IOException {
     Set<String> transactions = new HashSet<>();
     Set<String> added = new HashSet<>();
     Set<String> removed = new HashSet<>();
@@ -62,6 +79,9 @@ final class SparkCommits {
               commit.getAsJsonArray("removed").forEach(file -> removed.add(file.getAsString()));
             });
       }
+    }
+    if (!added.isEmpty()) {
+      listing.accept(Sets.difference(added, removed));
     }
     return files.stream()
         .filter(file -> file.equals(folder.resolve(file.getFileName())))

@@ -99,7 +99,7 @@ final class ParquetFile implements Closeable {
     }
   }
 
-  private static FileMetaData footer(FileChannel file) throws IOException {
+  static FileMetaData footer(FileChannel file) throws IOException {
     byte[] tail = new byte[TAIL];
     ByteStreams.readFully(
         Channels.newInputStream(file.position(Math.max(0, file.size() - TAIL))), tail);
@@ -131,7 +131,7 @@ final class ParquetFile implements Closeable {
   }
 
   /** Returns the number of leaves, each of which has a chunk. */
-  private static int skipChildren(SchemaElement parent, Iterator<SchemaElement> elements) {
+  static int skipChildren(SchemaElement parent, Iterator<SchemaElement> elements) {
     int leaves = parent.getNum_children() == 0 ? 1 : 0;
     long pending = parent.getNum_children();
     while (pending > 0) {
@@ -203,7 +203,7 @@ final class ParquetFile implements Closeable {
 
   private void start(RowGroup group) throws IOException {
     leftInGroup = group.getNum_rows();
-    VersionParser.ParsedVersion writer = writer();
+    VersionParser.ParsedVersion writer = writer(footer);
     for (int k = 0; k < readers.length; k++) {
       Stored column = stored.get(k);
       if (column.decoder().type() != ColumnType.NESTED) {
@@ -222,7 +222,7 @@ final class ParquetFile implements Closeable {
   }
 
   /** The library works around the faults of some writers. */
-  private VersionParser.ParsedVersion writer() {
+  static VersionParser.ParsedVersion writer(FileMetaData footer) {
     try {
       return VersionParser.parse(Strings.nullToEmpty(footer.getCreated_by()));
     } catch (VersionParser.VersionParseException otherWriter) {

@@ -40,23 +40,44 @@ class CommitLogsTest {
     ".hoodie/hoodie.properties,''",
     "metadata/v1.metadata.json,data/"
   })
-  void aVersionedTableIsRefusedByEveryWayIn(String log, String data) throws IOException {
+  void aTableWithAnUnreadableLogIsRefusedAndItsPartsGetAWarning(String log, String data)
+      throws IOException {
     write("lake/t/" + log, "");
     write("lake/t/" + data + "year=2024/month=1/part-0.parquet", "");
     Files.createSymbolicLink(
         folder.resolve("link"), folder.resolve("lake/t/" + data + "year=2024"));
-    for (String name :
-        List.of(
-            "lake",
-            "lake/t",
-            "lake/t/" + data + "year=2024",
-            "lake/t/" + data + "year=2024/month=1",
-            "link")) {
+    assertRefused("whose files include deleted rows", "lake");
+    assertRefused("whose files include deleted rows", "lake/t");
+    String year = "lake/t/" + data + "year=2024";
+    for (String name : List.of(year, year + "/month=1", "link", year + "/month=1/part-0.parquet")) {
+      warnings.clear();
+      assertEquals(List.of("part-0.parquet"), current(name));
+      assertTrue(warnings.toString().contains("may hold deleted rows"), warnings::toString);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "_delta_log/00000000000000000007.json|{'remove': {'path': 'y=1/g_0-1_5.parquet'}}|y=1",
+        "metadata/v10.metadata.json|{'summary': {'deleted-data-files': '1'}}|data/y=1",
+        ".hoodie/6.replacecommit|{'partitionToReplaceFileIds': {'y=1': ['g']}}|y=1",
+        "y=1/g_0-1_6.parquet|rows|y=1",
+        "y=1/.g_5.log.1_0-1|rows|y=1"
+      })
+  void aPartitionWithADeletionIsRefusedByEveryWayIn(String log, String text, String partition)
+      throws IOException {
+    write("t/" + log, text);
+    write("t/" + partition + "/g_0-1_5.parquet", "");
+    if (log.startsWith(partition)) {
+      write("t/.hoodie/hoodie.properties", "");
+    }
+    Files.createSymbolicLink(folder.resolve("link"), folder.resolve("t/" + partition));
+    for (String name : List.of("", "t", "t/" + partition, "link")) {
       assertRefused("whose files include deleted rows", name);
     }
-    assertEquals(
-        List.of("part-0.parquet"), current("lake/t/" + data + "year=2024/month=1/part-0.parquet"));
-    assertTrue(warnings.toString().contains("may hold deleted rows"), warnings::toString);
   }
 
   @ParameterizedTest
@@ -65,12 +86,14 @@ class CommitLogsTest {
       quoteCharacter = '"',
       value = {
         "1|{'add': {'path': 'y=1/b%20c.parquet', 'deletionVector': null}}|true",
-        "2|{'add': {'path': 'y=1/b%20c.parquet'}}|false",
+        "2|{'add': {'path': 'y=1/b%20c.parquet'}}|true",
+        "1|{'add': {'path': |true",
+        "1|{'add': {'path': 'y=1/b%20c.parquet'}} {'remove': {'path': 'y=2/a.parquet'}}|true",
         "1|{'add': {'path': 'y=1/b%20c.parquet', 'deletionVector': {}}}|false",
         "1|{'add': {'path': 'y=1/b%20c.parquet'}} {'remove': {'path': 'y=1/a.parquet'}}|false",
         "1|{'commitInfo': {}}|false"
       })
-  void aDeltaPartitionIsReadOnlyIfTheWholeLogVouchesForEachFile(
+  void aDeltaPartitionIsRefusedOnlyIfTheLogSpeaksAgainstAFile(
       int version, String commit, boolean read) throws IOException {
     write("y=1/a.parquet", "");
     write("y=1/b c.parquet", "");
@@ -81,6 +104,81 @@ class CommitLogsTest {
     } else {
       assertRefused("is part of the Delta Lake", "y=1");
     }
+  }
+
+  /** Makes the table whose checkpoint of version 3 was written by {@code delta/make.py}. */
+  private void writeCheckpointed(String checkpoint) throws IOException {
+    Path source = Path.of("src/test/resources/delta");
+    for (String file : Files.readAllLines(source.resolve("files.txt"))) {
+      write("t/" + file, "");
+    }
+    Path copy = folder.resolve("t/_delta_log/" + checkpoint);
+    Files.createDirectories(copy.getParent());
+    Files.copy(source.resolve("checkpoint.parquet"), copy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "00000000000000000003.checkpoint.parquet",
+    "00000000000000000003.checkpoint.0000000001.0000000001.parquet",
+    "_sidecars/side.parquet"
+  })
+  void aCheckpointStandsForTheCommitsThatItReplaced(String checkpoint) throws IOException {
+    writeCheckpointed(checkpoint);
+    if (checkpoint.startsWith("_sidecars")) {
+      write(
+          "t/_delta_log/%020d.checkpoint.80a083e8-7026-4e79-81be-64bd76c43a11.json".formatted(3),
+          "{'sidecar': {'path': 'side.parquet'}}");
+    }
+    write("t/kind=only%20added/later.parquet", "");
+    write(
+        "t/_delta_log/%020d.json".formatted(4),
+        "{'add': {'path': 'kind=only%2520added/later.parquet'}}");
+    List<String> names = current("t/kind=only%20added");
+    assertEquals(4, names.size());
+    assertEquals(List.of(), warnings);
+    assertRefused("whose files include deleted rows", "t/kind=deleted");
+    assertRefused("whose files include deleted rows", "t/kind=vector");
+
+    Files.delete(folder.resolve("t/kind=only%20added/" + names.get(1)));
+    assertEquals(3, current("t/kind=only%20added").size());
+    assertTrue(warnings.toString().contains(names.get(1)), warnings::toString);
+  }
+
+  @Test
+  void anIncompleteOrDamagedCheckpointGivesAWarning() throws IOException {
+    writeCheckpointed("%020d.checkpoint.0000000001.0000000002.parquet".formatted(3));
+    assertEquals(3, current("t/kind=only%20added").size());
+    assertTrue(warnings.get(0).contains("may hold deleted rows"), warnings::toString);
+    write("t/_delta_log/%020d.checkpoint.0000000002.0000000002.parquet".formatted(3), "damaged");
+    assertEquals(3, current("t/kind=only%20added").size());
+    assertTrue(warnings.get(1).contains("2.parquet cannot be read"), warnings::toString);
+    assertRefused("whose files include deleted rows", "t/kind=deleted");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "_delta_log/00000000000000000000.json|{'add': {'path': 'y=1/NAME'}}",
+        "_spark_metadata/0|{'path': 'hdfs://host/old/run=5/y=1/NAME', 'action': 'add'}",
+        "y=1/_committed_1|{'added': ['NAME'], 'removed': []}"
+      })
+  void aListedFileThatIsMissingIsNamed(String log, String entry) throws IOException {
+    String first = entry.replace("NAME", "a.parquet");
+    write("t/" + log, first + entry.replace("NAME", "b.parquet") + first.replace("y=1", "y=10"));
+    for (String file : List.of("y=1/a.parquet", "y=1/b.parquet", "y=10/a.parquet")) {
+      write("t/" + file, "");
+    }
+    assertEquals(3, current("").size());
+    Files.delete(folder.resolve("t/y=1/b.parquet"));
+    assertEquals(List.of("a.parquet"), current("t/y=10"));
+    assertEquals(List.of(), warnings);
+    assertEquals(List.of("a.parquet"), current("t/y=1"));
+    assertEquals(2, current("").size());
+    assertEquals(2, warnings.size());
+    warnings.forEach(line -> assertTrue(line.matches("lacks 1 of .*b\\.parquet; .*"), line));
   }
 
   @Test
