@@ -90,6 +90,11 @@ public final class ConfigFile {
       return RunOptions.check(
           SavedRun.of(Path.of(SavedRun.FILE), json)
               .map(run -> RepeatedRun.options(run, given))
+              .map(
+                  stored ->
+                      runFolder(source)
+                          .map(dir -> SchemaArgument.ofRepeatedRun(stored, dir, given))
+                          .orElse(stored))
               .orElseGet(() -> OptionValues.of(json)));
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw UserException.option(
@@ -98,6 +103,15 @@ public final class ConfigFile {
     } catch (UserException e) {
       throw e.inOption(OPTION);
     }
+  }
+
+  /** Returns the folder of the run that the option names, or empty for other JSON. */
+  private static Optional<Path> runFolder(String source) {
+    return Optional.of(source)
+        .filter(text -> !UserJson.beginsAsObject(text))
+        .map(text -> OptionValues.path(OPTION, text))
+        .map(path -> path.endsWith(SavedRun.FILE) ? path.resolveSibling("") : path)
+        .filter(Files::isDirectory);
   }
 
   private static void check(String option, UserJson value) {

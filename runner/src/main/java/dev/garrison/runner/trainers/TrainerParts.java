@@ -33,6 +33,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.RunNotes;
+import dev.garrison.runner.internal.TemporarySchema;
 import dev.garrison.runner.internal.vote.Ensemble;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
@@ -63,6 +64,7 @@ public final class TrainerParts implements AutoCloseable {
   private Replica replica;
   private ColludersModel colludersModel;
   private Optional<Ensemble> ensemble = Optional.empty();
+  private Optional<TemporarySchema> temporarySchema = Optional.empty();
 
   /**
    * @param registry closed by the caller, after this
@@ -273,6 +275,18 @@ public final class TrainerParts implements AutoCloseable {
     return ensemble;
   }
 
+  /** Takes over the temporary file that the configuration names as its schema. */
+  @Internal
+  public void holdUntilClosed(TemporarySchema schema) {
+    temporarySchema = Optional.of(schema);
+  }
+
+  /** Returns whether the configuration names a schema that is deleted with this. */
+  @Internal
+  public boolean hasTemporarySchema() {
+    return temporarySchema.isPresent();
+  }
+
   @Override
   public void close() {
     if (colludersModel != null) {
@@ -281,6 +295,7 @@ public final class TrainerParts implements AutoCloseable {
     if (replica != null) {
       replica.close();
     }
+    temporarySchema.ifPresent(TemporarySchema::close);
   }
 
   /** Where the model's weights lie. The data are read when it is first asked. */

@@ -7,8 +7,10 @@ import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.internal.output.OutputEndings;
 import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.SchemaArgument;
 import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.validation.Validations;
@@ -202,10 +204,16 @@ final class PreparedRun implements AutoCloseable {
 
   private void describe(Path dir) {
     Optional<String> before = restored ? RunFolder.description(dir) : Optional.empty();
+    RunConfig recorded =
+        parts.hasTemporarySchema()
+            ? SchemaArgument.set(parts.config(), dir.resolve(Schema.FILE_NAME))
+                .placed(parts.copies())
+                .inStepsBy(trainer.epoch()::stepsFor)
+            : config;
     RunFolder.describe(
         dir,
         KernelFallbacks.added(
-            provenance.json(config, parts.replica().dimension(), firstStep, before),
+            provenance.json(recorded, parts.replica().dimension(), firstStep, before),
             before,
             parts.replica().kernelFallbacks(),
             trainer.kernelFallbacks()));

@@ -10,6 +10,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.SchemaArgument;
 import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
@@ -44,6 +45,9 @@ final class Scorer implements AutoCloseable {
             "model-dir", "holds an ensemble; score it with garrison predict on labelled examples");
       }
       Expectations.check(request, run, registry);
+      if (SchemaArgument.get(options).isPresent()) {
+        options = SchemaArgument.ofStoredRun(options, request.modelDir());
+      }
       this.experiment =
           Experiment.create(registry, RunConfig.experiment(options), RunConfig.seed(options));
       this.shape = experiment.test().shape();

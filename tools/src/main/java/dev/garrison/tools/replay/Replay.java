@@ -10,6 +10,7 @@ import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.config.SchemaArgument;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.options.internal.Flags;
@@ -77,7 +78,7 @@ public final class Replay {
         throw UserException.option(
             "verify", "needs the training examples, which stayed at the sites; leave it out");
       }
-      OptionValues run = local(stored);
+      OptionValues run = local(SchemaArgument.ofStoredRun(stored, dir));
       if (!arguments.has("verify")) {
         return new RuleReplay(registry, dir, run, arguments).run(stop);
       }

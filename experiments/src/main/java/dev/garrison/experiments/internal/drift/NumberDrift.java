@@ -24,6 +24,9 @@ public final class NumberDrift {
 
   private static final int SLIVER = 50;
 
+  /** A deviation that grows by this factor tells another unit from a mere shift. */
+  private static final double GROWN = 1.5;
+
   /** In deviations. */
   private static final int SHIFT = 2;
 
@@ -70,6 +73,21 @@ public final class NumberDrift {
             "is far off the schema's scale, with %s here and %s there"
                 .formatted(here(), moments(scaling.mean(), scaling.deviation())))
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether the numbers clearly do not fit the scale. Beyond {@link #farOff}, that covers
+   * small factors like that of pounds to kilograms, and shrunken numbers whose mean is near zero.
+   */
+  boolean needsOwnScale() {
+    if (own.count() == 0 || isIndicator()) {
+      return false;
+    }
+    double deviation = own.populationStandardDeviation();
+    boolean grown = 2 * wide > own.count() && deviation > GROWN * scaling.deviation();
+    boolean vanished =
+        deviation > 0 && SLIVER * Math.hypot(own.mean(), deviation) < scaling.deviation();
+    return farOff().isPresent() || grown || vanished;
   }
 
   /**

@@ -1,0 +1,101 @@
+package dev.garrison.runner.config;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads and replaces the argument {@code schema} of a run on a table or on shards. */
+@Internal
+public final class SchemaArgument {
+  private static final String NAME = "schema";
+
+  private SchemaArgument() {}
+
+  /** Returns whether the run reads a table or shards. */
+  public static boolean appliesTo(OptionValues options) {
+    return Set.of("csv", "shards").contains(Flags.EXPERIMENT.get(options).name());
+  }
+
+  /** Returns the file that the argument names, or empty if it is not given. */
+  public static Optional<Path> get(OptionValues options) {
+    return Optional.ofNullable(Flags.EXPERIMENT.get(options).args().get(NAME))
+        .filter(file -> appliesTo(options))
+        .map(file -> OptionValues.path(Flags.EXPERIMENT.name(), file));
+  }
+
+  /** Returns a configuration that reads its data by a file's schema. */
+  public static RunConfig set(RunConfig config, Path file) {
+    return withData(config, config.experiment().set(NAME, file.toString()));
+  }
+
+  /** Returns a configuration whose data have their own schema. */
+  public static RunConfig remove(RunConfig config) {
+    PluginSpec data = config.experiment();
+    return withData(
+        config,
+        new PluginSpec(
+            data.name(),
+            ImmutableMap.copyOf(Maps.filterKeys(data.args(), key -> !key.equals(NAME)))));
+  }
+
+  /**
+   * Points a stored run's options to the schema in its folder, unless its data alone decided it.
+   * The file that it named may have changed, and releases differ in what {@code --init-from} does.
+   */
+  public static OptionValues ofStoredRun(OptionValues stored, Path dir) {
+    Path file = dir.resolve(Schema.FILE_NAME);
+    return appliesTo(stored)
+            && (get(stored).isPresent() || HostFlags.INIT_FROM.isGiven(stored))
+            && !get(stored).equals(Optional.of(Path.of("unset")))
+            && Files.exists(file)
+        ? withData(stored, Flags.EXPERIMENT.get(stored).set(NAME, file.toString()))
+        : stored;
+  }
+
+  /**
+   * Like {@link #ofStoredRun}, for {@code --from}. The user's own file and that of the initial
+   * weights stay, since they may have been changed on purpose.
+   *
+   * @param given the options beside {@code --from}
+   */
+  static OptionValues ofRepeatedRun(OptionValues stored, Path dir, OptionValues given) {
+    if (given.has(Flags.EXPERIMENT.argsName())
+        || HostFlags.INIT_FROM.isGiven(given)
+        // A server on another machine does not have this folder
+        || HostFlags.CLIENT.isGiven(stored.with(given))) {
+      return stored;
+    }
+    Optional<Path> initial =
+        HostFlags.INIT_FROM.get(stored).map(model -> model.resolve(Schema.FILE_NAME));
+    Optional<Path> named = get(stored).filter(Files::exists);
+    return named.isPresent() && (named.equals(initial) || runOf(named.get()).isEmpty())
+        ? stored
+        : ofStoredRun(stored, dir);
+  }
+
+  /** Returns the run whose own schema a file is, or empty for any other file. */
+  public static Optional<SavedRun> runOf(Path file) {
+    return file.endsWith(Schema.FILE_NAME)
+        ? SavedRun.findIntact(file.toAbsolutePath().getParent())
+        : Optional.empty();
+  }
+
+  private static OptionValues withData(OptionValues options, PluginSpec data) {
+    return options.without(Set.of(Flags.EXPERIMENT.argsName())).with(Flags.EXPERIMENT.name(), data);
+  }
+
+  private static RunConfig withData(RunConfig config, PluginSpec data) {
+    RunConfig changed = RunConfig.of(withData(config.options(), data)).writing(config.outputs());
+    return config.epochs().total() ? changed.withEpochsInAll() : changed;
+  }
+}
