@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.cluster.wire.proto.FileList;
 import dev.garrison.cluster.wire.proto.ListedFile;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.folders.PartFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

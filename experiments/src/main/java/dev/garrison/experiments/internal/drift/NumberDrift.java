@@ -48,12 +48,14 @@ public final class NumberDrift {
   private long wide;
   private boolean binary = true;
 
-  NumberDrift(Column.Numeric column) {
+  /** Prepares to compare numbers with a column of a schema. */
+  public NumberDrift(Column.Numeric column) {
     this.column = column;
     scaling = column.scaling();
   }
 
-  void add(double value) {
+  /** Takes an unscaled number. */
+  public void add(double value) {
     own.add(value);
     float distance = Math.abs(scaling.apply(value));
     far += distance > FAR ? 1 : 0;
@@ -79,7 +81,7 @@ public final class NumberDrift {
    * Returns whether the numbers clearly do not fit the scale. Beyond {@link #farOff}, that covers
    * small factors like that of pounds to kilograms, and shrunken numbers whose mean is near zero.
    */
-  boolean needsOwnScale() {
+  public boolean needsOwnScale() {
     if (own.count() == 0 || isIndicator()) {
       return false;
     }

@@ -2,7 +2,7 @@ package dev.garrison.experiments.internal.folders;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.parquet.PartNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ final class DeletionEvidence {
   static boolean inIceberg(Path table) throws IOException {
     Path latest =
         LogFiles.named(table.resolve("metadata"), ICEBERG_METADATA).stream()
-            .max(Comparator.comparing(Path::toString, PartFiles.ORDER))
+            .max(Comparator.comparing(Path::toString, PartNames.ORDER))
             .orElseThrow();
     return ICEBERG_DELETION.matcher(text(latest)).find();
   }

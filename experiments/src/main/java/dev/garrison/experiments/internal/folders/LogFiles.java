@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonStreamParser;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.parquet.PartNames;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ final class LogFiles {
   }
 
   private static String decoded(String text) {
-    String plain = PartFiles.unescaped(text);
+    String plain = PartNames.unescaped(text);
     return plain.equals(text) ? text : decoded(plain);
   }
 

@@ -2,7 +2,7 @@ package dev.garrison.experiments.internal.output;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.folders.PartFiles;
 import dev.garrison.experiments.internal.parquet.ParquetTable;
 import dev.garrison.experiments.internal.tables.TableReader;
 import java.io.IOException;

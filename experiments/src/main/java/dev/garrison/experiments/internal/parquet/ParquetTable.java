@@ -6,7 +6,6 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.internal.PartFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -86,7 +85,7 @@ public final class ParquetTable implements AutoCloseable {
   }
 
   private Map<String, String> partition() {
-    return PartFiles.partition(root.relativize(part));
+    return PartNames.partition(root.relativize(part));
   }
 
   private void merge(Map<String, ColumnType> own) {

@@ -3,7 +3,7 @@ package dev.garrison.experiments.internal.shards;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.internal.UserJson;
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.parquet.PartNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +54,7 @@ record Shard(
 
   /** Equal for shards with the same rows, since a partition's cells are in the folders' names. */
   String contents() {
-    return sha256 + PartFiles.partition(Path.of(name));
+    return sha256 + PartNames.partition(Path.of(name));
   }
 
   /** The k-th mean, within the range of floats; 0 if the entry lacks it. */

@@ -5,7 +5,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.folders.PartFiles;
 import dev.garrison.experiments.internal.tables.StreamedTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.folders.PartFiles;
 import dev.garrison.experiments.internal.images.ImageListing;
 import dev.garrison.experiments.internal.parquet.ParquetTable;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.garrison.experiments.internal.tables;
 import dev.garrison.core.Batch;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.PartFiles;
 import dev.garrison.experiments.internal.drift.InputDrift;
+import dev.garrison.experiments.internal.parquet.PartNames;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -37,7 +37,7 @@ public final class StreamedTable {
   static Optional<TableFile> part(Path root, Path path, TableFormat format, Notes notes) {
     Optional<RowSource> rows =
         FileFormat.of(path).flatMap(kind -> kind.openPart(root, path, notes));
-    if (rows.isEmpty() && !PartFiles.partition(root.relativize(path)).isEmpty()) {
+    if (rows.isEmpty() && !PartNames.partition(root.relativize(path)).isEmpty()) {
       notes.warn("only Parquet files get columns from their folders' names");
     }
     return rows.map(source -> TableFile.of(source, format, notes));

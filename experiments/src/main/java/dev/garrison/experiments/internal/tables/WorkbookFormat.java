@@ -4,7 +4,7 @@ import com.google.common.io.ByteStreams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.experiments.internal.PartFiles;
+import dev.garrison.experiments.internal.folders.PartFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

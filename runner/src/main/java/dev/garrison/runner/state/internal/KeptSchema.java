@@ -4,7 +4,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.internal.drift.Rescaling;
+import dev.garrison.experiments.internal.tables.Rescaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;

@@ -1,4 +1,4 @@
-package dev.garrison.experiments.internal.drift;
+package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
@@ -6,7 +6,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.cells.DurationUnit;
-import dev.garrison.experiments.internal.tables.ConstantColumns;
+import dev.garrison.experiments.internal.drift.NumberDrift;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -77,7 +77,7 @@ public record Rescaling(Schema schema, SchemaAnnotations annotations, List<Strin
   private static List<Column> columnsAndLabel(Schema schema) {
     List<Column> columns = new ArrayList<>(((TableInputs) schema.inputs()).columns());
     if (schema.label() instanceof Label.Value label) {
-      columns.add(new Column.Numeric(label.name(), false, label.scaling(), label.scaling().mean()));
+      columns.add(ColumnMisfits.asColumn(label));
     }
     return columns;
   }

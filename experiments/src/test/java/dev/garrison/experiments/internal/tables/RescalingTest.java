@@ -1,4 +1,4 @@
-package dev.garrison.experiments.internal.drift;
+package dev.garrison.experiments.internal.tables;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,44 +1,24 @@
-package dev.garrison.experiments.internal;
+package dev.garrison.experiments.internal.folders;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.base.Strings;
 import com.google.common.collect.Streams;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.internal.folders.CommitLogs;
+import dev.garrison.experiments.internal.parquet.PartNames;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /** The files of a data set that Spark, pandas or Hive wrote as a folder. */
 @Internal
 public final class PartFiles {
-  private static final Pattern DIGITS = Pattern.compile("\\d+");
-  private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
-
-  /** Orders names alike on every machine, with part-2 before part-10. */
-  public static final Comparator<String> ORDER =
-      Comparator.<String, String>comparing(
-              name ->
-                  DIGITS
-                      .matcher(name)
-                      .replaceAll(number -> Strings.padStart(number.group(), 20, '0')))
-          .thenComparing(Comparator.naturalOrder());
-
   private PartFiles() {}
 
   /**
@@ -58,7 +38,9 @@ public final class PartFiles {
     }
     try (Stream<Path> files = walk(root)) {
       return CommitLogs.current(
-          root, files.sorted(Comparator.comparing(Path::toString, ORDER)).toList(), warnings);
+          root,
+          files.sorted(Comparator.comparing(Path::toString, PartNames.ORDER)).toList(),
+          warnings);
     }
   }
 
@@ -77,29 +59,6 @@ public final class PartFiles {
   /** Like _SUCCESS and checksums. */
   private static boolean isHidden(String name) {
     return name.startsWith(".") || (name.startsWith("_") && !name.contains("="));
-  }
-
-  /** The cells in the folders' names of a relative path like {@code year=2024/part-0}. */
-  public static Map<String, String> partition(Path relative) {
-    Map<String, String> cells = new LinkedHashMap<>();
-    for (int k = 0; k < relative.getNameCount() - 1; k++) {
-      String name = relative.getName(k).toString();
-      int sign = name.indexOf('=');
-      if (sign > 0) {
-        String value = name.substring(sign + 1);
-        cells.put(
-            unescaped(name.substring(0, sign)),
-            value.equals("__HIVE_DEFAULT_PARTITION__") ? "" : unescaped(value));
-      }
-    }
-    return cells;
-  }
-
-  /** Decodes escapes like {@code %20}, and leaves any other percent sign alone. */
-  public static String unescaped(String text) {
-    return ESCAPES
-        .matcher(text)
-        .replaceAll(bytes -> Matcher.quoteReplacement(URLDecoder.decode(bytes.group(), UTF_8)));
   }
 
   /** Whether a regular file begins with one of some marks. A pipe is left untouched. */
