@@ -30,9 +30,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Everything is described, and everything described is there. */
 @Tag("process")
@@ -186,14 +187,27 @@ class ReferencePagesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bash", "zsh"})
-  void aShellCompletesOptionsAndNames(String shell) throws Exception {
+  @CsvSource({
+    "bash, eval \"$(%s)\"",
+    "zsh, eval \"$(%s)\"",
+    "bash, source <(%s)",
+    "zsh, source <(%s)"
+  })
+  void aShellCompletesOptionsAndNames(String shell, String load) throws Exception {
     assumeTrue(Outcome.of(desk.shell("command -v " + shell)).status() == 0, "there is no " + shell);
+    assumeTrue(load.startsWith("eval") || !OS.MAC.isCurrentOs(), "bash 3.2 cannot source a pipe");
     String script =
-        "source <(garrison completion %s); [ -z \"$ZSH_VERSION\" ] || emulate sh; COMP_CWORD=2; for typed in --nb-real multi-; do COMP_WORDS=(bin/runner --aggregator $typed); _garrison; printf \"%%s\\n\" \"${COMPREPLY[@]}\" | grep -e \"^$typed\"; done"
-            .formatted(shell);
+        "%s; [ -z \"$ZSH_VERSION\" ] || emulate sh; COMP_CWORD=2; for typed in --nb-real multi-; do COMP_WORDS=(bin/runner --aggregator $typed); _garrison; printf \"%%s\\n\" \"${COMPREPLY[@]}\" | grep -e \"^$typed\"; done"
+            .formatted(load.formatted("garrison completion " + shell));
     assertEquals(
         "--nb-real-byz-workers\nmulti-krum\n",
         desk.run(0, "ZDOTDIR=$PWD " + shell + " -c '" + script + "'").out());
+  }
+
+  @Test
+  void theCompletionAdvisesTheFormThatApplesBashCanLoad() throws Exception {
+    String advice = "eval \"$(garrison completion bash)\"";
+    assertTrue(desk.run(0, "garrison completion --help").out().contains(advice));
+    assertTrue(Desk.read("docs/install.md").contains(advice));
   }
 }
