@@ -25,7 +25,7 @@ public final class Machine {
     OptionalLong available = amount(linux, "MemAvailable");
     OptionalLong total = amount(linux, "MemTotal");
     if (available.isEmpty() || total.isEmpty()) {
-      return system.getFreeMemorySize();
+      return MacMemory.available(MacMemory.VM_STAT).orElseGet(system::getFreeMemorySize);
     }
     long limit = system.getTotalMemorySize();
     if (limit >= total.getAsLong()) {

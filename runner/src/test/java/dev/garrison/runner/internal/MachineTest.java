@@ -49,4 +49,25 @@ class MachineTest {
         "inactive_file 1\ntotal_inactive_file 4\ntotal_active_file 3\n");
     assertEquals(7, Machine.pageCache(member, folder));
   }
+
+  @Test
+  void inactivePagesOfAMacCountAsAvailable() throws IOException {
+    Path vmStat = folder.resolve("vm_stat");
+    assertEquals(OptionalLong.empty(), MacMemory.available(vmStat));
+    Files.writeString(
+        vmStat,
+        """
+        #!/bin/sh
+        echo 'Mach Virtual Memory Statistics: (page size of 16384 bytes)
+        Pages free:                                4000.
+        Pages active:                            350000.
+        Pages inactive:                          300000.
+        Pages speculative:                          200.
+        Pages wired down:                        120000.'
+        """);
+    assertTrue(vmStat.toFile().setExecutable(true));
+    assertEquals(OptionalLong.of(304_200L * 16384), MacMemory.available(vmStat));
+    Files.writeString(vmStat, "#!/bin/sh\necho failed; exit 1\n");
+    assertEquals(OptionalLong.empty(), MacMemory.available(vmStat));
+  }
 }
