@@ -776,11 +776,76 @@
       </properties>
     </profile>
     <profile>
+      <id>intel-mac</id>
+      <activation>
+        <os>
+          <family>mac</family>
+          <arch>!aarch64</arch>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Only a warning, since the build may be meant for another machine -->
+                <id>mac-platform</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <fail>false</fail>
+                  <rules>
+                    <requireOS>
+                      <name>linux</name>
+                      <arch>amd64</arch>
+                      <message>TensorFlow has no library for an Intel JDK on a Mac, so this build runs only on Linux; set JAVA_HOME to a JDK for arm64</message>
+                    </requireOS>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Last, so that it wins over the ones activated by the machine -->
       <id>gpu</id>
       <properties>
         <tensorflow.native>linux-x86_64-gpu</tensorflow.native>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Only a warning, since the build may be meant for another machine -->
+                <id>gpu-platform</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <fail>false</fail>
+                  <rules>
+                    <requireOS>
+                      <name>linux</name>
+                      <arch>amd64</arch>
+                      <message>-Pgpu takes TensorFlow for Linux on x86-64, which does not run here; build without -Pgpu for this machine</message>
+                    </requireOS>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

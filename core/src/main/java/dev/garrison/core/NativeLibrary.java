@@ -1,6 +1,7 @@
 package dev.garrison.core;
 
 import com.google.common.base.Throwables;
+import dev.garrison.core.internal.Internal;
 import java.io.File;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,15 +11,24 @@ import java.util.stream.Stream;
 /**
  * Explains why TensorFlow's library did not load, since its loader hides a failure to unpack it.
  */
-final class NativeLibrary {
+@Internal
+public final class NativeLibrary {
   private static final long NEEDED_MB =
-      neededMegabytes(System.getProperty("os.name"), System.getProperty("os.arch"));
+      neededMegabytes(System.getProperty("os.name"), System.getProperty("os.arch"), isGpuBuild());
   private static final String PROPERTY = "org.bytedeco.javacpp.cachedir";
 
   private NativeLibrary() {}
 
+  /** Returns whether the class path has TensorFlow's library for GPUs, without loading it. */
+  public static boolean isGpuBuild() {
+    return System.getProperty("java.class.path", "").contains("-linux-x86_64-gpu.jar");
+  }
+
   /** The unpacked size, rounded up. The deployer's bootstrap.sh has the same figures. */
-  static long neededMegabytes(String system, String architecture) {
+  static long neededMegabytes(String system, String architecture, boolean gpu) {
+    if (gpu) {
+      return 1300;
+    }
     return system.equals("Linux") && architecture.equals("aarch64") ? 800 : 700;
   }
 

@@ -19,7 +19,9 @@ class NativeLibraryTest {
       String said = NativeLibrary.behind(failure, any -> 260_000_000).orElseThrow();
       long needed =
           NativeLibrary.neededMegabytes(
-              System.getProperty("os.name"), System.getProperty("os.arch"));
+              System.getProperty("os.name"),
+              System.getProperty("os.arch"),
+              NativeLibrary.isGpuBuild());
       assertTrue(
           said.contains(folder + ", which needs " + needed + " MB and has 260 MB free"), said);
       assertEquals(Optional.empty(), NativeLibrary.behind(failure, any -> needed * 1_000_000));
@@ -31,8 +33,9 @@ class NativeLibraryTest {
   }
 
   @Test
-  void theLibraryForArm64NeedsMoreSpace() {
-    assertEquals(700, NativeLibrary.neededMegabytes("Linux", "amd64"));
-    assertEquals(800, NativeLibrary.neededMegabytes("Linux", "aarch64"));
+  void theLibrariesForArm64AndGpusNeedMoreSpace() {
+    assertEquals(700, NativeLibrary.neededMegabytes("Linux", "amd64", false));
+    assertEquals(800, NativeLibrary.neededMegabytes("Linux", "aarch64", false));
+    assertEquals(1300, NativeLibrary.neededMegabytes("Linux", "amd64", true));
   }
 }

@@ -158,4 +158,30 @@ class DoctorCommandTest {
         found);
     assertEquals(List.of("df"), List.of(folder.toFile().list()));
   }
+
+  @ParameterizedTest
+  @CsvSource({"linux-x86_64, enough disk space", "linux-x86_64-gpu, needs 1550 MB"})
+  void aGpuBuildNeedsMoreSpaceEvenIfTheOtherIsUnpacked(
+      String platform, String expected, @TempDir Path folder) throws Exception {
+    Path df =
+        Files.writeString(
+            folder.resolve("df"), "#!/bin/sh\necho; echo disk 5000000 0 1200000 1% /\n");
+    assertTrue(df.toFile().setExecutable(true));
+    Files.createFile(
+        Files.createDirectory(folder.resolve("linux-x86_64")).resolve("libtensorflow_cc.so.2"));
+    String classPath =
+        System.setProperty("java.class.path", "tensorflow-core-native-1.1.0-" + platform + ".jar");
+    try {
+      String found =
+          findings(
+              "--install-dir",
+              folder + "/jars",
+              "--env",
+              "PATH=" + folder + ":" + System.getenv("PATH"),
+              "GARRISON_JAVA_OPTS=-Dorg.bytedeco.javacpp.cachedir=" + folder);
+      assertTrue(found.contains(expected), found);
+    } finally {
+      System.setProperty("java.class.path", classPath);
+    }
+  }
 }

@@ -226,4 +226,36 @@ class LaunchTest {
             .map(line -> line.contains(" -Pgpu "))
             .toList());
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "x86_64, true, 2, needs a JDK for arm64",
+    "x86_64, false, 2, needs a JDK for arm64",
+    "aarch64, true, 0, building",
+    "aarch64, false, 0, building"
+  })
+  void appleSiliconNeedsAJdkForArm64(
+      String architecture, boolean inReleaseFile, int status, String expected) throws Exception {
+    tree.script("tools/bin/uname", "echo Darwin arm64");
+    tree.script("tools/bin/sw_vers", "echo 15.1");
+    if (inReleaseFile) {
+      Files.writeString(
+          home.resolve("tools/release"), "JAVA_VERSION=\"21\"\nOS_ARCH=\"" + architecture + "\"\n");
+    } else {
+      tree.script("tools/bin/java", "echo '    os.arch = " + architecture + "'");
+    }
+    List<String> said = SourceTree.end(status, start());
+    assertTrue(said.size() == 1 && said.get(0).contains(expected), said.toString());
+  }
+
+  @Test
+  void onlyTheHarmlessErrorsOfTheGpuLibraryAreFiltered() throws Exception {
+    String harmless =
+        "E0000 00:00:1.2 7 cuda_dnn.cc:8310] Unable to register cuDNN factory: Attempting to register factory for plugin cuDNN when one has already been registered";
+    String real = "E0000 Loaded runtime CuDNN library: 9.1.0 but source was compiled with: 9.3.0";
+    tree.script("tools/bin/java", "echo '%s\n%s' >&2".formatted(harmless, real));
+    // The pipe makes the script wait for the filter, which outlives the JVM.
+    tree.script("bin/runner", "bash bin/launch runner some.Main 2>&1 | cat >&2");
+    assertEquals(List.of(BUILDING, real), SourceTree.end(0, start()));
+  }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Resources;
+import dev.garrison.core.NativeLibrary;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
@@ -74,6 +75,7 @@ public record Bootstrap(
     // First: the shell needs it to find programs, and it cannot override the script's own variables
     environment.forEach((name, value) -> assign(script, "export " + name, value));
     assign(script, OWN + "platform", platform);
+    assign(script, OWN + "gpu", NativeLibrary.isGpuBuild() ? "yes" : "");
     assign(script, OWN + "id", distribution);
     // A colon, as in IPv6 addresses, would split a class path
     assign(script, OWN + "base", base.replace("%h", host.replace(':', '-')));

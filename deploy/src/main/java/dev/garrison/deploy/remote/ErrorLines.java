@@ -32,6 +32,7 @@ final class ErrorLines {
       Pattern.compile(
           "WARNING: Using incubator modules.*|WARNING: All log messages before absl.*"
               + "|I0000 .*mlir_graph_optimization_pass.*"
+              + "|.*Unable to register cu(FFT|DNN|BLAS) factory: .*already been registered"
               + "|Error: Could not create the Java Virtual Machine\\."
               + "|Error: A fatal exception has occurred\\. Program will exit\\.");
 

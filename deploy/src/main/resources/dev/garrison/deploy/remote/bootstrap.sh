@@ -1,4 +1,4 @@
-# Read by a host's POSIX shell from its standard input, with the variables garrison_platform, _id,
+# Read by a host's POSIX shell from its standard input, with the variables garrison_platform, _gpu, _id,
 # _jars, _base, _java, _nice and _main set by Bootstrap; a node's environment has no names that begin like
 # these. What the deployer is to hear begins with @garrison; it sends nothing that it was not asked
 # for, so no program here can read too much of the standard input.
@@ -196,7 +196,8 @@ lack_of_space() {
   fi
   garrison_need=700
   [ "$(uname -sm)" != 'Linux aarch64' ] || garrison_need=800
-  [ -z "$(find "$garrison_cache/." -name 'libtensorflow_cc*' -type f 2>/dev/null)" ] || garrison_need=0
+  [ -z "$garrison_gpu" ] || garrison_need=1300
+  [ -z "$(find "$garrison_cache/." -path "*${garrison_gpu:+x86_64-gpu}*" -name 'libtensorflow_cc*' -type f 2>/dev/null)" ] || garrison_need=0
   garrison_disk=$(disk_of "$garrison_base")
   if [ -n "$garrison_disk" ] && [ "${garrison_disk%% *}" -lt "$1" ]; then
     printf '%s\n' "$garrison_base needs $1 MB and has ${garrison_disk%% *} MB free; free space, or choose another --install-dir"

@@ -109,7 +109,9 @@ class DeploymentTest extends ScriptedHosts {
         "bin/launch",
         NODE.replace(
             "echo @garrison credentials",
-            "echo 'WARNING: Using incubator modules: x' >&2; echo 'warn: y' >&2;"
+            "echo 'WARNING: Using incubator modules: x' >&2;"
+                + " echo 'E0000 00:00:1.2 7 cuda_dnn.cc:8310] Unable to register cuDNN factory: Attempting to register factory for plugin cuDNN when one has already been registered' >&2;"
+                + " echo 'warn: y' >&2;"
                 // More blank lines than a pipe holds
                 + " printf '%0200000d' 0 | tr 0 '\\n' >&2; : >'"
                 + folder
