@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Computes a stretch of a run again, in a temporary folder, and compares the checksums. */
 record Verification(PluginRegistry registry, Path dir, OptionValues options) {
@@ -93,6 +94,7 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
           .withRemedy("verify it with Garrison " + run.build());
     }
     difference.ifPresent(text -> considerProcessors(run, stretch, start, to, text));
+    difference.ifPresent(text -> reportOtherJdks(run, start, to));
     for (long step : store.steps().subSet(Math.max(1, start), true, to, true)) {
       if (step == start && step == lastWithoutChecksum(claimed)) {
         System.out.printf("not checked: the checkpoint of step %d is older than checksums%n", step);
@@ -250,15 +252,38 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
     }
   }
 
-  /** One for each part of the run within the stretch; unknown for nodes, and in older runs. */
-  private static List<Optional<String>> processors(JsonObject run, long start, long to) {
+  /** Names the other JDKs that computed the steps, since they may explain a difference. */
+  private static void reportOtherJdks(SavedRun run, long start, long to) {
+    String here = Runtime.version().toString();
+    List<String> others =
+        run.get(
+            json ->
+                parts(json, start, to)
+                    .map(part -> part.getAsJsonObject("machine").get("java").getAsString())
+                    .filter(version -> !version.equals(here))
+                    .distinct()
+                    .toList());
+    if (!others.isEmpty()) {
+      System.out.printf(
+          "possible cause: the run had JDK %s, not %s, and the noise of runs begun before 0.6.0 or with generator:jdk depends on it; set JAVA_HOME to the run's JDK%n",
+          String.join(" and ", others), here);
+    }
+  }
+
+  /** Returns the descriptions of the run's parts that overlap the stretch. */
+  private static Stream<JsonObject> parts(JsonObject run, long start, long to) {
     List<JsonObject> parts = new ArrayList<>(List.of(run));
     if (run.has("history")) {
       run.getAsJsonArray("history").forEach(part -> parts.add(part.getAsJsonObject()));
     }
     return parts.stream()
         .filter(part -> part.get("first-step").getAsLong() < to)
-        .filter(part -> !part.has("last-step") || part.get("last-step").getAsLong() > start)
+        .filter(part -> !part.has("last-step") || part.get("last-step").getAsLong() > start);
+  }
+
+  /** One for each part of the run within the stretch; unknown for nodes, and in older runs. */
+  private static List<Optional<String>> processors(JsonObject run, long start, long to) {
+    return parts(run, start, to)
         .map(
             part ->
                 Optional.ofNullable(part.getAsJsonObject("machine").get("processor"))
