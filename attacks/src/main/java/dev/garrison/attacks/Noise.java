@@ -1,6 +1,7 @@
 package dev.garrison.attacks;
 
 import dev.garrison.core.Arg;
+import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import java.util.SplittableRandom;
@@ -18,25 +19,40 @@ import java.util.SplittableRandom;
 @Plugin(name = "noise", summary = "the worker's own gradient plus normal noise")
 public final class Noise implements LocalAttack {
   private final double std;
+  private final NormalGenerator generator;
   private final Seed seed;
 
   /**
    * @param std at least 0
+   * @param generator the algorithm of the normal numbers
    * @param seed of every step's noise
    */
   public Noise(
       @Arg(name = "std", value = "1", min = 0, help = "standard deviation of each coordinate")
           double std,
+      @Arg(name = "generator", value = "portable", earlier = "jdk", help = NormalGenerator.HELP)
+          NormalGenerator generator,
       Seed seed) {
     this.std = std;
+    this.generator = generator;
     this.seed = seed;
+  }
+
+  /**
+   * Uses the portable generator.
+   *
+   * @deprecated use the constructor that takes a {@link NormalGenerator}
+   */
+  @Deprecated
+  public Noise(double std, Seed seed) {
+    this(std, NormalGenerator.PORTABLE, seed);
   }
 
   @Override
   public boolean tamper(long step, float[] proposal) {
     SplittableRandom random = seed.derive("noise", step).random();
     for (int j = 0; j < proposal.length; j++) {
-      proposal[j] = (float) (proposal[j] + std * random.nextGaussian());
+      proposal[j] = (float) (proposal[j] + std * generator.next(random));
     }
     return true;
   }

@@ -1,6 +1,7 @@
 package dev.garrison.attacks;
 
 import dev.garrison.core.Arg;
+import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 
@@ -19,8 +20,20 @@ public final class Random implements ColludingAttack {
       @Arg(name = "mean", value = "0", help = "mean of each coordinate") double mean,
       @Arg(name = "std", value = "1", min = 0, help = "standard deviation of each coordinate")
           double std,
+      @Arg(name = "generator", value = "portable", earlier = "jdk", help = NormalGenerator.HELP)
+          NormalGenerator generator,
       Seed seed) {
-    delegate = new RandomRows(mean, std, seed);
+    delegate = new RandomRows(mean, std, generator, seed);
+  }
+
+  /**
+   * Uses the portable generator.
+   *
+   * @deprecated use the constructor that takes a {@link NormalGenerator}
+   */
+  @Deprecated
+  public Random(double mean, double std, Seed seed) {
+    this(mean, std, NormalGenerator.PORTABLE, seed);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.core.Arg;
+import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import java.util.SplittableRandom;
@@ -29,21 +30,36 @@ import java.util.SplittableRandom;
 public final class RandomRows implements ColludingAttack {
   private final double mean;
   private final double std;
+  private final NormalGenerator generator;
   private final Seed seed;
 
   /**
    * @param mean finite
    * @param std at least 0
+   * @param generator the algorithm of the normal numbers
    * @param seed of every step's draw
    */
   public RandomRows(
       @Arg(name = "mean", value = "0", help = "mean of each coordinate") double mean,
       @Arg(name = "std", value = "1", min = 0, help = "standard deviation of each coordinate")
           double std,
+      @Arg(name = "generator", value = "portable", earlier = "jdk", help = NormalGenerator.HELP)
+          NormalGenerator generator,
       Seed seed) {
     this.mean = mean;
     this.std = std;
+    this.generator = generator;
     this.seed = seed;
+  }
+
+  /**
+   * Uses the portable generator.
+   *
+   * @deprecated use the constructor that takes a {@link NormalGenerator}
+   */
+  @Deprecated
+  public RandomRows(double mean, double std, Seed seed) {
+    this(mean, std, NormalGenerator.PORTABLE, seed);
   }
 
   @Override
@@ -57,7 +73,7 @@ public final class RandomRows implements ColludingAttack {
 
   private void draw(SplittableRandom random, float[] row) {
     for (int j = 0; j < row.length; j++) {
-      row[j] = (float) (mean + std * random.nextGaussian());
+      row[j] = (float) (mean + std * generator.next(random));
     }
   }
 }

@@ -2,7 +2,10 @@ package dev.garrison.tools;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.garrison.core.NormalGenerator;
 import dev.garrison.runner.Main;
 import dev.garrison.testing.Architecture;
 import dev.garrison.tools.advise.internal.Advise;
@@ -21,6 +24,7 @@ import dev.garrison.tools.signsgd.SignSgd;
 import dev.garrison.tools.site.internal.Site;
 import dev.garrison.tools.sweep.Sweep;
 import dev.garrison.tools.watch.Watch;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -66,5 +70,44 @@ class ArchitectureTest {
         Replay.class,
         Site.class,
         Watch.class);
+  }
+
+  /** The class java.util.Random may draw normal numbers, since it specifies its algorithm. */
+  @Test
+  void nothingDrawsByAnAlgorithmThatJdksChange() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(NormalGenerator.class)
+        .should()
+        .accessTargetWhere(
+            method("(?!java\\.util\\.Random\\.nextGaussian\\(\\)).*\\.next(Gaussian|Exponential)"))
+        .orShould()
+        .accessTargetWhere(method("java\\.util\\.random\\..*\\.getDefault"))
+        .because("NormalGenerator.PORTABLE gives the same numbers on every JDK")
+        .check(CLASSES);
+  }
+
+  /** The exempt classes compute only figures, messages and reports. */
+  @Test
+  void trainingCallsNoFunctionWhoseRoundingIsUnspecified() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.garrison.runner.figures..")
+        .and()
+        .haveNameNotMatching(
+            ".*\\.(BudgetText|DrawnFaults|GroupEpsilon|Measures|Prediction|Rates|RunResult|Statistics|WorkersFigure)")
+        .should()
+        .accessTargetWhere(
+            method(
+                "java\\.lang\\.Math\\.(exp|expm1|log|log10|log1p|pow|cbrt|hypot|a?(sin|cos|tan)[h2]?)"))
+        .because("StrictMath gives the same bits on every JDK")
+        .check(CLASSES);
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> method(String regex) {
+    Pattern pattern = Pattern.compile(regex + "\\(");
+    return DescribedPredicate.describe(
+        "the method is %s".formatted(regex),
+        access -> pattern.matcher(access.getTarget().getFullName()).lookingAt());
   }
 }

@@ -59,7 +59,7 @@ public final class LeastDiameter {
 
   /** Operations for m of n points whose conflicts are as hard to meet as they can be. */
   public static double mostOperations(int n, int m) {
-    return Math.pow(GROWTH, n - m) * n * n * (n + Math.log(n));
+    return StrictMath.pow(GROWTH, n - m) * n * n * (n + StrictMath.log(n));
   }
 
   /** Takes each point, in order, that some solution with those taken before it has. */

@@ -66,7 +66,7 @@ public final class LeastVariance {
     for (int i = 1; i <= n - m; i++) {
       sets *= (double) (m + i) / i;
     }
-    return sets * n / m * Math.pow(m, 3) / 6;
+    return sets * n / m * StrictMath.pow(m, 3) / 6;
   }
 
   private void extend(int size, int from) {

@@ -123,8 +123,8 @@ final class CyclicCode {
     double all = 0;
     for (double[] product : products) {
       double[] some = Arrays.stream(right).mapToDouble(worker -> product[worker]).toArray();
-      residual = Math.hypot(residual, waves.residual(some));
-      all = Math.hypot(all, OrthogonalColumns.length(some));
+      residual = StrictMath.hypot(residual, waves.residual(some));
+      all = StrictMath.hypot(all, OrthogonalColumns.length(some));
     }
     return residual <= ROUNDING * all;
   }
@@ -207,6 +207,6 @@ final class CyclicCode {
       real += weights[2 * t - 2] * cos - weights[2 * t - 1] * sin;
       imaginary += weights[2 * t - 2] * sin + weights[2 * t - 1] * cos;
     }
-    return Math.hypot(real, imaginary);
+    return StrictMath.hypot(real, imaginary);
   }
 }

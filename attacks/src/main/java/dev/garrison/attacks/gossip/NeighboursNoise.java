@@ -5,6 +5,7 @@ import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.Noise;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Arg;
+import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 
@@ -18,18 +19,33 @@ import dev.garrison.core.Seed;
     paper = "Wu, Chen, Ling 2023, IOS, IEEE Transactions on Signal Processing")
 public final class NeighboursNoise implements NeighbourhoodAttack {
   private final double std;
+  private final NormalGenerator generator;
   private final Seed seed;
 
   /**
    * @param std at least 0
+   * @param generator the algorithm of the normal numbers
    * @param seed of the noise
    */
   public NeighboursNoise(
       @Arg(name = "std", value = "30", min = 0, help = "standard deviation of each coordinate")
           double std,
+      @Arg(name = "generator", value = "portable", earlier = "jdk", help = NormalGenerator.HELP)
+          NormalGenerator generator,
       Seed seed) {
     this.std = std;
+    this.generator = generator;
     this.seed = seed;
+  }
+
+  /**
+   * Uses the portable generator.
+   *
+   * @deprecated use the constructor that takes a {@link NormalGenerator}
+   */
+  @Deprecated
+  public NeighboursNoise(double std, Seed seed) {
+    this(std, NormalGenerator.PORTABLE, seed);
   }
 
   @Override
@@ -45,6 +61,7 @@ public final class NeighboursNoise implements NeighbourhoodAttack {
   @Override
   public void forge(PeerView view, int speaker, float[] message) {
     RowMeans.mean(view.honestNeighboursModels(), message);
-    new Noise(std, seed.derive("victim", view.victim(), speaker)).tamper(view.round(), message);
+    new Noise(std, generator, seed.derive("victim", view.victim(), speaker))
+        .tamper(view.round(), message);
   }
 }

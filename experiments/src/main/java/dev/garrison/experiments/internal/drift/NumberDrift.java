@@ -139,7 +139,7 @@ public final class NumberDrift {
    */
   private boolean isOneSided() {
     double z = Math.max(0, Math.max(scaling.apply(own.min()), -scaling.apply(own.max())));
-    return (double) own.count() * Math.log1p(z * z) >= EVIDENCE;
+    return (double) own.count() * StrictMath.log1p(z * z) >= EVIDENCE;
   }
 
   /**
@@ -148,7 +148,8 @@ public final class NumberDrift {
    */
   private boolean isTooLow() {
     double shortfall =
-        Math.max(0, scaling.mean() - own.mean()) / Math.hypot(scaling.mean(), scaling.deviation());
+        Math.max(0, scaling.mean() - own.mean())
+            / StrictMath.hypot(scaling.mean(), scaling.deviation());
     return own.min() >= 0 && (double) own.count() * shortfall * shortfall / 2 >= EVIDENCE;
   }
 

@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.peers;
 
+import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.TorchRandom;
 import dev.garrison.experiments.Weight;
@@ -11,11 +12,12 @@ final class FirstModels {
   private FirstModels() {}
 
   /** The common parameters plus a node's own normal noise. */
-  static float[] around(float[] parameters, double deviation, Seed seed) {
+  static float[] around(
+      float[] parameters, double deviation, NormalGenerator generator, Seed seed) {
     float[] model = parameters.clone();
     SplittableRandom random = seed.random();
     for (int k = 0; deviation > 0 && k < model.length; k++) {
-      model[k] += (float) (deviation * random.nextGaussian());
+      model[k] += (float) (deviation * generator.next(random));
     }
     return model;
   }

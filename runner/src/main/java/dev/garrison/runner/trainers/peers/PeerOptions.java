@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.EdgeWeights;
 import dev.garrison.core.Arg;
+import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import java.util.OptionalInt;
@@ -23,6 +24,7 @@ import java.util.OptionalInt;
  * @param torchSeed makes node i start at PyTorch's normal numbers of this seed plus i, times the
  *     spread
  * @param replay local steps after which a node starts again with its first batch; empty for never
+ * @param generator the algorithm of the normal numbers that the spread multiplies
  */
 public record PeerOptions(
     @Arg(name = "graph", value = "ring", help = "communication graph") PluginSpec graph,
@@ -96,11 +98,54 @@ public record PeerOptions(
             min = 1,
             help =
                 "local steps after which a node repeats its batches and random draws; unset: never")
-        OptionalInt replay) {
+        OptionalInt replay,
+    @Arg(
+            name = "generator",
+            value = "portable",
+            earlier = "jdk",
+            help = "with spread, unless pytorch-seed is given: " + NormalGenerator.HELP)
+        NormalGenerator generator) {
   /** Refuses a seed for a spread of zero. */
   public PeerOptions {
     if (torchSeed.isPresent() && spread == 0) {
       throw new UserException("pytorch-seed: goes with a spread above 0, like spread:6");
     }
+  }
+
+  /**
+   * Uses the portable generator.
+   *
+   * @deprecated use the constructor that takes a {@link NormalGenerator}
+   */
+  @Deprecated
+  public PeerOptions(
+      PluginSpec graph,
+      PluginSpec algorithm,
+      EdgeWeights.Kind weights,
+      boolean lazy,
+      OptionalInt bound,
+      boolean knownBound,
+      Meetings.Kind exchange,
+      OptionalInt interval,
+      String pace,
+      double weightDecay,
+      double spread,
+      OptionalInt torchSeed,
+      OptionalInt replay) {
+    this(
+        graph,
+        algorithm,
+        weights,
+        lazy,
+        bound,
+        knownBound,
+        exchange,
+        interval,
+        pace,
+        weightDecay,
+        spread,
+        torchSeed,
+        replay,
+        NormalGenerator.PORTABLE);
   }
 }
