@@ -41,8 +41,8 @@
     <aircompressor.version>2.0.3</aircompressor.version>
     <archunit.version>1.4.1</archunit.version>
     <awssdk.version>2.59.7</awssdk.version>
-    <batik.version>1.19</batik.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <batik.version>1.20</batik.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <brotli.version>0.1.2</brotli.version>
     <commons-cli.version>1.10.0</commons-cli.version>
     <hipparchus.version>4.1</hipparchus.version>
@@ -52,7 +52,7 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <grpc.version>1.85.1</grpc.version>
-    <gson.version>2.14.0</gson.version>
+    <gson.version>2.15.0</gson.version>
     <guava.version>33.6.0-jre</guava.version>
     <jacoco.version>0.8.15</jacoco.version>
     <jfreechart.version>1.5.6</jfreechart.version>
@@ -60,7 +60,7 @@
     <jna.version>5.19.1</jna.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.1</junit.version>
-    <log4j.version>2.25.6</log4j.version>
+    <log4j.version>2.26.1</log4j.version>
     <!-- Also decides the version of the TLS library, netty-tcnative -->
     <netty.version>4.2.22.Final</netty.version>
     <!-- What TensorFlow and grpc-java both run with -->
@@ -68,6 +68,7 @@
     <!-- Fills memory that it is given, which SvhnFile relies on: try that with another version -->
     <mfl.version>0.5.15</mfl.version>
     <parquet.version>1.18.2</parquet.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
     <progressbar.version>0.10.2</progressbar.version>
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -388,6 +389,12 @@
         <groupId>de.rototor.pdfbox</groupId>
         <artifactId>graphics2d</artifactId>
         <version>3.0.5</version>
+      </dependency>
+      <dependency>
+        <!-- graphics2d asks for an older one -->
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>pdfbox</artifactId>
+        <version>${pdfbox.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

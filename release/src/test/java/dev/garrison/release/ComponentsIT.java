@@ -1,6 +1,7 @@
 package dev.garrison.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,5 +23,11 @@ class ComponentsIT {
     Files.writeString(fresh, Components.ofThisBuild());
     assertEquals(
         -1, Files.mismatch(fresh, shipped), "out of date; copy " + fresh + " to " + shipped);
+  }
+
+  @Test
+  void scannersFindTheVersionsOfCurlAndLibpng() throws IOException {
+    assertTrue(Desk.read(FILE).contains("pkg:generic/curl@"));
+    assertTrue(Desk.read(FILE).contains("pkg:generic/libpng@"));
   }
 }
