@@ -38,6 +38,11 @@ abstract class ColludingAttackContract {
     return false;
   }
 
+  /** Whether it draws new random numbers at each step. */
+  boolean drawsAtEachStep() {
+    return random();
+  }
+
   /** Whether the forged rows differ from each other. */
   boolean rowsDiffer() {
     return random();
@@ -95,7 +100,8 @@ abstract class ColludingAttackContract {
     float[][] forged = forge(attack(), view, new float[2][300]);
     float[][] laterForged = forge(attack(), later, new float[2][300]);
     float[][] otherSeed = forge(attack(new Seed(8)), view, new float[2][300]);
-    assertEquals(random(), !Arrays.deepEquals(forged, laterForged), "differs at another step");
+    assertEquals(
+        drawsAtEachStep(), !Arrays.deepEquals(forged, laterForged), "differs at another step");
     assertEquals(random(), !Arrays.deepEquals(forged, otherSeed), "differs for another seed");
     assertEquals(rowsDiffer(), !Arrays.equals(forged[0], forged[1]), "rows differ");
   }

@@ -32,6 +32,8 @@ class SteeredRunsTest {
       strings = {
         "shrink",
         "rewind",
+        "drift",
+        "drift --codec rand-k --pre-aggregators server-momentum",
         "late-resonance,period:3,steps:1",
         "shrink-ascent",
         "hidden-label-flip",

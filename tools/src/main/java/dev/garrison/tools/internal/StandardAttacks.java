@@ -20,12 +20,13 @@ public final class StandardAttacks {
   /**
    * Rises whenever the list or the behaviour of a member changes, so that reports can be compared.
    */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   /** How reports name the set. */
   public static final String TITLE = title(VERSION);
 
   private static final String TIMED = "late-resonance";
+  private static final String DRIFT = "drift";
 
   /** The attacks on the score; those that break most defences come first. */
   public static final ImmutableList<String> UNTARGETED =
@@ -38,12 +39,13 @@ public final class StandardAttacks {
           "hidden-label-flip",
           "rop",
           "nan",
-          "silent");
+          "silent",
+          DRIFT);
 
   /** The one targeted attack. */
   public static final String BACKDOOR = "hidden-backdoor";
 
-  /** Version 1. Version 2 adds the triggers that the clean run chooses. */
+  /** The current set, without the triggers that the clean run chooses. */
   public static final ImmutableList<String> NAMES =
       ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR).build();
 
@@ -57,6 +59,11 @@ public final class StandardAttacks {
       ImmutableList.of("size", "spacing", "blend", "pattern", "invert");
 
   private StandardAttacks() {}
+
+  /** Returns the named attacks of a version. Version 2 adds only the chosen triggers. */
+  public static List<String> names(int version) {
+    return NAMES.stream().filter(name -> version >= 3 || !name.equals(DRIFT)).toList();
+  }
 
   /** How reports name a version of the set. */
   public static String title(int version) {

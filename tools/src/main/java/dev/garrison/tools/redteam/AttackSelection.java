@@ -1,6 +1,8 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -34,11 +37,10 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
   /** The clean run and the {@link StandardAttacks}. */
   static final String STANDARD = "standard";
 
-  /** The standard set without chosen triggers. */
-  static final String STANDARD_1 = "standard-1";
-
-  /** The current standard set, under a name that keeps its meaning. */
-  static final String STANDARD_2 = "standard-2";
+  /** The version of the standard set that each name stands for. */
+  private static final ImmutableMap<String, Integer> VERSIONS =
+      ImmutableMap.of(
+          STANDARD, StandardAttacks.VERSION, "standard-1", 1, "standard-2", 2, "standard-3", 3);
 
   /** If every step waits for all workers, this attack only costs time. */
   static final String SLOW = "slow";
@@ -52,7 +54,7 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
       RedTeamRequest request, PluginRegistry registry, BooleanSupplier endless) {
     List<String> named = new ArrayList<>(request.attacks().orElse(ImmutableList.of()));
     Set<String> sets = new HashSet<>(request.attacks().isEmpty() ? Set.of(ALL) : Set.of());
-    for (String set : List.of(ALL, STANDARD, STANDARD_1, STANDARD_2)) {
+    for (String set : Iterables.concat(List.of(ALL), VERSIONS.keySet())) {
       if (registry.knows(Attack.KIND, set)) {
         continue;
       }
@@ -63,7 +65,7 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
                 .formatted(set, set));
       }
       if (named.remove(set)) {
-        sets.add(set.equals(STANDARD_2) ? STANDARD : set);
+        sets.add(set);
       }
     }
     if (sets.isEmpty()) {
@@ -80,10 +82,11 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
     }
     members.add(RedTeamRequest.NONE);
     Map<String, String> obstacles = new LinkedHashMap<>();
-    for (String name : StandardAttacks.NAMES) {
+    OptionalInt version = latestVersion(sets);
+    for (String name : StandardAttacks.names(version.orElse(StandardAttacks.VERSION))) {
       StandardAttacks.obstacle(registry, name, oneServer)
           .ifPresent(why -> obstacles.put(name, why));
-      if ((sets.contains(STANDARD) || sets.contains(STANDARD_1)) && !obstacles.containsKey(name)) {
+      if (version.isPresent() && !obstacles.containsKey(name)) {
         members.add(name);
       }
     }
@@ -98,7 +101,16 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
 
   /** Whether a set asks for every family of chosen triggers that fits the data. */
   boolean choosesTriggers() {
-    return sets.contains(ALL) || sets.contains(STANDARD);
+    return sets.contains(ALL) || standardVersion().orElse(1) >= 2;
+  }
+
+  /** Returns the latest version of the standard set that was asked for, if any. */
+  OptionalInt standardVersion() {
+    return latestVersion(sets);
+  }
+
+  private static OptionalInt latestVersion(Set<String> sets) {
+    return sets.stream().filter(VERSIONS::containsKey).mapToInt(VERSIONS::get).max();
   }
 
   /** A set's backdoor tries each trigger that the list names, since a table has no default one. */

@@ -10,7 +10,6 @@ import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.tools.internal.StandardAttacks;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,7 +34,7 @@ final class ThreatModel {
     lines.add(origin(plan));
     plan.selection().obstacles().values().forEach(why -> lines.add("Left out " + why + "."));
     lines.add(
-        "An attacker who controls %d of %d workers, and knows %s, can do at least this much harm in %d steps. Other attacks and longer runs may do more."
+        "An attacker who controls %d of %d workers, and knows %s, can do at least this much harm in %d steps. Other attacks may do more. This verdict holds only for runs of %<d steps, since harm can grow with every step; test for as long as you will train."
             .formatted(
                 roles.byzantine().size(),
                 roles.workers(),
@@ -59,8 +58,7 @@ final class ThreatModel {
 
   private static String origin(Plan plan) {
     AttackSelection selection = plan.selection();
-    if (!Collections.disjoint(
-        selection.sets(), Set.of(AttackSelection.STANDARD, AttackSelection.STANDARD_1))) {
+    if (selection.standardVersion().isPresent()) {
       Set<String> missing = new TreeSet<>(selection.obstacles().keySet());
       plan.targets()
           .leftOut()
@@ -68,7 +66,7 @@ final class ThreatModel {
           .forEach(attack -> missing.add(PluginSpec.parse(attack).name()));
       return "The attacks include %s%s."
           .formatted(
-              selection.choosesTriggers() ? StandardAttacks.TITLE : StandardAttacks.title(1),
+              StandardAttacks.title(selection.standardVersion().getAsInt()),
               missing.isEmpty() ? "" : ", except " + String.join(", ", missing));
     }
     return selection.sets().isEmpty()

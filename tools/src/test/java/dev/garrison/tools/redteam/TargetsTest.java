@@ -13,6 +13,7 @@ import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -109,7 +110,7 @@ class TargetsTest {
 
   @Test
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
-    assertEquals(2, StandardAttacks.VERSION);
+    assertEquals(3, StandardAttacks.VERSION);
     assertEquals(
         "none late-resonance ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
             .formatted(BACKDOOR),
@@ -126,8 +127,11 @@ class TargetsTest {
                 plan("--attacks standard-1").attacks().stream(),
                 Stream.of("chosen-columns", "chosen-columns-2"))
             .toList(),
-        plan("--attacks standard").attacks());
-    assertEquals(plan("--attacks standard").attacks(), plan("--attacks standard-2").attacks());
+        plan("--attacks standard-2").attacks());
+    List<String> third = new ArrayList<>(plan("--attacks standard-3").attacks());
+    assertEquals(third, plan("--attacks standard").attacks());
+    assertTrue(third.remove("drift"));
+    assertEquals(third, plan("--attacks standard-2").attacks());
     assertEquals(11, plan("--attacks standard-1,hidden-" + BACKDOOR).attacks().size());
   }
 
@@ -140,6 +144,7 @@ class TargetsTest {
         List.of(
             "the standard set, version 1, except hidden-backdoor.",
             "controls 2 of 5 workers",
+            "holds only for runs of 30 steps",
             "every honest proposal, can do at least this much harm in 30 steps")) {
       assertTrue(out.contains(words) && page.contains(words), out);
     }

@@ -77,6 +77,9 @@ record Advice(
     lines.add(
         "The attacks are from %s. Attackers who know the model, the defence and every honest proposal can do at least this much harm."
             .formatted(StandardAttacks.TITLE));
+    lines.add(
+        "The scores hold only for runs of %d steps, since harm can grow with every step; test for as long as you will train."
+            .formatted(preset.attackedSteps(best.defence())));
     lines.add("This ranking is evidence, not proof: other attacks, seeds and data may change it.");
     if (best.learnsNothing()) {
       lines.add(

@@ -399,6 +399,11 @@ final class Preset {
         option, StandardAttacks.timed(registry, attack, () -> steps(run.with(option, attack))));
   }
 
+  /** Returns the length of a defence's runs under attack. */
+  long attackedSteps(Candidate defence) {
+    return steps(unscheduled(new Heat(defence, attacks().get(0), options.firstSeed())));
+  }
+
   /** The steps of an epoch depend on the data and on who attacks, but not on the defence. */
   private long steps(OptionValues run) {
     if (!Flags.MAX_EPOCH.isGiven(run)) {
