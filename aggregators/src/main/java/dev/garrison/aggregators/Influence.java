@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The weight of each row in a rule's result, up to a common factor. It is computed only when asked
@@ -11,6 +12,26 @@ import java.util.IdentityHashMap;
 interface Influence {
   /** One weight for each row, none negative. */
   double[] weights();
+
+  /** Returns the share of all weight that clamping has left, which the common factor hides. */
+  default double keptShare() {
+    return 1;
+  }
+
+  /** Returns the influence of the rows before a stage, given how that stage maps weights back. */
+  default Influence through(UnaryOperator<double[]> back) {
+    return new Influence() {
+      @Override
+      public double[] weights() {
+        return back.apply(Influence.this.weights());
+      }
+
+      @Override
+      public double keptShare() {
+        return Influence.this.keptShare();
+      }
+    };
+  }
 
   /** The weights of n rows, of which only those with these numbers count. */
   static double[] ofSome(int n, int[] numbers, double[] weights) {

@@ -3,6 +3,7 @@ package dev.garrison.aggregators;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -327,6 +328,12 @@ public final class Proposals {
             });
   }
 
+  /** Returns the factor by which clamping has lowered all shares of {@link #influence} together. */
+  @Internal
+  public double keptShare(Aggregator rule) {
+    return notedBy(rule).map(Influence::keptShare).orElse(1.0);
+  }
+
   /** A user's rule may call a bundled one on its way, whose weights are not those of the result. */
   private Optional<Influence> notedBy(Aggregator rule) {
     return rule.getClass().getPackage().equals(Proposals.class.getPackage())
@@ -345,7 +352,7 @@ public final class Proposals {
     Proposals stage = seen;
     while (stage != this && stage.origin.isPresent()) {
       Origin made = stage.origin.get();
-      traced = traced.map(later -> () -> made.back().apply(later.weights()));
+      traced = traced.map(made.back());
       stage = made.source();
     }
     ofBundledRule = stage == this ? traced : Optional.empty();
@@ -353,9 +360,14 @@ public final class Proposals {
 
   /** Notes how weights of these rows become weights of the rows that they were made of. */
   Proposals madeOf(Proposals source, UnaryOperator<double[]> back) {
+    return tracedTo(source, later -> later.through(back));
+  }
+
+  /** Notes how the whole influence of these rows becomes that of their source. */
+  Proposals tracedTo(Proposals source, UnaryOperator<Influence> back) {
     origin = Optional.of(new Origin(source, back));
     return this;
   }
 
-  private record Origin(Proposals source, UnaryOperator<double[]> back) {}
+  private record Origin(Proposals source, UnaryOperator<Influence> back) {}
 }

@@ -72,7 +72,9 @@ public final class Winsorize implements PreAggregator, ClampingStep {
       }
       clamp(rows, kept, f);
     }
-    return proposals.withRows(rows).madeOf(proposals, weights -> weights);
+    return proposals
+        .withRows(rows)
+        .tracedTo(proposals, later -> new ClampedInfluence(later, proposals.rows(), rows));
   }
 
   /** Replaces the rows of these numbers by clamped copies, unless one of them is not finite. */

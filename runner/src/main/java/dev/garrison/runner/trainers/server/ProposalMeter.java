@@ -86,10 +86,13 @@ final class ProposalMeter {
    */
   static IntToDoubleFunction influence(Proposals proposals, Aggregator rule, Weights weights) {
     Optional<double[]> shares = proposals.influence(rule);
+    double kept = proposals.keptShare(rule);
     long total =
         IntStream.range(0, proposals.count()).map(proposals::worker).mapToLong(weights::of).sum();
     return i ->
-        shares.isEmpty() ? Double.NaN : shares.get()[i] * total / weights.of(proposals.worker(i));
+        shares.isEmpty()
+            ? Double.NaN
+            : kept * shares.get()[i] * total / weights.of(proposals.worker(i));
   }
 
   private static float root(double squared) {
