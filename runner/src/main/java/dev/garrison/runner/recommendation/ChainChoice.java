@@ -60,6 +60,9 @@ final class ChainChoice {
               + (weighted ? "takes weights" : "skips lost values"));
       return DefenceSpec.parse("trimmed-mean");
     }
-    return DefenceSpec.RECOMMENDED_CHAIN;
+    // Replicated servers could decide differently, and a sparse codec shows only a few coordinates
+    return run.sendsDeltas() && run.config.hasOneServer() && !(codec instanceof SparseCodec)
+        ? DefenceSpec.parse("auto-winsorize caf")
+        : DefenceSpec.RECOMMENDED_CHAIN;
   }
 }

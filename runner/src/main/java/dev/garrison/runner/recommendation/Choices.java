@@ -10,7 +10,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.Federated;
-import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
@@ -19,6 +18,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.trainers.internal.WorkerPlan;
 import dev.garrison.runner.transport.Transport;
 import java.util.ArrayList;
@@ -97,8 +97,7 @@ final class Choices {
 
   /** Whether workers send differences of models, and not gradients. */
   boolean sendsDeltas() {
-    return config.rounds().localSteps() > 0
-        || (config.experiment().name().equals(Tensors.NAME) && !isPrivate());
+    return RunRules.sendsDeltas(config);
   }
 
   /** Whether the training examples are with the workers, whose claims about them must not count. */

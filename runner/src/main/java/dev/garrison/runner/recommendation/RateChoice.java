@@ -71,7 +71,9 @@ final class RateChoice {
           Flags.WORKER_CLIP,
           FallingRate.text(rounded(clip() / Doubles.constrainToRange(peak, 1e-9, 1))));
     }
-    if (steps > 0) {
+    if (appliesDeltasInFull(peak)) {
+      run.choose(Flags.LEARNING_RATE, 1);
+    } else if (steps > 0) {
       // A delta's rate cannot start above 1, so it stays high for longer. So does a user's
       // rate, which is usually one that works as a constant.
       run.schedule(
@@ -84,6 +86,20 @@ final class RateChoice {
       run.warnings.add(
           "the run has no end, so its learning rate cannot fall, and an attacker can make the model oscillate; give a positive --max-step");
     }
+  }
+
+  /**
+   * Returns whether the server adds each aggregated delta as it is. Without momentum or staleness,
+   * nothing delays the updates, so a falling rate would only discard a part of them.
+   */
+  private boolean appliesDeltasInFull(double peak) {
+    return run.sendsDeltas()
+        && peak == 1
+        && run.givenPeak().isEmpty()
+        && run.config.isServed()
+        && run.config.arrivals().isEmpty()
+        && argument("adam-beta1") == 0
+        && Flags.WORKER_MOMENTUM.get(run.given) == 0;
   }
 
   private void chooseMomentum() {

@@ -12,9 +12,11 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.defence.DefenceProperties;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,6 +27,14 @@ public final class RunRules {
   private static final double LONG = 60;
 
   private RunRules() {}
+
+  /** Returns whether workers send differences of models, and not gradients. */
+  @Internal
+  public static boolean sendsDeltas(RunConfig config) {
+    return config.rounds().localSteps() > 0
+        || (config.experiment().name().equals(Tensors.NAME)
+            && !Flags.PRIVACY.isGiven(config.options()));
+  }
 
   /** The context that follows from the configuration alone. */
   public static RuleContext context(PluginRegistry registry, RunConfig config, Cohort cohort) {

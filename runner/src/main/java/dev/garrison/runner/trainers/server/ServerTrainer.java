@@ -44,6 +44,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   private final Optional<Unfreezing> unfreezing;
   private final RowDistances distances;
   private final Senders senders;
+  private final ClampingWarnings clamping;
   private final Optional<BufferAccount> buffers;
   private ParameterServer server;
   private Step current;
@@ -67,6 +68,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
             : Optional.empty();
     buffers.ifPresent(account -> state.add("buffers", account));
     this.senders = new Senders(run.copies().workers(), run.copies().rowsPerWorker());
+    this.clamping = new ClampingWarnings(run, parts);
     this.distances = new RowDistances(parts.settings.attacked());
   }
 
@@ -145,6 +147,9 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
                           Set.copyOf(who.excluded()),
                           Sets.union(Set.copyOf(who.late()), Set.copyOf(who.missing())),
                           Set.copyOf(who.malformed())));
+          if (!report.skipped()) {
+            clamping.check(step.proposals());
+          }
           current = step;
           measured = List.of();
           return listener.accept(
