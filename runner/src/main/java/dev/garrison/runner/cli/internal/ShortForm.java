@@ -22,6 +22,7 @@ import dev.garrison.runner.internal.scores.LatestScore;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.recommendation.task.TaskChoice;
 import dev.garrison.runner.training.Kinds;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -104,47 +104,11 @@ public final class ShortForm {
     try (PluginRegistry registry =
         Libraries.log4jDuring(
             () -> PluginRegistry.load(Kinds.ALL, Flags.plugins(given)).providing(readings))) {
-      PluginSpec typed = data(registry);
-      Optional<EarlierRun> earlier = EarlierRun.find(options, typed);
-      PluginSpec completed = ChosenReading.complete(typed, options, earlier);
-      PluginSpec spec =
-          earlier.map(run -> ChosenReading.keepCopiesTogether(completed, run)).orElse(completed);
-      if (HostFlags.CHECK_DATA.isGiven(given)) {
-        return options.with(Flags.EXPERIMENT.name(), spec).words();
-      }
-      Supplier<DataSummary> reading = () -> ChosenReading.read(registry, spec);
-      DataSummary data =
-          HostFlags.CLIENT.isGiven(given) ? reading.get() : Libraries.tensorFlowDuring(reading);
-      Optional<ModelSearch.Choice> best = Optional.empty();
-      OptionValues adapted = options;
-      if (earlier.isPresent()) {
-        adapted = GivenRate.after(options, earlier.get());
-        choices.add("the reading and the model of the earlier run");
-      } else {
-        data = ChosenReading.splitByKey(registry, data, options, choices::add);
-        data = ChosenReading.keepCopiesTogether(registry, data, options, choices::add);
-        best = new ModelSearch(registry, options, choices::add).choose(data);
-        if (best.isPresent()) {
-          adapted = GivenRate.under(options, best.get().recipe(), choices::add);
-          LatestTrial.of(registry, options, data).ifPresent(this::report);
-        }
-      }
-      return new ChosenOptions(
-              registry,
-              adapted,
-              best.map(ModelSearch.Choice::data).orElse(data),
-              best.map(ModelSearch.Choice::recipe),
-              earlier)
-          .all()
-          .words();
+      TaskChoice task = TaskChoice.of(registry, data(registry), options);
+      choices.addAll(task.reasons());
+      task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
+      return task.options().words();
     }
-  }
-
-  private void report(LatestScore score) {
-    readings = readings.with(LatestScore.class, score);
-    choices.add(
-        "a split that ignores time, although neighbours in time are alike; split:latest tests on the latest rows, and "
-            + score.clause());
   }
 
   /** What {@link #expand} chose by looking at the data, and why; a line each. */

@@ -1,4 +1,4 @@
-package dev.garrison.runner.cli.internal;
+package dev.garrison.runner.recommendation.task;
 
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;

@@ -1,4 +1,4 @@
-package dev.garrison.runner.cli.internal;
+package dev.garrison.runner.recommendation.task;
 
 /** The run's update for a trial: a worker's momentum, and then Adam without its own. One thread. */
 final class TrialOptimizer {

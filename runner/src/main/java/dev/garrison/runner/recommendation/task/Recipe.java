@@ -1,4 +1,4 @@
-package dev.garrison.runner.cli.internal;
+package dev.garrison.runner.recommendation.task;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;

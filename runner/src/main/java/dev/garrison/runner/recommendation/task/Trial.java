@@ -1,4 +1,4 @@
-package dev.garrison.runner.cli.internal;
+package dev.garrison.runner.recommendation.task;
 
 import com.google.common.math.Stats;
 import dev.garrison.experiments.internal.validation.Answers;

@@ -1,4 +1,4 @@
-package dev.garrison.runner.cli.internal;
+package dev.garrison.runner.recommendation.task;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Bindings;

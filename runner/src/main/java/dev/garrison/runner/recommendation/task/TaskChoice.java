@@ -1,0 +1,77 @@
+package dev.garrison.runner.recommendation.task;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.internal.Libraries;
+import dev.garrison.runner.internal.scores.LatestScore;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The task that the short form has chosen for a file.
+ *
+ * @param options the chosen options under their short names, followed by the given ones
+ * @param reasons what was chosen by looking at the data, and why; a line each
+ * @param latestScore the score on the latest rows, if the table is ordered in time
+ */
+@Internal
+public record TaskChoice(
+    OptionValues options, List<String> reasons, Optional<LatestScore> latestScore) {
+  /**
+   * Reads the data, and tries models on them.
+   *
+   * @param typed the experiment that reads the file, with the user's arguments
+   */
+  public static TaskChoice of(PluginRegistry registry, PluginSpec typed, OptionValues given) {
+    Optional<EarlierRun> earlier = EarlierRun.find(given, typed);
+    PluginSpec completed = ChosenReading.complete(typed, given, earlier);
+    PluginSpec spec =
+        earlier.map(run -> ChosenReading.keepCopiesTogether(completed, run)).orElse(completed);
+    if (HostFlags.CHECK_DATA.isGiven(given)) {
+      return new TaskChoice(given.with(Flags.EXPERIMENT.name(), spec), List.of(), Optional.empty());
+    }
+    Supplier<DataSummary> reading = () -> ChosenReading.read(registry, spec);
+    DataSummary data =
+        HostFlags.CLIENT.isGiven(given) ? reading.get() : Libraries.tensorFlowDuring(reading);
+    if (earlier.isEmpty()) {
+      return search(registry, data, given);
+    }
+    return new TaskChoice(
+        new ChosenOptions(
+                registry, GivenRate.after(given, earlier.get()), data, Optional.empty(), earlier)
+            .all(),
+        List.of("the reading and the model of the earlier run"),
+        Optional.empty());
+  }
+
+  private static TaskChoice search(PluginRegistry registry, DataSummary read, OptionValues given) {
+    List<String> reasons = new ArrayList<>();
+    DataSummary data = ChosenReading.splitByKey(registry, read, given, reasons::add);
+    data = ChosenReading.keepCopiesTogether(registry, data, given, reasons::add);
+    Optional<ModelSearch.Choice> best = new ModelSearch(registry, given, reasons::add).choose(data);
+    OptionValues adapted = given;
+    Optional<LatestScore> latest = Optional.empty();
+    if (best.isPresent()) {
+      adapted = GivenRate.under(given, best.get().recipe(), reasons::add);
+      latest = LatestTrial.of(registry, given, data);
+      data = best.get().data();
+    }
+    latest.ifPresent(
+        score ->
+            reasons.add(
+                "a split that ignores time, although neighbours in time are alike; split:latest tests on the latest rows, and "
+                    + score.clause()));
+    return new TaskChoice(
+        new ChosenOptions(
+                registry, adapted, data, best.map(ModelSearch.Choice::recipe), Optional.empty())
+            .all(),
+        List.copyOf(reasons),
+        latest);
+  }
+}

@@ -1,0 +1,2 @@
+/** Chooses the task of a short form: its reading, split, model, optimizer and length. */
+package dev.garrison.runner.recommendation.task;
