@@ -94,7 +94,7 @@ class ShortFormTest {
         "--aggregator caf | --aggregator caf | winsorize",
         "--nb-workers 1 | --f 0 | --nb-workers 7",
         "--attack reverse --nb-real-byz-workers 2 --aggregator bulyan | --nb-workers 11 --f 2 | caf",
-        "--optimizer signum | --lr exponential | --worker-momentum",
+        "--optimizer signum | --learning-rate polynomial | --worker-momentum",
         "--optimizer-args weight-decay:0 | opt-epsilon | weight-decay:0.0",
         "--local-steps 2 --local-learning-rate 0.1 | --keep-best | adam",
         "--audit 1 | --keep-best | --worker-momentum",

@@ -12,7 +12,8 @@ final class ChainChoice {
   private ChainChoice() {}
 
   static void make(Choices run) {
-    if (Flags.ASSIGNMENT.unusual(run.given).isPresent()) {
+    // The short form has always run with redundant batches, and warns if nobody compares them
+    if (Flags.ASSIGNMENT.unusual(run.given).isPresent() && !run.isShortForm()) {
       throw Flags.ASSIGNMENT.refusal(
           "no defence is recommended for redundant batches; name one, like --pre-aggregators vote --aggregator median");
     }

@@ -31,12 +31,15 @@ final class Choices {
   final PluginRegistry registry;
   final RunConfig config;
   final OptionValues given;
+  final RunKind kind;
   final List<String> notes = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
   private final Supplier<Experiment> experiment;
   private OptionValues chosen = OptionValues.none();
 
-  Choices(PluginRegistry registry, RunConfig config, Supplier<Experiment> experiment) {
+  Choices(
+      PluginRegistry registry, RunConfig config, RunKind kind, Supplier<Experiment> experiment) {
+    this.kind = kind;
     this.registry = registry;
     this.config = config;
     this.experiment = Suppliers.memoize(experiment::get);
@@ -89,6 +92,10 @@ final class Choices {
         .filter(text -> !given.has(Flags.LEARNING_RATE.argsName()))
         .map(text -> Doubles.tryParse(text.strip()))
         .filter(rate -> rate >= 0 && Double.isFinite(rate));
+  }
+
+  boolean isShortForm() {
+    return kind != RunKind.FULL_FORM;
   }
 
   boolean isPrivate() {

@@ -35,6 +35,10 @@ final class ClassChoice {
   private ClassChoice() {}
 
   static void make(Choices run) {
+    if (run.isShortForm() && partition(run).filter(ClassChoice::isEven).isPresent()) {
+      // One file that is dealt evenly needs no balancing, so it need not be read again
+      return;
+    }
     Experiment experiment = run.experiment();
     if (experiment instanceof Tensors) {
       run.notes.add(

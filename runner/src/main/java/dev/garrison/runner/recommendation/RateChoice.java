@@ -56,7 +56,10 @@ final class RateChoice {
       run.notes.add(
           "local steps are not clipped, so their rate suits only scaled data; give a lower --local-learning-rate if the loss rises");
     }
-    if (!run.isOpen(Flags.LEARNING_RATE) && run.givenPeak().isEmpty()) {
+    if (run.kind == RunKind.SHORT_FORM_OF_GIVEN_LENGTH && !run.sendsDeltas()) {
+      TaskSchedule.endAtZero(run);
+    }
+    if (!run.isOpen(Flags.LEARNING_RATE) && (run.givenPeak().isEmpty() || run.isShortForm())) {
       return;
     }
     long steps = run.lastStep(0);
@@ -103,7 +106,10 @@ final class RateChoice {
   }
 
   private void chooseMomentum() {
-    if (!run.isOpen(Flags.WORKER_MOMENTUM) || run.sendsDeltas() || optimizer.workerMomentum() > 0) {
+    if (!run.isOpen(Flags.WORKER_MOMENTUM)
+        || run.sendsDeltas()
+        || optimizer.workerMomentum() > 0
+        || Flags.ASSIGNMENT.unusual(run.given).isPresent()) {
       return;
     }
     String weaker = "workers keep no momentum, which leaves attackers more noise to hide in; ";

@@ -47,9 +47,17 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
    */
   public static Recommendation of(
       PluginRegistry registry, RunConfig config, Supplier<Experiment> experiment) {
-    Choices run = new Choices(registry, config, experiment);
+    return of(new Choices(registry, config, RunKind.FULL_FORM, experiment));
+  }
+
+  /** Fits it to a run of a kind, and reads the data only if a choice depends on them. */
+  public static Recommendation of(PluginRegistry registry, RunConfig config, RunKind kind) {
+    return of(new Choices(registry, config, kind, () -> readQuietly(registry, config)));
+  }
+
+  private static Recommendation of(Choices run) {
     if (!resume(run)) {
-      if (config.isServed()) {
+      if (run.config.isServed()) {
         ChainChoice.make(run);
       }
       ClassChoice.make(run);
@@ -131,8 +139,12 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
       return List.of();
     }
     return Stream.concat(
-            Stream.of("chosen: " + ShellWords.join(chosen.words())),
-            notes.stream().map(line -> "note: " + line))
+            Stream.of("chosen: " + ShellWords.join(chosen.words())), noteLines().stream())
         .toList();
+  }
+
+  /** Returns the notes as a program prints them. */
+  public List<String> noteLines() {
+    return notes.stream().map(line -> "note: " + line).toList();
   }
 }

@@ -64,14 +64,20 @@ final class PartsFactory {
             ? asRead
             : KeptSchema.parts(
                 config, asRead, kept -> new TrainerParts(registry, kept, transport, stop));
-    recommended.ifPresent(
-        one -> {
-          one.warnings().forEach(parts.notes()::warn);
-          if (!quietly) {
-            one.lines().forEach(System.out::println);
-            one.warnings().forEach(LOG::warn);
-          }
-        });
+    // A short form has printed its defence in its command, but the warnings belong to the run
+    recommended
+        .or(
+            () ->
+                Optional.ofNullable(registry.provided().values().getInstance(Recommendation.class)))
+        .ifPresent(
+            found -> {
+              found.warnings().forEach(parts.notes()::warn);
+              if (!quietly) {
+                (recommended.isPresent() ? found.lines() : found.noteLines())
+                    .forEach(System.out::println);
+                found.warnings().forEach(LOG::warn);
+              }
+            });
     return parts;
   }
 

@@ -22,6 +22,7 @@ import dev.garrison.runner.internal.scores.LatestScore;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.recommendation.task.TaskChoice;
 import dev.garrison.runner.training.Kinds;
 import java.nio.file.Files;
@@ -48,6 +49,7 @@ public final class ShortForm {
 
   private final List<String> choices = new ArrayList<>();
   private Bindings readings = Bindings.none().with(TableCache.class, new TableCache());
+  private Optional<Recommendation> defence = Optional.empty();
   private final String path;
   private final OptionValues given;
 
@@ -65,6 +67,16 @@ public final class ShortForm {
     Arguments given =
         Arguments.parse(
             CommandLineOptions.withLabel(), Collections.nCopies(words.length, "FILE"), words);
+    return of(given, Set.of());
+  }
+
+  /**
+   * Takes the parsed command line of any program that accepts {@code FILE --label NAME}.
+   *
+   * @param foreign the program's options that are not those of a run
+   */
+  @Internal
+  public static Optional<ShortForm> of(Arguments given, Set<String> foreign) {
     List<String> paths = given.operands();
     if (!given.has(LABEL) && (paths.isEmpty() || !DataFile.isMeant(paths.get(0)))) {
       return Optional.empty();
@@ -79,7 +91,7 @@ public final class ShortForm {
           "\"%s\": expected an option after the file \"%s\"; put a name with spaces in quotes"
               .formatted(paths.get(1 + arguments.size()), paths.get(0)));
     }
-    OptionValues options = ConfigFile.complete(given);
+    OptionValues options = ConfigFile.complete(given.without(foreign));
     for (RunOption<?> option : List.of(Flags.EXPERIMENT, Flags.SCHEMA, HostFlags.SITES)) {
       option.refuseIfGiven(
           options,
@@ -107,7 +119,10 @@ public final class ShortForm {
       TaskChoice task = TaskChoice.of(registry, data(registry), options);
       choices.addAll(task.reasons());
       task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
-      return task.options().words();
+      OptionValues open = ShortFormDefence.withRequiredRule(task.options());
+      defence = ShortFormDefence.of(registry, options, open.words());
+      defence.ifPresent(found -> readings = readings.with(Recommendation.class, found));
+      return defence.map(found -> ShortFormDefence.add(found, open)).orElse(open).words();
     }
   }
 
@@ -115,6 +130,14 @@ public final class ShortForm {
   @Internal
   public List<String> choices() {
     return List.copyOf(choices);
+  }
+
+  /**
+   * Returns the recommended defence that {@link #expand} has added, with its notes and warnings.
+   */
+  @Internal
+  public Optional<Recommendation> defence() {
+    return defence;
   }
 
   /** For the run's registry, so that it need not read or try again what {@link #expand} has. */

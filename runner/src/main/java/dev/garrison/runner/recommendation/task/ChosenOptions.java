@@ -2,14 +2,13 @@ package dev.garrison.runner.recommendation.task;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Ints;
-import dev.garrison.cluster.codec.ChosenCodec;
-import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Model;
+import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
@@ -28,8 +27,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Completes the options of a short form. What the user gave stays, and the other choices adapt to
- * it. After a change here, run benchmarks/peers/short_form.py. Used once.
+ * Completes the task of a short form, whose defence is left to the recommendation. What the user
+ * gave stays, and the other choices adapt to it. After a change here, run
+ * benchmarks/peers/short_form.py. Used once.
  */
 final class ChosenOptions {
   private static final String SMALL_CNN = "cnn,conv1:16,conv2:32,dense1:64";
@@ -70,7 +70,7 @@ final class ChosenOptions {
     choose(Flags.MODEL, model);
     choose(Flags.BATCH_SIZE, batchSize());
     choose(Flags.PARTITION, trainer.declares(Feature.ENSEMBLE) ? "iid" : "all-examples");
-    chooseDefence();
+    chooseWorkers();
     // With local steps the server applies model deltas, which its defaults suit. An ensemble gets
     // the recommended rate
     if (!Flags.LOCAL_STEPS.isGiven(given) && !trainer.declares(Feature.ENSEMBLE)) {
@@ -98,12 +98,18 @@ final class ChosenOptions {
 
   private void inherit(EarlierRun run) {
     for (RunOption<?> option : run.settled()) {
+
       chosen = chosen.without(Set.of(option.alias().orElse(option.name())));
       List<String> stored = run.options().all(option.name());
-      if (stored.size() == 1) {
+      // The recommendation takes the stored defence itself, and extends a schedule that has ended
+      if (stored.size() == 1 && !(isRecommended() && DefenceSpec.OPTIONS.contains(option))) {
         choose(option, stored.get(0));
       }
     }
+  }
+
+  private boolean isRecommended() {
+    return trainer.allows(Feature.SERVER_RULE) && !Flags.AGGREGATOR.isGiven(given);
   }
 
   private PluginSpec experiment() {
@@ -155,7 +161,7 @@ final class ChosenOptions {
   }
 
   /** Every rule works with n = 4f + 3. */
-  private void chooseDefence() {
+  private void chooseWorkers() {
     int attackers = Flags.NB_REAL_BYZ_WORKERS.get(given) + Flags.NB_LOCAL_BYZ_WORKERS.get(given);
     int tolerated = Math.max(1, Flags.NB_DECL_BYZ_WORKERS.find(given).orElse(attackers));
     int workers = Flags.NB_WORKERS.find(given).orElse(Ints.saturatedCast(4L * tolerated + 3));
@@ -166,14 +172,6 @@ final class ChosenOptions {
       choose(
           Flags.NB_DECL_BYZ_WORKERS,
           Math.min((workers - 1) / 2, Math.max(tolerated, (workers - 3) / 4)));
-      // Winsorizing would clamp away the few coordinates that each worker sends
-      boolean mostlyZeros =
-          ChosenCodec.of(registry, Flags.CODEC.get(given)).codec() instanceof SparseCodec sparse
-              && !sparse.sharesMask();
-      if (!Flags.AGGREGATOR.isGiven(given) && !mostlyZeros) {
-        choose(Flags.PRE_AGGREGATORS, "winsorize");
-      }
-      choose(Flags.AGGREGATOR, "caf");
     }
   }
 
@@ -183,7 +181,11 @@ final class ChosenOptions {
         own.filter(
                 spec -> registry.create(Optimizer.KIND, spec, Bindings.none()).workerMomentum() > 0)
             .isPresent();
-    if (!hasMomentum && !Flags.ASSIGNMENT.isGiven(given) && !Flags.AUDIT.isGiven(given)) {
+    // Without a recommended defence, nothing else would replace the momentum that Adam lacks here
+    if (!isRecommended()
+        && !hasMomentum
+        && !Flags.ASSIGNMENT.isGiven(given)
+        && !Flags.AUDIT.isGiven(given)) {
       choose(Flags.WORKER_MOMENTUM, 0.9);
     }
     choose(Flags.OPTIMIZER, adam(weightDecay(linear)));

@@ -23,7 +23,6 @@ import java.util.Optional;
 record EarlierRun(OptionValues options, boolean resumed) {
   private static final ImmutableList<RunOption<?>> OF_THE_METHOD =
       ImmutableList.of(
-          Flags.AGGREGATOR,
           Flags.PRE_AGGREGATORS,
           Flags.OPTIMIZER,
           Flags.LEARNING_RATE,

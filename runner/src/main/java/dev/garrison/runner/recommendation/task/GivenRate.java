@@ -31,8 +31,8 @@ final class GivenRate {
     String rate = given.text(NAME).orElseThrow();
     int halfLife = recipe.halfLife(given);
     notes.accept(
-        "a rate that starts at %s, in place of %s, and halves every %d steps, since a net may not converge at a constant one; --lr fixed,initial-rate:%1$s keeps it constant"
-            .formatted(rate, ChosenOptions.rounded(recipe.rate()), halfLife));
+        "a rate that starts at %s, in place of %s, and falls, since a net may not converge at a constant one; --lr fixed,initial-rate:%1$s keeps it constant"
+            .formatted(rate, ChosenOptions.rounded(recipe.rate())));
     return given.with(NAME, ChosenOptions.schedule(rate, halfLife));
   }
 

@@ -1,0 +1,78 @@
+package dev.garrison.runner.cli.internal;
+
+import com.google.common.primitives.Doubles;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.options.Feature;
+import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.recommendation.RunKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Adds the recommended defence to the task of a short form. */
+final class ShortFormDefence {
+  private ShortFormDefence() {}
+
+  /**
+   * Returns the recommendation, or empty if the run needs none or makes its own. An ensemble does
+   * so, and so does a submitted run, since only its node knows the cluster and the stored run.
+   *
+   * @param given the user's options
+   * @param words those options together with the task's
+   */
+  static Optional<Recommendation> of(
+      PluginRegistry registry, OptionValues given, List<String> words) {
+    if (!Abilities.ofTrainer(given).allows(Feature.SERVER_RULE)
+        || Flags.AGGREGATOR.isGiven(given)
+        || HostFlags.CLIENT.isGiven(given)) {
+      return Optional.empty();
+    }
+    // The completed command line is read again, and its warnings are printed then
+    return Request.read(warning -> {}, words.toArray(String[]::new)).action()
+            instanceof Request.Run run
+        ? Optional.of(Recommendation.of(registry, run.config(), kind(given)))
+        : Optional.empty();
+  }
+
+  /**
+   * Names the recommended rule where {@code --f} alone would be refused: under a user's trainer
+   * that declares no features, and with arguments for the rule.
+   */
+  static OptionValues withRequiredRule(OptionValues task) {
+    boolean required =
+        Abilities.ofTrainer(task).allows(Feature.SERVER_RULE)
+            && !task.has(Flags.AGGREGATOR.name())
+            && !DefenceSpec.isLeftOpen(task.with(Flags.NB_DECL_BYZ_WORKERS.name(), 1));
+    return required
+        ? task.with(
+            Flags.AGGREGATOR.name(), Flags.AGGREGATOR.get(DefenceSpec.RECOMMENDED_CHAIN.options()))
+        : task;
+  }
+
+  /** Returns the task with the recommended options, which may replace its learning rate. */
+  static OptionValues add(Recommendation recommended, OptionValues task) {
+    OptionValues chosen = recommended.chosen();
+    return chosen.has(Flags.LEARNING_RATE.name())
+        ? task.without(Set.of(Flags.LEARNING_RATE.alias().orElseThrow())).with(chosen)
+        : task.with(chosen);
+  }
+
+  private static RunKind kind(OptionValues given) {
+    boolean ownSchedule =
+        given.has(Flags.LEARNING_RATE.argsName())
+            || given
+                .text(Flags.LEARNING_RATE.name())
+                .filter(text -> Doubles.tryParse(text) == null)
+                .isPresent();
+    return !ownSchedule && Flags.in(Scope.LENGTH).stream().anyMatch(given::has)
+        ? RunKind.SHORT_FORM_OF_GIVEN_LENGTH
+        : RunKind.SHORT_FORM;
+  }
+}
