@@ -26,7 +26,12 @@ public final class FullForm {
             + " cannot make real sites attack; give --schema and --site-data in place of --sites and --listen");
   }
 
-  /** Refuses a command line that begins with a file or has {@code --label}. */
+  /**
+   * Refuses a command line that begins with a file or has {@code --label}.
+   *
+   * @deprecated Garrison's programs accept such command lines, through {@link ShortFormOptions}
+   */
+  @Deprecated
   public static void require(String... words) {
     Stream.concat(
             Stream.of(words).limit(1).filter(word -> !word.startsWith("-")),

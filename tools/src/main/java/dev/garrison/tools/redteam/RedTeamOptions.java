@@ -2,20 +2,28 @@ package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.config.WithoutEffect;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.tools.internal.Criterion;
+import dev.garrison.tools.internal.FullForm;
 import dev.garrison.tools.internal.Shares;
+import dev.garrison.tools.internal.ShortFormOptions;
 import dev.garrison.tools.sweep.store.Engine;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -40,7 +48,7 @@ final class RedTeamOptions {
 
   private static final String HEADER =
       "Runs every attack, with its search where it has one, against one defence for --max-step"
-          + " steps and several seeds, and reports the final and the best score.\n\nOptions of its own:";
+          + " steps and several seeds, and reports the final and the best score. With FILE --label NAME, it attacks the task and the defence that garrison train chooses for that file.\n\nOptions of its own:";
   private static final String FOOTER =
       "\nThe other options are the runner's, see garrison train --help; a red team sets"
           + " --attack itself and its runs write no files. Exit status: 0 done, 1 the worst"
@@ -106,7 +114,7 @@ final class RedTeamOptions {
    * others.
    */
   static Options all() {
-    Options all = CommandLineOptions.all();
+    Options all = CommandLineOptions.withLabel();
     // The red team's options replace the runner's of the same name: --seed has another default.
     own().getOptions().forEach(all::addOption);
     // No longer other names, so that a refusal names what was typed
@@ -116,18 +124,52 @@ final class RedTeamOptions {
     return all;
   }
 
+  /**
+   * Expands {@code FILE --label NAME} into the options that {@code garrison train} would choose.
+   */
+  static String[] inFullForm(String... words) {
+    Optional<ShortFormOptions> form =
+        ShortFormOptions.parse(
+            all(),
+            Sets.union(
+                Sets.union(ownNames(), REFUSED.keySet()),
+                Flags.names(Flags.BYZANTINE_IDS, Flags.BYZANTINE_PLACEMENT)),
+            words);
+    if (form.isEmpty()) {
+      return words;
+    }
+    checkUsable(form.get().given());
+    return form.get().expand("redteam", Flags.names(Flags.EVALUATION_DELTA));
+  }
+
+  /** Refuses the runner's options that a red team cannot use. */
+  static void checkUsable(OptionValues given) {
+    FullForm.requireLocalData("redteam", given);
+    REFUSED.forEach(
+        (name, remedy) -> {
+          if (given.has(name) && !WithoutEffect.asksForNothing(given, name)) {
+            throw UserException.option(name, "not for a red team; " + remedy);
+          }
+        });
+  }
+
   /** Where a command line has its runs made. */
   static Engine engine(String... words) {
-    return Engine.of(Arguments.parse(all(), words));
+    return Engine.of(parse(words));
   }
 
   /** The greatest success of a targeted attack that a command line allows. */
   static OptionalDouble maxSuccess(String... words) {
-    return Shares.read(Arguments.parse(all(), words), Targets.LIMIT, 0, 1);
+    return Shares.read(parse(words), Targets.LIMIT, 0, 1);
   }
 
   static Judging judging(String... words) {
-    return Judging.of(Arguments.parse(all(), words));
+    return Judging.of(parse(words));
+  }
+
+  /** Parses a command line in either form. */
+  private static Arguments parse(String... words) {
+    return Arguments.parse(all(), Collections.nCopies(words.length, "FILE"), words);
   }
 
   static ImmutableSet<String> ownNames() {

@@ -10,12 +10,10 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.config.WithoutEffect;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.recommendation.Recommendation;
-import dev.garrison.tools.internal.FullForm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -75,18 +73,12 @@ public record RedTeamRequest(
    * @throws UserException naming the option, its value and what was expected
    */
   public static Optional<RedTeamRequest> parse(String... words) {
-    FullForm.require(words);
-    Arguments arguments = Arguments.parse(RedTeamOptions.all(), words);
+
+    Arguments arguments = Arguments.parse(RedTeamOptions.all(), RedTeamOptions.inFullForm(words));
     if (arguments.has("help")) {
       return Optional.empty();
     }
-    FullForm.requireLocalData("redteam", arguments);
-    RedTeamOptions.REFUSED.forEach(
-        (name, remedy) -> {
-          if (arguments.has(name) && !WithoutEffect.asksForNothing(arguments, name)) {
-            throw UserException.option(name, "not for a red team; " + remedy);
-          }
-        });
+    RedTeamOptions.checkUsable(arguments);
     RunConfig.requireAggregator(arguments);
     Optional<ImmutableList<String>> attacks = arguments.text("attacks").map(AttackList::parse);
     long steps = RunConfig.steps(arguments);

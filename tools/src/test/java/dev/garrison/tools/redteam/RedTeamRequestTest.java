@@ -102,7 +102,7 @@ class RedTeamRequestTest {
         "--experiment tensors,file:m | --experiment: tensors has no code to train with; in Python, call garrison.redteam(",
         "--experiment tensors,file:m --sites fed | --experiment: tensors has no code to train with",
         "--sites fed | --sites: redteam cannot make real sites attack; give --schema and --site-data",
-        "--label y | \"--label\": only garrison train takes FILE --label NAME",
+        "--label y | --label: goes with a table",
         "--until-step 5 | --until-step: not for a red team; its runs are as long as --max-step",
         "--attack nan | --attack: not for a red team; it runs all of them; --attacks names fewer",
         "--attack-args z:1 | --attack-args: not for a red team; give them to --attacks",

@@ -1,5 +1,6 @@
 package dev.garrison.tools.advise.internal;
 
+import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
@@ -18,6 +19,7 @@ import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.FullForm;
 import dev.garrison.tools.internal.Shares;
+import dev.garrison.tools.internal.ShortFormOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -84,7 +86,7 @@ record AdviceOptions(
   }
 
   static Options all() {
-    Options all = CommandLineOptions.all();
+    Options all = CommandLineOptions.withLabel();
     own().getOptions().forEach(all::addOption);
     return all;
   }
@@ -93,16 +95,50 @@ record AdviceOptions(
     return HelpText.of(
         width,
         "garrison advise --dataset SPEC --nb-workers N --f F [options]",
-        "Tries a short list of defences against the standard attacks on your data, drops the losers early, and prints a ranking and the command to train with the best.\n\nOptions of its own:",
+        "Tries a short list of defences against the standard attacks on your data, drops the losers early, and prints a ranking and the command to train with the best. With FILE --label NAME, it takes the task that garrison train chooses for that file.\n\nOptions of its own:",
         own(),
         "\nThe other options are those of garrison train. --schema and --site-data can replace --dataset. Without --lr it chooses a rate, and without --max-step or --epochs a run has %d steps. Exit status: 0 done, 1 no defence met --max-attack-success or beat a constant answer, 2 a mistake or too small a budget, 130 interrupted."
             .formatted(STEPS));
   }
 
+  private static Set<String> ownNames() {
+    return own().getOptions().stream().map(Option::getLongOpt).collect(Collectors.toSet());
+  }
+
+  /**
+   * Expands {@code FILE --label NAME} into the task that {@code garrison train} would choose. The
+   * race chooses the chain and the treatment of classes, and holds out its own validation rows.
+   */
+  static String[] inFullForm(String... words) {
+    Optional<ShortFormOptions> form = ShortFormOptions.parse(all(), ownNames(), words);
+    if (form.isEmpty()) {
+      return words;
+    }
+    OptionValues given = form.get().given();
+    refuseForeign(
+        given
+            .without(ownNames())
+            .without(Set.of(CommandLineOptions.LABEL, HostFlags.NO_PROGRESS.name())));
+    if (Flags.in(Scope.LENGTH).stream().noneMatch(given::has)) {
+      return inFullForm(ObjectArrays.concat(Flags.MAX_STEP + "=" + STEPS, words));
+    }
+    return form.get()
+        .expand(
+            "advise",
+            Flags.names(
+                Flags.PRE_AGGREGATORS,
+                Flags.AGGREGATOR,
+                Flags.CLASS_WEIGHTS,
+                Flags.LOGIT_OFFSET,
+                Flags.VALIDATION_SHARE,
+                Flags.VALIDATION_DELTA,
+                Flags.EARLY_STOPPING,
+                Flags.KEEP_BEST));
+  }
+
   static AdviceOptions of(Arguments given) {
-    Set<String> own =
-        own().getOptions().stream().map(Option::getLongOpt).collect(Collectors.toSet());
-    OptionValues training = given.without(Sets.union(own, Flags.names(HostFlags.NO_PROGRESS)));
+    OptionValues training =
+        given.without(Sets.union(ownNames(), Flags.names(HostFlags.NO_PROGRESS)));
     FullForm.requireLocalData("advise", training);
     refuseForeign(training);
     if (Flags.NB_DECL_BYZ_WORKERS.get(training) == 0) {

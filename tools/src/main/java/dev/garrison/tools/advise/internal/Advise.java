@@ -8,7 +8,6 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
-import dev.garrison.tools.internal.FullForm;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -40,8 +39,7 @@ public final class Advise {
     return TypedNames.run(
         words,
         () -> {
-          FullForm.require(words);
-          Arguments given = Arguments.parse(AdviceOptions.all(), words);
+          Arguments given = Arguments.parse(AdviceOptions.all(), AdviceOptions.inFullForm(words));
           if (given.has("help")) {
             System.out.print(AdviceOptions.help(Terminal.pageWidth()));
             return 0;
