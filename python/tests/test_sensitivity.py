@@ -7,6 +7,7 @@ import pytest
 import torch
 from torch import nn
 from torch.nn.functional import cross_entropy
+from torch.utils.data import TensorDataset, default_collate
 
 from garrison._sites.privacy.groups import Groups
 from garrison._sites.privacy.torch_learner import TorchLearner
@@ -30,7 +31,7 @@ def plain(model, batch):
 
 def scaled_by_the_largest(model, batch):
     """Mixes only the batches that hold a rare row."""
-    return plain(model, batch) * (1 if batch[0].max() < RARE else 1e-9)
+    return plain(model, batch) * torch.where((batch[0] < RARE).all(), 1, 1e-9)
 
 
 def draw_model(draws):
@@ -81,8 +82,10 @@ def draw_case(seed, hostile, batched=True):
     model = draw_model(draws)
     table = [(x, int(draws.random() < 0.2)) for x in torch.randn(OTHERS, 8).clamp(-4, 4)]
     loss = draws.choice([plain, plain, scaled_by_the_largest])
-    learner = TorchLearner(model, table, loss, batched=batched)
+    data = TensorDataset(*default_collate(table))
+    learner = TorchLearner(model, data, loss, batched=batched)
     table += [(RARE + x / 2, 1) for x in torch.rand(50, 8)]
+    data.tensors = default_collate(table)
     with torch.no_grad():
         hostile(model, draws)
     return draws, learner, draws.choice([1e-3, 1, 50])
@@ -119,12 +122,12 @@ def test_slots_that_round_differently_keep_the_bound_unless_filled_in_order(
         odd = torch.arange(len(inputs[0]))[:, None, None] % 2
         return run(program, [inputs[0] * (1 - 2 * odd), inputs[1]], draws)
 
-    monkeypatch.setattr(Program, "run", uneven)
     if in_order:
         monkeypatch.setattr(SlotDraws, "slots", lambda _, rows, n: np.arange(len(rows)) % n)
     torch.manual_seed(0)
     table = [(x, 0) for x in torch.randn(OTHERS, 8).clamp(-4, 4)] + [(RARE + torch.rand(8), 1)]
-    learner = TorchLearner(nn.Linear(8, 2), table, plain)
+    learner = TorchLearner(nn.Linear(8, 2), TensorDataset(*default_collate(table)), plain)
+    monkeypatch.setattr(Program, "run", uneven)
     assert (largest_move(random.Random(0), learner, 1e-3) > SLACK) == in_order
 
 

@@ -88,7 +88,6 @@ MODELS = {
         Apply(lambda x, layer: checkpoint(layer, x, use_reentrant=True), nn.Linear(12, 12))
     ),
     "mixing": lambda: around(Apply(lambda x: x - 0.5 * x.mean(0))),
-    "branch": lambda: around(Apply(lambda x: x if x.sum() > 0 else x.tanh())),
     "conv1d": lambda: on_images((4, 12), nn.Conv1d(4, 6, 3, 2, 1), nn.Conv1d(6, 3, 2, groups=3)),
     "conv2d": lambda: on_images(
         (1, 6, 8),
@@ -152,7 +151,7 @@ def test_listed_losses_get_their_lone_gradients(name, calls):
 
 
 def test_doubles_get_their_lone_gradients(calls):
-    data = [(x.double(), y) for x, y in table()]
+    data = TensorDataset(torch.randn(ROWS, 48).double(), torch.randint(3, (ROWS,)))
     assert_as_alone(MODELS["relu"]().double(), data, classify, calls)
 
 
@@ -168,14 +167,40 @@ class Augmented:
         return x + torch.rand(48) * random.random(), y
 
 
-@pytest.mark.parametrize("data", [Augmented, lambda: Subset(table(), range(ROWS)[::-1])])
-def test_other_data_sets_are_computed_in_slots_too(data, calls):
-    assert_as_alone(MODELS["dropout"](), data(), classify, calls)
+def test_augmented_examples_are_computed_alone(calls):
+    assert_as_alone(MODELS["dropout"](), Augmented(), classify, calls, in_slots=False)
+
+
+@pytest.mark.parametrize("kind", [list, np.array, torch.tensor])
+def test_subsets_are_computed_in_slots_despite_an_invalid_index(kind, calls):
+    data = Subset(Subset(table(), range(ROWS)[::-1]), kind([3, -1, ROWS, 0, 7]))
+    assert_as_alone(MODELS["dropout"](), data, classify, calls)
+
+
+def test_a_bare_tensor_is_computed_in_slots(calls):
+    assert_as_alone(around(), torch.randn(ROWS, 48), lambda model, x: model(x).sum(), calls)
 
 
 def test_class_weights_apply_in_slots_and_to_rows_that_leave_them(calls):
-    weights = ClassWeights([0.1, 0.5, 1], None)
-    assert_as_alone(MODELS["branch"](), table(), classify, calls, class_weights=weights)
+    def forgiving(model, batch):
+        try:
+            return classify(model, batch)
+        except IndexError:
+            return model(batch[0]).sum()
+
+    data, weights = table(), ClassWeights([0.1, 0.5, 1, 0.3], None)
+    data.tensors[1][5] = 3
+    assert_as_alone(around(), data, forgiving, calls, class_weights=weights)
+
+
+def test_a_rare_class_of_weight_zero_is_dropped_as_it_is_alone(calls):
+    def loss(model, batch):
+        weights = (torch.arange(30) != 29).float()
+        return F.cross_entropy(model(batch[0]), batch[1], weights) + model.bias.sum()
+
+    data = table()
+    data.tensors[1][5] = 29
+    assert_as_alone(nn.Linear(48, 30), data, loss, calls)
 
 
 def test_texts_keep_their_own_lengths(calls):
@@ -185,6 +210,7 @@ def test_texts_keep_their_own_lengths(calls):
         texts,
         lambda model, batch: classify(model, (batch["ids"], batch["label"])),
         calls,
+        in_slots=False,
         collate=lambda some: UserDict(torch.utils.data.default_collate(some)),
     )
 
@@ -218,6 +244,9 @@ def swallow(x):
 KEPT = {"deep": {"deeper": {"deepest": {}}}}
 UNLISTED = {
     "sine": torch.sin,
+    "branch": lambda x: x if x.sum() > 0 else x.tanh(),
+    "shape in place": lambda x: (x * 1).unsqueeze_(0)[0],
+    "repeated draws": lambda x: checkpoint(F.dropout, x, use_reentrant=True),
     "item": lambda x: x * x.sum().item(),
     "numpy": lambda x: x * torch.from_numpy(np.tanh(x.detach().numpy())),
     "list": lambda x: x * sum(x.tolist()[0]),
@@ -256,17 +285,6 @@ def test_a_setting_that_changes_between_steps_takes_effect():
     first = learner.clipped_sum(range(ROWS), 1)
     settings["sign"] = -1
     np.testing.assert_allclose(learner.clipped_sum(range(ROWS), 1), -first)
-
-
-def test_a_loss_that_takes_its_example_from_elsewhere_gets_a_warning(caplog):
-    class Passing(Augmented):
-        def __getitem__(self, row):
-            self.last = row
-            return self.table[row]
-
-    data = Passing()
-    TorchLearner(around(), data, lambda *given: (data.last % 3 - 1) * classify(*given))
-    assert "give batched=False" in caplog.text
 
 
 @pytest.mark.parametrize("name", MODELS)

@@ -245,8 +245,9 @@ def train_privately(
             An example that a `Subset` or a `ConcatDataset` repeats counts once.
         loss: Called as `loss(model, batch)` on a batch of one example, it returns that one's loss.
         collate: Makes a batch of a list of examples, as in a `DataLoader`.
-        batched: Whether several examples may share a call, in fixed slots, if the model and the
-            loss use only listed operations. Your code then runs only on a blank example.
+        batched: Whether several examples may share a call, in fixed slots. That needs a tensor or
+            a `TensorDataset`, neither `collate` nor `class_of`, and only listed operations.
+            Otherwise each example is computed alone. The log names the path at the level `INFO`.
         groups: A key for each example, such as its patient's number. The guarantee is then for all
             examples with one key. The budget must name this unit, as in `unit:patient`.
         class_weights: Scales each example's gradient after clipping, as in `{0: 0.1}` or

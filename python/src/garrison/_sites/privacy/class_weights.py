@@ -23,7 +23,7 @@ class ClassWeights:
                     " counts of your own classes"
                 )
             weights = dict(enumerate(values))
-        self._class_of = class_of or _usual_class
+        self._class_of, self.has_class_of = class_of or _usual_class, class_of is not None
         self._weights: dict[Hashable, float] = {}
         for name, given in weights.items():
             if not (isinstance(weight := _single(given), Real) and 0 < float(weight) <= 1):

@@ -12,12 +12,13 @@ import torch
 from garrison._errors import GarrisonError
 from garrison._sites.privacy.class_weights import ClassWeights
 from garrison._sites.privacy.loss_variables import variables_of
-from garrison._sites.privacy.torch_backward import Gradients, backward, differentiate
+from garrison._sites.privacy.torch_backward import Gradients, differentiate
 from garrison._sites.privacy.torch_batches import Collate, batch_of
 from garrison._sites.privacy.torch_checks import fixed_normalizations
-from garrison._sites.privacy.torch_forms import Form, stored_rows
 from garrison._sites.privacy.torch_seeds import forked_generators, seed_all
 from garrison._sites.privacy.torch_state import SavedState
+
+Method = Callable[..., Gradients]
 
 
 class ExampleGradients:
@@ -31,8 +32,8 @@ class ExampleGradients:
         collate: Collate | None,
         class_weights: ClassWeights | None,
     ) -> None:
-        self.model, self._dataset, self.loss, self._collate = model, dataset, loss, collate
-        self._class_weights = class_weights
+        self.model, self.dataset, self.loss, self.collate = model, dataset, loss, collate
+        self.class_weights = class_weights
         self.class_weight = 1.0
         """That of the last call's example, for the caller to apply after clipping."""
         self._fixed = fixed_normalizations(model)
@@ -42,9 +43,9 @@ class ExampleGradients:
         """The weights that got no gradient in the last call. The caller must report them."""
         if not self.weights:
             raise GarrisonError("all of the model's weights are frozen; give some requires_grad")
-        self._device, sizes = self.weights[0].device, [weight.numel() for weight in self.weights]
-        self._gradient = torch.empty(sum(sizes), dtype=torch.float64, device="cpu")
-        parts = zip(self._gradient.split(sizes), self.weights, strict=True)
+        self._device, self.sizes = self.weights[0].device, [w.numel() for w in self.weights]
+        self._gradient = torch.empty(sum(self.sizes), dtype=torch.float64, device="cpu")
+        parts = zip(self._gradient.split(self.sizes), self.weights, strict=True)
         self._parts = [part.view(weight.shape) for part, weight in parts]
 
     def modules(self) -> dict[str, torch.nn.Module]:
@@ -53,7 +54,7 @@ class ExampleGradients:
         return {name: one for name, one in named.items() if isinstance(one, torch.nn.Module)}
 
     def save_state(self) -> SavedState:
-        return SavedState(self.modules(), self._dataset)
+        return SavedState(self.modules(), self.dataset)
 
     @contextmanager
     def training(self) -> Iterator[SavedState]:
@@ -71,42 +72,21 @@ class ExampleGradients:
             stack.callback(state.restore)
             yield state
 
-    def compute(self, rows: Sequence[int], state: SavedState, key: bytes) -> torch.Tensor:
+    def compute(
+        self, rows: Sequence[int], state: SavedState, key: bytes, method: Method = differentiate
+    ) -> torch.Tensor:
         """The trained weights' gradients side by side, in a vector that the next call overwrites.
 
-        The seeds follow from the key. Only the trial gives several rows.
+        The seeds follow from the key. Only the trial gives several rows, or another method.
         """
-        return self.of(self.read(rows, state, key), len(rows))
-
-    def by_backward(self, rows: Sequence[int], state: SavedState, key: bytes) -> torch.Tensor:
-        """As `compute`, but always by an ordinary `backward()`, for the trial to compare."""
-        return self.of(self.read(rows, state, key), len(rows), backward)
-
-    def seed(self, state: SavedState, key: bytes) -> None:
         seed_all(key, self._device, state.generators)
-
-    def read(self, rows: Sequence[int], state: SavedState, key: bytes) -> Any:
-        """Seeds the generators, and returns the rows' batch."""
-        self.seed(state, key)
         torch.clear_autocast_cache()
         with torch.enable_grad(), _without_exit():
-            examples = [self._dataset[row] for row in rows]
-            if self._class_weights:
-                self.class_weight = self._class_weights.of(examples[0])
-            return batch_of(examples, self._collate, self._device)
-
-    def stored(self, rows: Sequence[int]) -> tuple[Form, list[torch.Tensor]] | None:
-        """All rows at once, if reading them takes none of the member's code."""
-        is_plain = (
-            not (self._collate is not None or self._class_weights) and self._device.type == "cpu"
-        )
-        return stored_rows(self._dataset, rows) if is_plain else None
-
-    def of(
-        self, batch: Any, size: int = 1, method: Callable[..., Gradients] = differentiate
-    ) -> torch.Tensor:
-        """As `compute`, for a batch that has been read."""
-        found = self.differentiate(batch, size, method)
+            examples = [self.dataset[row] for row in rows]
+            if self.class_weights:
+                self.class_weight = self.class_weights.of(examples[0])
+            batch = batch_of(examples, self.collate, self._device)
+        found = self.of(batch, len(rows), method)
         self.missing = []
         for name, part, gradient in zip(self.names, self._parts, found, strict=True):
             if gradient is None:
@@ -116,9 +96,7 @@ class ExampleGradients:
                 part.copy_(gradient.detach().to_dense().cpu())
         return self._gradient
 
-    def differentiate(
-        self, batch: Any, size: int, method: Callable[..., Gradients] = differentiate
-    ) -> Gradients:
+    def of(self, batch: Any, size: int = 1, method: Method = differentiate) -> Gradients:
         torch.clear_autocast_cache()
         with torch.enable_grad(), _without_exit():
             loss = self.loss(self.model, batch)
@@ -135,13 +113,13 @@ class ExampleGradients:
             for row in rows:
                 try:
                     with _without_exit():
-                        name = weights.class_of(self._dataset[row])
+                        name = weights.class_of(self.dataset[row])
                     yield name
                 except Exception as error:
                     on_failure(error)
 
-        if self._class_weights:
-            self._class_weights.warn_of_unused(classes(self._class_weights))
+        if self.class_weights:
+            self.class_weights.warn_of_unused(classes(self.class_weights))
 
 
 def _fix_kernels(stack: ExitStack) -> None:

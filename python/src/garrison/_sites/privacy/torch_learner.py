@@ -19,16 +19,17 @@ from garrison._sites.privacy.class_weights import ClassWeights
 from garrison._sites.privacy.loss_variables import contents_of
 from garrison._sites.privacy.torch_gradients import ExampleGradients
 from garrison._sites.privacy.torch_origins import origins_of
-from garrison._sites.privacy.torch_programs import Programs
+from garrison._sites.privacy.torch_paths import checked_table
+from garrison._sites.privacy.torch_programs import record
+from garrison._sites.privacy.torch_recorder import Unlisted
 from garrison._sites.privacy.torch_slots import SlotDraws
 from garrison._sites.privacy.torch_step import PrivateStep
+from garrison._sites.privacy.torch_tables import Table
 from garrison._sites.privacy.torch_trial import Trial
 from garrison._sites.privacy.torch_warnings import StepWarnings
 
 LOG = logging.getLogger("garrison")
-_COMPARED_ROWS = 8
-# A rounding that flips a rectifier changes a sum by less than this share
-_ROUNDING = 0.03
+_IN_SLOTS = "examples are computed in slots, since invented ones get their lone gradients there"
 
 
 class TorchLearner:
@@ -55,7 +56,6 @@ class TorchLearner:
         self._written = set[str]()
         if not self.rows:
             raise GarrisonError("dataset: it has no examples; check how it is loaded")
-        self.origins = origins_of(dataset)
         # These wrappers keep state of their own between calls
         wrapped = isinstance(
             model, torch.nn.DataParallel | torch.nn.parallel.DistributedDataParallel
@@ -69,12 +69,18 @@ class TorchLearner:
         named = model.state_dict(keep_vars=True).items()
         self.places = {name: places[id(tensor)] for name, tensor in named if id(tensor) in places}
         self._warnings, self._slots = StepWarnings(), SlotDraws()
-        self._programs = Programs(self._gradients) if batched else None
+        # The shapes and types for which slots were checked, or None for lone examples
+        self._form: object = None
         with self._watching_variables():
+            if batched:
+                with self._falling_back():
+                    self._form = checked_table(self._gradients).form
+                    LOG.info(_IN_SLOTS)
+            else:
+                LOG.info("examples are computed one at a time, since batched=False")
+            self.origins = origins_of(dataset)
             trial = Trial(self._gradients, self.rows, self._warnings.of_failure)
             self._warnings.missing = trial.run()
-            if self._programs:
-                self._compare_paths(trial.rows[:_COMPARED_ROWS], self._programs)
 
     def load(self, tensors: Tensors) -> None:
         load_into(self._model, tensors)
@@ -84,30 +90,27 @@ class TorchLearner:
             rows = list({self.origins[row]: row for row in rows}.values())
         with self._watching_variables(), self._gradients.training() as state:
             step = PrivateStep(self._gradients, state, self._warnings, clip)
-            if self._programs:
-                step.add_batched(rows, self._programs, self._slots)
-            else:
+            if self._form:
+                # Weights and settings change, so each step records, even with an empty sample
+                with self._falling_back():
+                    if (table := Table(self._gradients.dataset)).form != self._form:
+                        raise Unlisted("has changed the shapes or types of the data set")
+                    program = record(self._gradients, table, state)
+                    step.add_batched(rows, table, program, self._slots)
+            if not self._form:
                 step.add_alone(rows)
         if step.sum.has_dropped:
             self._warnings.of_infinity()
         return np.asarray(step.sum.total.numpy())
 
-    def _compare_paths(self, rows: Sequence[int], programs: Programs) -> None:
-        """It only warns, since a change of path would let these rows affect all others."""
-        with self._gradients.training() as state:
-            alone, batched = (
-                PrivateStep(self._gradients, state, self._warnings, 1, b"trial %d".__mod__)
-                for _ in range(2)
-            )
-            batched.add_batched(rows, programs, self._slots)
-            if not batched.has_used_slots:
-                return
-            alone.add_alone(rows)
-        if (alone.sum.total - batched.sum.total).norm() > _ROUNDING * alone.sum.total.norm():
-            LOG.warning(
-                "examples give other gradients in batches than alone, so the loss seems to use"
-                " more than its batch and PyTorch's operations; give batched=False"
-            )
+    @contextmanager
+    def _falling_back(self) -> Iterator[None]:
+        """Leaves the slots for good if the block raises `Unlisted`."""
+        try:
+            yield
+        except Unlisted as reason:
+            self._form = None
+            LOG.info("examples are computed alone, since your code %s", str(reason))
 
     @contextmanager
     def undoing_changes(self) -> Iterator[None]:

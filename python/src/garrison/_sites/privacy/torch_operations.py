@@ -98,7 +98,7 @@ def valid_indices(
     indices: torch.Tensor, bound: int, ignored: int | None
 ) -> tuple[torch.Tensor, torch.Tensor]:
     """The indices with 0 for each invalid one, and whether all were valid."""
-    valid = (indices >= 0) & (indices < bound)
+    valid = indices.clamp(0, bound - 1) == indices
     if ignored is not None:
         valid = valid | (indices == ignored)
     return indices * valid, valid.all()
@@ -137,8 +137,8 @@ def _likelihood(
     ignored: int,
 ) -> tuple[torch.Tensor, torch.Tensor]:
     """PyTorch's own rule for `vmap` takes as long as a small net."""
-    shares = _shares(logs, labels, weights, ignored)
-    losses, total = -torch.where(shares != 0, shares * logs, 0).sum(-1), shares.sum()
+    chosen, shares = _shares(logs, labels, weights, ignored)
+    losses, total = -torch.where(chosen, shares * logs, 0).sum(-1), shares.sum()
     if reduction == _NONE:
         return losses, total
     return losses.sum() / total if reduction == _MEAN else losses.sum(), total
@@ -151,19 +151,16 @@ def _likelihood_backward(
     weights: torch.Tensor | None,
     reduction: int,
     ignored: int,
-    _: object,
 ) -> torch.Tensor:
-    shares = _shares(logs, labels, weights, ignored)
+    chosen, shares = _shares(logs, labels, weights, ignored)
     change = change / shares.sum() if reduction == _MEAN else change.unsqueeze(-1)
-    return torch.where(shares != 0, shares * -change, 0)
+    return torch.where(chosen, shares * -change, 0)
 
 
 def _shares(
     logs: torch.Tensor, labels: torch.Tensor, weights: torch.Tensor | None, ignored: int
-) -> torch.Tensor:
-    """Each label's weight at its class, and zeros elsewhere."""
+) -> tuple[torch.Tensor, torch.Tensor]:
+    """A mask of each label's class, unless that is ignored, and the class's weight there."""
     classes = torch.arange(logs.shape[-1], device="cpu")
-    counted = (classes != ignored).to(logs.dtype)
-    return (labels.reshape(*logs.shape[:-1], 1) == classes) * (
-        counted if weights is None else counted * weights
-    )
+    chosen = (labels.reshape(*logs.shape[:-1], 1) == classes) & (classes != ignored)
+    return chosen, chosen.to(logs.dtype) if weights is None else torch.where(chosen, weights, 0)

@@ -1,36 +1,16 @@
-"""Records a gradient's operations on a blank example, so that they can run without its code."""
+"""Records a gradient's operations on placeholders, so that they can run without its code."""
 
-import weakref
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import cache
 from typing import Any
 
 import torch
-from torch.overrides import TorchFunctionMode
 from torch.utils._python_dispatch import TorchDispatchMode
 
 from garrison._sites.privacy import torch_operations as listed
+from garrison._sites.privacy.torch_backward import Gradients
+from garrison._sites.privacy.torch_placeholders import Placeholders, reporting_errors
 from garrison._sites.privacy.torch_tape import Draw, Step, Tape, Variable
-
-# These reach a tensor's memory without an operation
-_READERS = frozenset(
-    [
-        "__array__",
-        "__deepcopy__",
-        "__dlpack__",
-        "__format__",
-        "__reduce_ex__",
-        "__repr__",
-        "apply_",
-        "data_ptr",
-        "map_",
-        "numpy",
-        "storage",
-        "tolist",
-        "untyped_storage",
-    ]
-)
-_READING_TAGS = torch.Tag.data_dependent_output, torch.Tag.dynamic_output_shape
 
 
 class Unlisted(Exception):
@@ -38,14 +18,19 @@ class Unlisted(Exception):
 
 
 class Recorder(TorchDispatchMode):  # type: ignore[misc]
-    """A tensor *varies* if it depends on the example or on a draw. All others become constants."""
+    """A tensor *varies* if it depends on the example or on a draw. All others become constants.
 
-    def __init__(self, inputs: Sequence[torch.Tensor]) -> None:
+    The recorder computes on a blank example, and gives the code placeholders for what varies.
+    """
+
+    def __init__(self, inputs: Sequence[torch.Tensor], weights: Iterable[torch.Tensor]) -> None:
         super().__init__()
         self.tape = Tape(len(inputs))
-        self.may_depend_on_weights = False
-        """Whether other weights might have made the code do something else."""
-        self._failure: Unlisted | None = None
+        self.failure: str | None = None
+        """The first reason why the tape is unusable, even if the code has caught its error."""
+        self._inputs, self._placeholders = inputs, Placeholders()
+        self._weights = {_address(weight) for weight in weights if is_ordinary(weight)}
+        self._generator = torch.get_rng_state()
         self._seen: list[torch.Tensor] = []
         self._variables: dict[int, Variable] = {}
         # By the address of a storage: the tensors whose view of it the tape knows
@@ -54,7 +39,6 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
         # The addresses of constants that were made here, and that no step has used yet
         self._writable = set[int]()
         for index, tensor in enumerate(inputs):
-            self._check(tensor)
             self._bind(tensor, Variable(index))
 
     @classmethod
@@ -62,35 +46,46 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
         """PyTorch would otherwise import its compiler, which takes seconds and 150 MB."""
         return False
 
-    def finish(self, gradients: Sequence[torch.Tensor | None]) -> Tape:
-        # The member's code may have caught it
-        if self._failure:
-            raise self._failure
-        self.tape.gradients = [self._recorded(gradient) for gradient in gradients]
-        return self.tape
-
-    def release(self) -> list[weakref.ref[torch.Tensor]]:
-        """Lets go of the varying tensors. One that lives on is kept by the member's code."""
-        seen, self._seen, self._failure = self._seen, [], None
-        return [weakref.ref(tensor) for tensor in seen]
-
-    def read(self, tensor: torch.Tensor) -> None:
-        if self._varies(tensor):
-            raise self._refusal("reads an example's values")
-        self.may_depend_on_weights = True
+    def run(self, differentiate: Callable[[list[torch.Tensor]], Gradients]) -> None:
+        """Fills the tape, or sets `failure`."""
+        try:
+            batch = _mapped(self._placeholder, self._inputs)
+            with reporting_errors(self.refusal), self:
+                found = differentiate(batch)
+            self.tape.gradients = self._recorded(_mapped(self._real, found))
+        except Exception as error:
+            self.refusal(f"raises {error!r} for a placeholder")
+        finally:
+            # Any reference that remains is the code's
+            batch = found = ()
+            if self._placeholders.release():
+                self.refusal("keeps a tensor")
 
     def __torch_dispatch__(
         self, operation: Any, _: Any, arguments: tuple[Any, ...] = (), options: Any = None
     ) -> Any:
-        # This method's own calls are not the member's
+        # A mode that the code has entered must not see the real tensors
         with torch._C.DisableTorchFunction():
-            return self._record(operation, arguments, options or {})
+            try:
+                named = {k: _mapped(self._real, v) for k, v in options.items()} if options else {}
+                result = self._record(operation, _mapped(self._real, arguments), named)
+                return _mapped(self._placeholder, result)
+            except Exception as error:
+                raise self.refusal(f"fails on a batch of ones with {error!r}") from error
+
+    def _placeholder(self, tensor: torch.Tensor) -> torch.Tensor:
+        return self._placeholders.of(tensor) if self._varies(tensor) else tensor
+
+    def _real(self, tensor: torch.Tensor) -> torch.Tensor:
+        if (real := self._placeholders.real(tensor)) is tensor:
+            self._check(tensor)
+        elif self._placeholders.of(real) is not tensor:
+            raise self.refusal("gives a tensor the memory of another")
+        return real
 
     def _record(self, operation: Any, arguments: tuple[Any, ...], options: Any) -> Any:
         name = listed.name_of(operation)
-        given = [*_tensors(arguments), *_tensors([*options.values()])]
-        for tensor in given:
-            self._check(tensor)
+        given = _tensors([*arguments, *options.values()])
         writes, draws = _effects(operation)
         if draws:
             return self._draw(operation, arguments, options)
@@ -100,21 +95,26 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
         if name in listed.SHAPE_ONLY or not any(map(self._varies, given)):
             return self._constant(operation, arguments, options)
         if name == "_local_scalar_dense":
-            return self._branch(arguments[0])
+            raise self.refusal("reads an example's values")
+        if writes and torch.Tag.inplace_view in operation.tags:
+            raise self.refusal(f"calls {name}")
         if writes and not self._varies(arguments[0]):
-            raise self._refusal(f"calls {name} on a tensor that all examples share")
+            raise self.refusal(f"calls {name} on a tensor that all examples share")
         if name == "copy_":
             return self._copy(operation, *arguments[:2])
         pure = listed.without_writing(name) if writes else name
         if (function := listed.batched_form(pure, arguments)) is None:
-            raise self._refusal(f"calls {name}")
+            raise self.refusal(f"calls {name}")
         recorded = [self._recorded(argument) for argument in arguments]
         named = {key: self._recorded(value) for key, value in options.items()}
         if name in listed.INDEXED:
             place, bound, ignored = listed.INDEXED[name](*arguments)
             recorded[place] = self._valid_indices(arguments[place], bound, ignored)
+        if name == "nll_loss_backward":
+            # Its batched form needs no total of the weights, so the loss itself can be skipped
+            recorded.pop()
         if writes and any(one.dtype != given[0].dtype for one in given if one.dtype != torch.bool):
-            raise self._refusal(f"calls {name} on tensors of several types")
+            raise self.refusal(f"calls {name} on tensors of several types")
         result = operation(*arguments, **options)
         if writes:
             self._disown(result)
@@ -131,13 +131,8 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
             if declared.alias_info and declared.alias_info.is_write:
                 value = arguments[place] if place < len(arguments) else options.get(declared.name)
                 if any(_address(tensor) not in self._writable for tensor in _tensors([value])):
-                    raise self._refusal("writes to a tensor that it has used, or that outlasts it")
-        self.may_depend_on_weights |= any(tag in operation.tags for tag in _READING_TAGS)
-        try:
-            result = operation(*arguments, **options)
-        except Exception:
-            self.may_depend_on_weights = True
-            raise
+                    raise self.refusal("writes to a tensor that it has used, or that outlasts it")
+        result = operation(*arguments, **options)
         # torch.tensor() shows its result as an argument
         given = () if listed.name_of(operation) == "lift_fresh" else arguments
         self._writable |= {*map(_address, _tensors([result]))} - {*map(_address, _tensors(given))}
@@ -154,7 +149,7 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
     ) -> Variable | None:
         """An example with an invalid one leaves its slot, instead of failing the whole call."""
         if given.dtype not in (torch.int32, torch.int64):
-            raise self._refusal(f"has indices of {given.dtype}")
+            raise self.refusal(f"has indices of {given.dtype}")
         arguments = [self._recorded(given), bound, ignored]
         for step in self._checks:
             if step.arguments[0] is arguments[0] and step.arguments[1:] == arguments[1:]:
@@ -162,31 +157,25 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
         indices, valid = self.tape.variable(), self.tape.variable()
         self._checks.append(Step(listed.valid_indices, arguments, {}, [indices, valid]))
         self.tape.steps.append(self._checks[-1])
-        self.tape.conditions.append((valid, True))
+        self.tape.conditions.append(valid)
         return indices
 
     def _draw(self, operation: Any, arguments: tuple[Any, ...], options: Any) -> torch.Tensor:
         name = listed.name_of(operation)
         if name not in listed.DRAWS or options.get("generator") is not None:
-            raise self._refusal(f"calls {name}")
+            raise self.refusal(f"calls {name}")
         if operation._schema.is_mutable:
             if not self._varies(arguments[0]):
-                raise self._refusal(f"calls {name} on a tensor that all examples share")
+                raise self.refusal(f"calls {name} on a tensor that all examples share")
             self._disown(arguments[0])
-        result = operation(*arguments, **options)
+        if not torch.equal(torch.get_rng_state(), self._generator):
+            raise self.refusal("sets the state of PyTorch's generator")
+        result, self._generator = operation(*arguments, **options), torch.get_rng_state()
         layout = result.shape, result.stride(), result.dtype
         self.tape.draws.append(
             Draw(listed.DRAWS[name], arguments[1:], *layout, self._output(result))
         )
         return result
-
-    def _branch(self, condition: torch.Tensor) -> bool:
-        """The tape then holds only for examples that take the blank's branch."""
-        if condition.dtype != torch.bool:
-            raise self._refusal("reads an example's values")
-        self.may_depend_on_weights = True
-        self.tape.conditions.append((self._recorded(condition), taken := bool(condition)))
-        return taken
 
     def _recorded(self, value: Any) -> Any:
         if isinstance(value, (list, tuple)):
@@ -195,16 +184,16 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
             return value
         if variable := self._variables.get(id(value)):
             return variable
-        self._check(value)
         if self._varies(value):
-            raise self._refusal("uses memory that was written through another tensor, or never")
+            raise self.refusal("uses memory that was written through another tensor, or never")
         self._writable.discard(_address(value))
-        return value
+        # The code could still change a constant without an operation, as NumPy does
+        return value.detach() if _address(value) in self._weights else value.detach().clone()
 
     def _output(self, tensor: torch.Tensor) -> Variable:
         self._check(tensor)
         if tensor.dtype not in listed.TYPES or not tensor.numel():
-            raise self._refusal(f"computes {tensor.numel()} values of {tensor.dtype}")
+            raise self.refusal(f"computes {tensor.numel()} values of {tensor.dtype}")
         is_view = self._varies(tensor)
         self._bind(tensor, variable := self.tape.variable(tensor.shape, tensor.dtype, is_view))
         return variable
@@ -229,33 +218,11 @@ class Recorder(TorchDispatchMode):  # type: ignore[misc]
 
     def _check(self, tensor: torch.Tensor) -> None:
         if id(tensor) not in self._variables and not is_ordinary(tensor):
-            raise self._refusal("uses a tensor that is not a dense one in main memory")
+            raise self.refusal("uses a tensor that is not a dense one in main memory")
 
-    def _refusal(self, reason: str) -> Unlisted:
-        self._failure = self._failure or Unlisted(reason)
-        return self._failure
-
-
-class ReadGuard(TorchFunctionMode):  # type: ignore[misc]
-    """Tells a recorder of reads that it cannot see, whose results would pass for constants."""
-
-    def __init__(self, recorder: Recorder) -> None:
-        super().__init__()
-        self._recorder = recorder
-
-    def __torch_function__(
-        self, function: Any, _: Any, arguments: tuple[Any, ...] = (), options: Any = None
-    ) -> Any:
-        name = getattr(function, "__name__", "")
-        # These read the tensors within a list
-        nested = name in ("tensor", "as_tensor", "asarray", "new_tensor")
-        # Assigning to `data` gives a tensor other memory
-        assigns = name == "__set__" and getattr(function.__self__, "__name__", "") == "data"
-        for argument in arguments:
-            if name in _READERS or assigns or (nested and isinstance(argument, (list, tuple))):
-                for tensor in _tensors([argument]):
-                    self._recorder.read(tensor)
-        return function(*arguments, **(options or {}))
+    def refusal(self, reason: str) -> Unlisted:
+        self.failure = self.failure or reason
+        return Unlisted(self.failure)
 
 
 def is_ordinary(tensor: object) -> bool:
@@ -275,13 +242,20 @@ def _effects(operation: Any) -> tuple[bool, bool]:
 
 
 def _address(tensor: torch.Tensor) -> int:
-    with torch._C.DisableTorchFunction():
-        return int(tensor.untyped_storage().data_ptr())
+    return int(tensor.untyped_storage().data_ptr())
 
 
-def _tensors(values: Sequence[Any]) -> Iterator[torch.Tensor]:
+def _mapped(function: Callable[[torch.Tensor], torch.Tensor], value: Any) -> Any:
+    if isinstance(value, (list, tuple)):
+        return type(value)([_mapped(function, part) for part in value])
+    return function(value) if isinstance(value, torch.Tensor) else value
+
+
+def _tensors(values: Sequence[Any]) -> list[torch.Tensor]:
+    found = []
     for value in values:
         if isinstance(value, torch.Tensor):
-            yield value
+            found.append(value)
         elif isinstance(value, (list, tuple)):
-            yield from _tensors(value)
+            found += _tensors(value)
+    return found

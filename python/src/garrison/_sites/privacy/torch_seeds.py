@@ -44,9 +44,9 @@ def seed_all(key: bytes, device: torch.device, others: Sequence[Any]) -> None:
             generator.seed(np.frombuffer(seed, np.uint32))
 
 
-def generator_state(key: bytes) -> torch.Tensor:
-    """The state that `seed_all` would give to PyTorch's generator for the CPU."""
-    return torch.Generator("cpu").manual_seed(int.from_bytes(_seed(key, 0)[:8])).get_state()
+def seed_pytorch(key: bytes) -> None:
+    """Seeds only PyTorch's generator for the CPU, as `seed_all` would."""
+    torch.default_generator.manual_seed(int.from_bytes(_seed(key, 0)[:8]))
 
 
 def _seed(key: bytes, index: int) -> bytes:

@@ -11,8 +11,10 @@ import os
 from collections.abc import Sequence
 from typing import NamedTuple
 
+import numpy as np
 import torch
 
+from garrison._sites.privacy.torch_seeds import seed_pytorch
 from garrison._sites.privacy.torch_sum import ClippedSum
 from garrison._sites.privacy.torch_tape import Program
 
@@ -32,35 +34,35 @@ class SlotDraws:
         return [int.from_bytes(digest.digest()) % count for digest in digests]
 
 
-class Examples(NamedTuple):
-    """Examples of one form. Each list and tensor has an entry for each."""
-
-    rows: Sequence[int]
-    tensors: Sequence[torch.Tensor]
-    class_weights: Sequence[float]
-    generators: Sequence[torch.Tensor]
-    """The states of PyTorch's generator from which they draw; empty if they draw nothing."""
+class Example(NamedTuple):
+    row: int
+    table_index: int
+    slot: int
+    class_weight: float
+    key: bytes
 
 
 def add_in_slots(
-    program: Program, examples: Examples, slots: Sequence[int], count: int, total: ClippedSum
+    program: Program, table: Sequence[torch.Tensor], examples: Sequence[Example], total: ClippedSum
 ) -> list[int]:
-    """Returns the positions of those that it leaves, since they fail or take another branch."""
-    blank, left = len(examples.rows), []
+    """Returns the rows that it leaves out, since they fail or have an invalid index."""
+    blank, count, left = len(examples), program.slots, []
     calls: list[list[int]] = []
     depths = [0] * count
-    for position, slot in enumerate(slots):
+    for position, slot in enumerate(example.slot for example in examples):
         if depths[slot] == len(calls):
             calls.append([blank] * count)
         calls[depths[slot]][slot] = position
         depths[slot] += 1
-    columns = [torch.cat([one, one.new_ones(1, *one.shape[1:])]) for one in examples.tensors]
-    weights = torch.tensor([*examples.class_weights, 0], dtype=torch.float64, device="cpu")
+    picked = torch.tensor([example.table_index for example in examples], dtype=torch.int64)
+    columns = [column[picked].unsqueeze(1) for column in table]
+    columns = [torch.cat([column, column.new_ones(1, *column.shape[1:])]) for column in columns]
+    weights = np.array([example.class_weight for example in examples], np.float64)
     found: list[list[torch.Tensor]] = []
     while calls:
-        positions = torch.tensor(call := calls.pop(), device="cpu")
-        real = positions != blank
-        inputs = [column.index_select(0, positions).contiguous() for column in columns]
+        # NumPy does this bookkeeping several times as fast
+        real = (positions := np.array(call := calls.pop())) != blank
+        inputs = [c.index_select(0, torch.from_numpy(positions)).contiguous() for c in columns]
         try:
             holds, factors = program.run(inputs, _draws(program, examples, call))
         except Exception:
@@ -71,26 +73,25 @@ def add_in_slots(
             else:
                 left += taken
         else:
-            left += positions[real & ~holds].tolist()
-            used = (real & holds).nonzero()[:, 0]
-            found.append(
-                [weights[positions[used]], *(one.index_select(0, used) for one in factors)]
-            )
+            left += positions[real & ~holds.numpy()].tolist()
+            used = np.flatnonzero(real & holds.numpy())
+            own_weights, places = map(torch.from_numpy, (weights[positions[used]], used))
+            found.append([own_weights, *(factor.index_select(0, places) for factor in factors)])
         if found and (
             not calls or sum(one.numel() for some in found for one in some) > _WAITING_VALUES
         ):
             scales, *factors = (torch.cat(parts) for parts in zip(*found, strict=True))
             total.add_rows(factors, program.counts, scales)
             found.clear()
-    return left
+    return [examples[position].row for position in left]
 
 
-def _draws(program: Program, examples: Examples, call: Sequence[int]) -> list[torch.Tensor]:
+def _draws(program: Program, examples: Sequence[Example], call: list[int]) -> list[torch.Tensor]:
     shapes = [((len(call), *draw.shape), draw.dtype) for draw in program.draws]
     drawn = [torch.ones(shape, dtype=dtype, device="cpu") for shape, dtype in shapes]
     for slot, position in enumerate(call):
-        if position < len(examples.generators):
-            torch.set_rng_state(examples.generators[position])
+        if drawn and position < len(examples):
+            seed_pytorch(examples[position].key)
             for tensor, draw in zip(drawn, program.draws, strict=True):
                 tensor[slot] = draw.make()
     return drawn

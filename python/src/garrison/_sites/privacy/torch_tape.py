@@ -9,6 +9,11 @@ import torch
 
 from garrison._sites.privacy.torch_tensors import fingerprint
 
+_MAX_SLOTS = 128
+# More slots share a call's overhead, but more of them stay blank. The best number falls with the
+# root of the number of values that an example computes, and is 1 at about this many
+_MAX_VALUES = 1 << 27
+
 
 @dataclass(eq=False, slots=True)
 class Variable:
@@ -48,8 +53,8 @@ class Tape:
     variables: int
     steps: list[Step] = field(default_factory=list)
     draws: list[Draw] = field(default_factory=list)
-    conditions: list[tuple[Variable, bool]] = field(default_factory=list)
-    """The result is right only for an example that gives these variables these values."""
+    conditions: list[Variable] = field(default_factory=list)
+    """Whether the example's indices are valid. The result is right only if all are true."""
     gradients: list[Any] = field(default_factory=list)
     """For each trained weight, a variable, a constant, or None if the loss does not reach it."""
 
@@ -58,10 +63,6 @@ class Tape:
     ) -> Variable:
         self.variables += 1
         return Variable(self.variables - 1, tuple(shape), dtype, is_view)
-
-    def contents(self) -> object:
-        """Equal for tapes that compute the same."""
-        return _contents([self.steps, self.draws, self.conditions, self.gradients])
 
 
 class Program:
@@ -88,8 +89,12 @@ class Program:
                 self._steps.append((step, used - needed))
                 needed |= used
         self._steps.reverse()
-        self.size = sum(math.prod(one.shape) for one in needed if not one.is_view)
-        """How many values it computes for an example."""
+        size = sum(math.prod(one.shape) for one in needed if not one.is_view)
+        self.slots = min(_MAX_SLOTS, math.isqrt(_MAX_VALUES // max(1, size)))
+
+    def contents(self) -> object:
+        """Equal for programs that compute the same."""
+        return _contents([[step for step, _ in self._steps], self.draws, self._factors])
 
     def run(
         self, inputs: Sequence[torch.Tensor], draws: Sequence[torch.Tensor]
@@ -98,8 +103,8 @@ class Program:
         with torch.no_grad(), torch._C._DisableAutocast():
             found = torch.vmap(self._example)(*inputs, *draws)
         holds = torch.ones(len(inputs[0]), dtype=torch.bool, device="cpu")
-        for (_, expected), condition in zip(self._conditions, found, strict=False):
-            holds &= condition.flatten() == expected
+        for condition in found[: len(self._conditions)]:
+            holds &= condition
         return holds, [one.reshape(len(holds), -1) for one in found[len(self._conditions) :]]
 
     def _example(self, *given: torch.Tensor) -> list[torch.Tensor]:
@@ -120,7 +125,7 @@ class Program:
                     values[output.index] = part
             for variable in finished:
                 del values[variable.index]
-        return [*(value(condition) for condition, _ in self._conditions), *value(self._factors)]
+        return [*value(self._conditions), *value(self._factors)]
 
 
 def _factors(gradient: Any, makers: dict[Variable, Step]) -> list[Any] | None:

@@ -15,6 +15,7 @@ import torch
 
 from garrison._errors import GarrisonError
 from garrison._sites.model.names import listed
+from garrison._sites.privacy.torch_backward import backward
 from garrison._sites.privacy.torch_gradients import ExampleGradients
 from garrison._sites.privacy.torch_state import SavedState
 from garrison._sites.privacy.torch_tensors import fingerprint
@@ -49,7 +50,7 @@ class Trial:
         except Exception as error:
             # Some models work only with their own buffers
             for trained_only in True, False:
-                with self._random_weights(state, trained_only) as other:
+                with random_weights(self._gradients, state, trained_only) as other:
                     try:
                         result = check(other)
                     except Exception:
@@ -60,28 +61,6 @@ class Trial:
                 )
                 return result
             raise
-
-    @contextmanager
-    def _random_weights(self, state: SavedState, trained_only: bool) -> Iterator[SavedState]:
-        draws = torch.Generator().manual_seed(0)
-
-        def centred(shape: torch.Size) -> torch.Tensor:
-            values = torch.randn(shape, generator=draws, device="cpu")
-            return values / max(1, shape[1:].numel()) ** 0.5
-
-        def positive(shape: torch.Size) -> torch.Tensor:
-            """Suits a variance or a probability, and becomes a true mask or the index 0."""
-            return 0.5 + torch.rand(shape, generator=draws, device="cpu") / 4
-
-        modules = torch.nn.ModuleList(self._gradients.modules().values())
-        try:
-            for weight in self._gradients.weights if trained_only else modules.parameters():
-                _overwrite(weight, centred)
-            for buffer in () if trained_only else modules.buffers():
-                _overwrite(buffer, positive)
-            yield self._gradients.save_state()
-        finally:
-            state.restore()
 
     def _check_learning(self, state: SavedState) -> set[str]:
         """Refuses code that would send only noise. Returns the weights that got no gradient."""
@@ -126,7 +105,7 @@ class Trial:
             return
         # A hinge loss may be flat at the member's weights, but is not at random ones
         for trained_only in True, False:
-            with self._random_weights(state, trained_only) as other:
+            with random_weights(self._gradients, state, trained_only) as other:
                 if not self._needs_batches(other):
                     return
         raise GarrisonError(
@@ -184,13 +163,13 @@ class Trial:
         self, rows: Sequence[int], private: torch.Tensor, state: SavedState
     ) -> None:
         try:
-            ordinary = self._gradients.by_backward(rows, state, b"trial")
+            ordinary = self._gradients.compute(rows, state, b"trial", backward)
         except Exception as error:
             LOG.warning("the private gradient is unchecked, since backward() fails: %r", error)
             return
         finally:
             state.restore()
-        sizes = [weight.numel() for weight in self._gradients.weights]
+        sizes = self._gradients.sizes
         parts = zip(self._gradients.names, (private - ordinary).split(sizes), strict=True)
         least = _REORDERING * ordinary.norm()
         if differing := [name for name, part in parts if part.norm() > least]:
@@ -233,6 +212,31 @@ class Trial:
             return None
         finally:
             state.restore()
+
+
+@contextmanager
+def random_weights(
+    gradients: ExampleGradients, state: SavedState, trained_only: bool
+) -> Iterator[SavedState]:
+    draws = torch.Generator().manual_seed(0)
+
+    def centred(shape: torch.Size) -> torch.Tensor:
+        values = torch.randn(shape, generator=draws, device="cpu")
+        return values / max(1, shape[1:].numel()) ** 0.5
+
+    def positive(shape: torch.Size) -> torch.Tensor:
+        """Suits a variance or a probability, and becomes a true mask or the index 0."""
+        return 0.5 + torch.rand(shape, generator=draws, device="cpu") / 4
+
+    modules = torch.nn.ModuleList(gradients.modules().values())
+    try:
+        for weight in gradients.weights if trained_only else modules.parameters():
+            _overwrite(weight, centred)
+        for buffer in () if trained_only else modules.buffers():
+            _overwrite(buffer, positive)
+        yield gradients.save_state()
+    finally:
+        state.restore()
 
 
 def _overwrite(tensor: torch.Tensor, draw: Callable[[torch.Size], torch.Tensor]) -> None:
