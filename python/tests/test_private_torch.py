@@ -217,7 +217,8 @@ def test_lora_with_padded_dictionaries_equals_the_oracle():
 
 
 def test_a_site_learns_within_the_budget_that_the_server_solved_for(federation, tmp_path):
-    model, data = nn.Linear(4, 2), points(2000)
+    inputs, labels = default_collate(points(2000))
+    model, data = nn.Linear(4, 2), torch.utils.data.TensorDataset(inputs, labels)
     save(model, tmp_path / "initial.safetensors")
     site = Site(*federation.invite("zurich"), model, max_wait=0, privacy_budget=BUDGET)
     server = federation.listen(
@@ -231,7 +232,6 @@ def test_a_site_learns_within_the_budget_that_the_server_solved_for(federation, 
     assert float(result(finish(server))["epsilon"]) == pytest.approx(account.epsilon_spent(), 1e-3)
     torch.testing.assert_close(load_file(tmp_path / "out/model.safetensors"), model.state_dict())
     # Guessing gives 0.5, and the secret noise moves the accuracy by about 0.01
-    inputs, labels = default_collate(data)
     assert (model(inputs).argmax(1) == labels).float().mean() > 0.85
 
 
