@@ -107,17 +107,27 @@ def test_a_loss_that_teaches_nothing_is_refused_before_the_site_dials(server, mo
     assert not server.frames
 
 
-def through_a_hook(model, x):
+def through_a_hook(model, x, share=1.0):
     hidden = model[0](x)
     cut = hidden.detach().requires_grad_()
-    cut.register_hook(hidden.backward)
+    cut.register_hook(lambda gradient: hidden.backward(share * gradient))
     return model[1](cut + model[0](x))
+
+
+def test_a_site_whose_gradient_is_wrong_does_not_dial(server, model):
+    site = server.site(model, privacy_budget=BUDGET)
+    with pytest.raises(GarrisonError, match="'0.weight', '0.bias' differs from that of backward"):
+        train_privately(site, model, torch.ones(4, 2), lambda m, x: through_a_hook(m, x).sum())
+    assert not server.frames
 
 
 @pytest.mark.parametrize(
     ("forward", "warning"),
     [
-        (through_a_hook, "'0.weight', '0.bias' differs from that of backward()"),
+        (
+            lambda m, x: through_a_hook(m, x, share=0.02),
+            "'0.weight', '0.bias' differs from that of backward()",
+        ),
         (lambda m, x: m(x)[:, :1].log_softmax(1), "zero for all"),
     ],
 )

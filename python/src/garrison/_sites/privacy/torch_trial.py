@@ -157,11 +157,12 @@ class Trial:
                 " affect the others, and the privacy budget does not hold"
             )
         else:
-            self._compare_with_backward(rows[:1], first, state)
+            self._confirmed(lambda at: self._compare_with_backward(rows[:1], at), state)
 
-    def _compare_with_backward(
-        self, rows: Sequence[int], private: torch.Tensor, state: SavedState
-    ) -> None:
+    def _compare_with_backward(self, rows: Sequence[int], state: SavedState) -> None:
+        """Refuses a gradient that is wrong, and warns of a difference that may be rounding."""
+        if (private := self._gradient(rows, state)) is None:
+            return
         try:
             ordinary = self._gradients.compute(rows, state, b"trial", backward)
         except Exception as error:
@@ -173,11 +174,13 @@ class Trial:
         parts = zip(self._gradients.names, (private - ordinary).split(sizes), strict=True)
         least = _REORDERING * ordinary.norm()
         if differing := [name for name, part in parts if part.norm() > least]:
-            LOG.warning(
-                "the private gradient of %s differs from that of backward(); if a hook passes"
-                " gradients on, use a torch.autograd.Function instead",
-                listed(differing),
+            problem = (
+                f"the private gradient of {listed(differing)} differs from that of backward(); if a"
+                " hook passes gradients on, use a torch.autograd.Function instead"
             )
+            if (private - ordinary).norm() > _ROUNDING * ordinary.norm():
+                raise GarrisonError(problem)
+            LOG.warning("%s", problem)
 
     def _needs_batches(self, state: SavedState) -> bool:
         """Whether lone examples all have one gradient, zero or a penalty's, and a batch another."""
