@@ -88,7 +88,7 @@ public final class NumberDrift {
     double deviation = own.populationStandardDeviation();
     boolean grown = 2 * wide > own.count() && deviation > GROWN * scaling.deviation();
     boolean vanished =
-        deviation > 0 && SLIVER * Math.hypot(own.mean(), deviation) < scaling.deviation();
+        deviation > 0 && SLIVER * StrictMath.hypot(own.mean(), deviation) < scaling.deviation();
     return farOff().isPresent() || grown || vanished;
   }
 
