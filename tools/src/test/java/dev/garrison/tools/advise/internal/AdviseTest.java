@@ -96,7 +96,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence +worst +sd +under +clean +backdoor +baseline +ms +attacks +seeds",
-            "median .* 11 +1",
+            "median .* 12 +1",
             "average .*",
             ">>>>",
             "Clean runs chose the learning rate .*",
@@ -175,7 +175,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence .*",
-            "median .* 8 +1",
+            "median .* 9 +1",
             "average .*",
             ">>>>",
             "Ranked by rmse, where less is better; a constant answer scores .*",
