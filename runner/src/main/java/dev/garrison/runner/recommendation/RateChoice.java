@@ -101,7 +101,7 @@ final class RateChoice {
         && run.givenPeak().isEmpty()
         && run.config.isServed()
         && run.config.arrivals().isEmpty()
-        && argument("adam-beta1") == 0
+        && run.config.optimizer().name().matches("sgdw?")
         && Flags.WORKER_MOMENTUM.get(run.given) == 0;
   }
 
