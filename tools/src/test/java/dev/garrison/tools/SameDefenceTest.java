@@ -168,6 +168,16 @@ class SameDefenceTest {
     assertEquals("--pre-aggregators vote --aggregator caf", chain(printed(outcome)).toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({"--seed 1, ''", "--assignment groups, --pre-aggregators winsorize --aggregator caf"})
+  void aSubmittedRunLeavesTheDefenceToItsNodeUnlessThatWouldRefuse(String options, String named) {
+    List<String> full =
+        ShortForm.parse(words(shortForm + "--client 127.0.0.1:1 " + options))
+            .orElseThrow()
+            .expand();
+    assertEquals(named, chain(Request.arguments(full.toArray(String[]::new))).toString());
+  }
+
   @Test
   @Tag("gate")
   void theRedTeamAttacksAFile() {

@@ -43,17 +43,22 @@ final class ShortFormDefence {
 
   /**
    * Names the recommended rule where {@code --f} alone would be refused: under a user's trainer
-   * that declares no features, and with arguments for the rule.
+   * that declares no features, with arguments for the rule, and in a submitted run with redundant
+   * batches.
    */
   static OptionValues withRequiredRule(OptionValues task) {
-    boolean required =
-        Abilities.ofTrainer(task).allows(Feature.SERVER_RULE)
-            && !task.has(Flags.AGGREGATOR.name())
-            && !DefenceSpec.isLeftOpen(task.with(Flags.NB_DECL_BYZ_WORKERS.name(), 1));
-    return required
-        ? task.with(
-            Flags.AGGREGATOR.name(), Flags.AGGREGATOR.get(DefenceSpec.RECOMMENDED_CHAIN.options()))
-        : task;
+    boolean submitted = HostFlags.CLIENT.isGiven(task);
+    boolean refused =
+        !DefenceSpec.isLeftOpen(task.with(Flags.NB_DECL_BYZ_WORKERS.name(), 1))
+            || (submitted && Flags.ASSIGNMENT.unusual(task).isPresent());
+    if (!refused
+        || Flags.AGGREGATOR.isGiven(task)
+        || !Abilities.ofTrainer(task).allows(Feature.SERVER_RULE)) {
+      return task;
+    }
+    // The recommendation still adds the pre-aggregators, except on a node, which sees a named rule
+    OptionValues chain = DefenceSpec.RECOMMENDED_CHAIN.options();
+    return (submitted ? chain : chain.without(Flags.names(Flags.PRE_AGGREGATORS))).with(task);
   }
 
   /** Returns the task with the recommended options, which may replace its learning rate. */
