@@ -32,6 +32,7 @@ public final class Random implements ColludingAttack {
    * @deprecated use the constructor that takes a {@link NormalGenerator}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Random(double mean, double std, Seed seed) {
     this(mean, std, NormalGenerator.PORTABLE, seed);
   }

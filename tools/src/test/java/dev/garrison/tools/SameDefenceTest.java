@@ -57,7 +57,7 @@ class SameDefenceTest {
           "%s,%s,k%s\n"
               .formatted(
                   row % 2 + 1.3 * random.nextDouble(),
-                  row % 4 / 2 + 1.3 * random.nextDouble(),
+                  (row % 4 < 2 ? 0 : 1) + 1.3 * random.nextDouble(),
                   row % 4));
     }
     Path table = Files.writeString(folder.resolve("t.csv"), text);
