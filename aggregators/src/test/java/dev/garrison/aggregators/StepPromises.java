@@ -5,6 +5,7 @@ import static dev.garrison.aggregators.Promise.atMost;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * What each pre-aggregator makes of the good rows at its default arguments, whatever the bad ones
@@ -30,6 +31,8 @@ final class StepPromises {
           StepPromises::nearTheirOwnRows,
           "winsorize",
           StepPromises::allBetweenTheGoodRows,
+          "auto-winsorize",
+          (in, out) -> isUnchanged(in, out) ? Optional.empty() : allBetweenTheGoodRows(in, out),
           "bucketing",
           StepPromises::betweenTheGoodRows);
 
@@ -114,6 +117,10 @@ final class StepPromises {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isUnchanged(SeenRows in, SeenRows out) {
+    return IntStream.range(0, in.count()).allMatch(i -> Arrays.equals(in.row(i), out.row(i)));
   }
 
   /** Also of the bad rows that are finite, and without any rounding. */
