@@ -111,6 +111,7 @@ class RedTeamOptionsTest {
                 --evaluation-wait
                 --use-gpu
                 --reuse-gpu
+                --label y | refused
                 --use-tpu | refused
                 --reuse-tpu | refused
                 --no-progress

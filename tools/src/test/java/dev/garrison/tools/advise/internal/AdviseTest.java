@@ -196,7 +196,7 @@ class AdviseTest {
       textBlock =
           """
       --f 0 | say how many workers may lie
-      p.csv --label y | --dataset csv,file:FILE,label:NAME
+      p.csv --label y | names the data already; leave one of the two out
       --f 1 --until-step 5 | give --max-step
       --f 4 | n=7, f=4
       --f 1 --aggregator median | name candidates with --defences
