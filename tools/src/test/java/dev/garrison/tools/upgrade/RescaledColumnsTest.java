@@ -82,6 +82,7 @@ class RescaledColumnsTest {
     Outcome started = train(data, START + "@run");
     assertEquals(1, started.result("top1-X-acc"));
     assertTrue(started.err().contains("are rescaled: price\n"), started.err());
+    assertTrue(started.err().contains("if the units are the same, add schema:"), started.err());
     assertEquals(columns("old").subList(1, 3), columns("run").subList(1, 3));
     assertFalse(Files.readString(folder.resolve("run/run.json")).contains("garrison-schema-"));
 

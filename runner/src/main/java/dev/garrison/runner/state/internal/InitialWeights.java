@@ -110,7 +110,10 @@ public final class InitialWeights {
         "--init-from: {} was trained with another schema: {}{}",
         dir,
         all,
-        tables ? "; to scale the data alike, add schema:" + dir.resolve(Schema.FILE_NAME) : "");
+        tables
+            ? "; that is right for a column in another unit, but if the units are the same, add schema:"
+                + dir.resolve(Schema.FILE_NAME)
+            : "");
   }
 
   private UserException misfit(String there, String here) {
