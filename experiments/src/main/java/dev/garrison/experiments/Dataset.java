@@ -73,6 +73,12 @@ public interface Dataset {
     return OptionalLong.empty();
   }
 
+  /** Returns who supplied each example, if that is known. The partition by-source needs it. */
+  @Internal
+  default Optional<RowSources> rowSources() {
+    return Optional.empty();
+  }
+
   /** When an example arose, in any unit; empty unless splits hold out the latest examples. */
   @Internal
   default OptionalDouble time(int index) {

@@ -68,6 +68,11 @@ record Subset(Dataset all, int[] indices) implements Dataset {
   }
 
   @Override
+  public Optional<RowSources> rowSources() {
+    return all.rowSources().map(sources -> sources.only(indices).takenFrom(all));
+  }
+
+  @Override
   public OptionalDouble time(int index) {
     return all.time(indices[index]);
   }

@@ -96,7 +96,7 @@ class DatasetExperimentTest {
   @Test
   void anUnknownPartitionListsThePartitions() {
     assertEquals(
-        "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: all-examples, class-balanced, class-groups, classes,"
+        "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: all-examples, by-source, class-balanced, class-groups, classes,"
             + " consecutive, dirichlet, holdout, iid, overlapping-classes, pytorch-halves, pytorch-iid, replayed, similarity, sorted, validation-split",
         failure("linreg,model:for-tables,partition:dirichlett"));
   }

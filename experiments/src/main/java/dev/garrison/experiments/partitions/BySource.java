@@ -1,0 +1,60 @@
+package dev.garrison.experiments.partitions;
+
+import com.google.common.primitives.Ints;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Partition;
+import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.sources.SourcePacking;
+
+/** Keeps each source's rows with one worker, so that f counts sources. Immutable. */
+@Plugin(name = BySource.NAME, summary = "each source's rows stay with one worker; see --source")
+@Internal
+public final class BySource implements Partition {
+  /** The plugin's name. */
+  public static final String NAME = "by-source";
+
+  private final boolean hashed;
+
+  /** Packs by the sources' names if {@code hashed}, and otherwise by their sizes. */
+  public BySource(
+      @Arg(
+              name = "hashed",
+              value = "false",
+              help = "whether only the sources' names decide their workers, as an ensemble needs")
+          boolean hashed) {
+    this.hashed = hashed;
+  }
+
+  @Override
+  public int[][] assign(Dataset data, int workers, Seed seed) {
+    RowSources sources =
+        data.rowSources()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "by-source: the examples have no sources; name a table's column with --source"));
+    if (workers < 1 || sources.count() < workers) {
+      throw new IllegalArgumentException(
+          "by-source: %d sources have training rows, which cannot fill %d workers; lower --nb-workers"
+              .formatted(sources.count(), workers));
+    }
+    int[] packing =
+        hashed
+            ? SourcePacking.byName(sources.names(), workers)
+            : SourcePacking.bySize(sources.sizes(), workers);
+    int[][] shards = sources.rowsByGroup(packing, workers);
+    for (int worker = 0; worker < workers; worker++) {
+      if (shards[worker].length == 0) {
+        throw new IllegalArgumentException(
+            "by-source: the source \"%s\" has no training row for its worker; leave it out with exclude-sources"
+                .formatted(Escape.excerpt(sources.names().get(Ints.indexOf(packing, worker)))));
+      }
+    }
+    return shards;
+  }
+}
