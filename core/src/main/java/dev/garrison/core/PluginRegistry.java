@@ -247,7 +247,12 @@ public final class PluginRegistry implements AutoCloseable {
       return Optional.empty();
     }
     String name = type.getAnnotation(Plugin.class).name();
-    return Optional.of("%s \"%s\"".formatted(kindOf(type).name(), name));
+    Class<?> plugin = type;
+    // A stage of a worker's update is a plugin of no kind here
+    return kinds.stream()
+        .filter(kind -> kind.type().isAssignableFrom(plugin))
+        .findFirst()
+        .map(kind -> "%s \"%s\"".formatted(kind.name(), name));
   }
 
   @Override
