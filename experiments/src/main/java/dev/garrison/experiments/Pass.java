@@ -78,12 +78,16 @@ public final class Pass {
 
   /** The next weight, in the order and the shapes of {@link Model#weights}. */
   public Operand<TFloat32> weight() {
+    if (!weights.hasNext()) {
+      throw new UserException(
+          "the model calls Pass.weight() more often than it has weights; declare each in weights(), and keep a shared one in a variable");
+    }
     return weights.next();
   }
 
   /**
-   * Whether gradients are computed here. A model that never asks is the same function in training
-   * and in evaluation, and is in the graph once.
+   * Whether gradients are computed here. A model that never asks, and adds no penalty or auxiliary
+   * outputs, is the same function in training and in evaluation, and is in the graph once.
    */
   public boolean isTraining() {
     asked = true;
@@ -126,11 +130,13 @@ public final class Pass {
    * @param share what their loss is multiplied by
    */
   public void auxiliary(Operand<TFloat32> outputs, float share) {
+    asked = true;
     auxiliaries.add(new Auxiliary(outputs, share));
   }
 
   /** In training, adds a scalar to the loss, like the model's own weight decay. */
   public void penalty(Operand<TFloat32> value) {
+    asked = true;
     penalties.add(value);
   }
 
@@ -161,7 +167,7 @@ public final class Pass {
     return seed;
   }
 
-  /** Whether the model asked what this is for. */
+  /** Whether the model asked what this is for, or added something that counts only in training. */
   boolean wasAsked() {
     return asked;
   }
