@@ -3,6 +3,8 @@ package dev.garrison.experiments;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.WrappedModel;
 import dev.garrison.experiments.objectives.Objective;
 import java.util.Iterator;
 import java.util.List;
@@ -58,6 +60,9 @@ final class ModelGraph implements AutoCloseable {
   private final Output<?> predictions;
   private final long forwardValues;
   private final long values;
+  private final ModelWithGradient.Slope unregularized;
+  private final List<Operand<TFloat32>> weightTensors;
+  private boolean ignoresLossTerms;
 
   ModelGraph(Model model, DataShape data, double l1, double l2) {
     this(model, data, l1, l2, false);
@@ -105,6 +110,7 @@ final class ModelGraph implements AutoCloseable {
       ModelWithGradient.Slope both = own.slope(training, data, inputs, targets);
       mean = both.loss();
       slope = both.gradient();
+      ignoresLossTerms = !training.penalties().isEmpty() || !training.auxiliaries().isEmpty();
       statistics = statistics(tf, training);
     } else {
       Pass evaluation = evaluations.get();
@@ -140,8 +146,15 @@ final class ModelGraph implements AutoCloseable {
                 : mean(tf, data, answers, targets, objective);
         statistics = null;
       }
-      slope = slices.gradient(mean);
+      try {
+        slope = slices.gradient(mean);
+      } catch (UserException e) {
+        graph.close();
+        throw new UserException(name() + ": " + e.getMessage(), e);
+      }
     }
+    unregularized = new ModelWithGradient.Slope(mean, slope);
+    weightTensors = pieces;
     Penalty penalty = penalty(tf, parameters, (float) l1, (float) l2, mean, slope);
     loss = penalty.loss().asOutput();
     values = valuesPerExample();
@@ -230,6 +243,30 @@ final class ModelGraph implements AutoCloseable {
       all.add(statistics);
     }
     return all.build();
+  }
+
+  /** Returns the class that defines the model's layers. */
+  Class<?> origin() {
+    return model instanceof WrappedModel wrapped ? wrapped.origin() : model.getClass();
+  }
+
+  /** Returns what messages call the model. */
+  String name() {
+    return "model " + origin().getName();
+  }
+
+  /** Returns the training loss and its gradient, without the run's regularization. */
+  ModelWithGradient.Slope unregularized() {
+    return unregularized;
+  }
+
+  List<Operand<TFloat32>> weightTensors() {
+    return weightTensors;
+  }
+
+  /** Returns whether a model that computes its own loss has also added terms to its pass. */
+  boolean ignoresLossTerms() {
+    return ignoresLossTerms;
   }
 
   Model model() {

@@ -59,6 +59,20 @@ final class Probe {
     }
   }
 
+  Batch batch() {
+    return batch;
+  }
+
+  /** Returns the parameters with a little noise, which breaks the ties among equal weights. */
+  float[] parametersNear(Seed seed) {
+    SplittableRandom random = seed.random();
+    float[] near = parameters.clone();
+    for (int i = 0; i < near.length; i++) {
+      near[i] *= random.nextFloat(0.9f, 1.1f);
+    }
+    return near;
+  }
+
   /** A hash of the results' bits. */
   long hash(GradientComputer lane) {
     Hasher hasher = Hashing.murmur3_128().newHasher();

@@ -6,6 +6,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.tuning.Fallbacks;
@@ -124,6 +125,20 @@ public final class Replica implements AutoCloseable, LaneSource {
    */
   public long probeHash(GradientComputer lane, int batchSize) {
     return probe(batchSize).hash(lane);
+  }
+
+  /**
+   * Compares the gradient of a user's graph with differences of its loss, on the examples of {@link
+   * #checkKernelsOn}.
+   *
+   * @return warnings, a line each
+   * @throws UserException naming the weights whose gradient is wrong
+   */
+  @Internal
+  public List<String> checkGradient(int batchSize) {
+    return graph == null || !UserModelCheck.isNeeded(graph, data)
+        ? List.of()
+        : new UserModelCheck(graph, data).run(options.sessionConfig(), this::probe, batchSize);
   }
 
   private Probe probe(int batchSize) {

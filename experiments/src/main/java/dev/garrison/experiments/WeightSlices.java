@@ -1,14 +1,10 @@
 package dev.garrison.experiments;
 
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
-import com.google.common.graph.Traverser;
 import com.google.common.primitives.Ints;
+import dev.garrison.experiments.internal.gradients.Backpropagation;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
-import org.tensorflow.GraphOperation;
+import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
 import org.tensorflow.op.Ops;
@@ -53,29 +49,14 @@ final class WeightSlices {
    * @param loss a scalar
    */
   Operand<TFloat32> gradient(Operand<TFloat32> loss) {
-    Set<GraphOperation> reached = ancestors(loss);
-    List<Operand<TFloat32>> used =
-        slices.stream().filter(slice -> reached.contains(slice.op())).toList();
-    Iterator<Output<?>> slopes = tf.gradients(loss, used).dy().iterator();
+    List<Optional<Output<?>>> slopes = Backpropagation.of(tf, loss, slices);
     List<Operand<TFloat32>> parts = new ArrayList<>();
-    for (Operand<TFloat32> slice : slices) {
-      Output<?> slope = reached.contains(slice.op()) ? slopes.next() : null;
-      parts.add(exists(slope) ? slope.expect(TFloat32.class) : tf.zerosLike(slice));
+    for (int k = 0; k < slices.size(); k++) {
+      parts.add(
+          slopes.get(k).isPresent()
+              ? slopes.get(k).get().expect(TFloat32.class)
+              : tf.zerosLike(slices.get(k)));
     }
     return parts.size() == 1 ? parts.get(0) : tf.concat(parts, tf.constant(0));
-  }
-
-  /** TensorFlow answers a stopped gradient with an output of no operation. */
-  private static boolean exists(Output<?> slope) {
-    return slope != null && ((GraphOperation) slope.op()).getUnsafeNativeHandle() != null;
-  }
-
-  /** The operations whose values go into a result. */
-  private static Set<GraphOperation> ancestors(Operand<?> result) {
-    return ImmutableSet.copyOf(
-        Traverser.<GraphOperation>forGraph(
-                operation ->
-                    Lists.transform(operation.inputs(), input -> (GraphOperation) input.op()))
-            .breadthFirst((GraphOperation) result.op()));
   }
 }

@@ -47,6 +47,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * The parts of a run that its trainer is built from. The data are read and the model is built when
@@ -240,6 +241,10 @@ public final class TrainerParts implements AutoCloseable {
               .map(KernelFallbacks::storedIn)
               .orElse(Set.of()));
       experiment().tryOut(replica);
+      for (String warning : replica.checkGradient(experiment().batchSize())) {
+        LogManager.getLogger().warn(warning);
+        notes.warn(warning);
+      }
     }
     return replica;
   }
