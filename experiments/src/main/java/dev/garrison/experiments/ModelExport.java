@@ -9,6 +9,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Graphless;
+import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
@@ -71,13 +72,25 @@ public final class ModelExport {
    * @throws UserException if the folder exists or cannot be written
    */
   public static void savedModel(Path dir, Model model, DataShape data, Parameters parameters) {
-    savedModel(dir, model, data, Optional.empty(), parameters);
+    savedModel(dir, model, data, Optional.empty(), parameters, Optional.empty());
   }
 
   /** The same with the signature {@code raw} and the file {@code schema.json} of an experiment. */
   public static void savedModel(Path dir, Experiment experiment, Parameters parameters) {
+    savedModel(dir, experiment, parameters, Optional.empty());
+  }
+
+  /** Writes an experiment's export, with any note on its probabilities. */
+  @Internal
+  public static void savedModel(
+      Path dir, Experiment experiment, Parameters parameters, Optional<ProbabilityNote> note) {
     savedModel(
-        dir, experiment.model(), experiment.train().shape(), Optional.of(experiment), parameters);
+        dir,
+        experiment.model(),
+        experiment.train().shape(),
+        Optional.of(experiment),
+        parameters,
+        note);
   }
 
   /**
@@ -97,12 +110,13 @@ public final class ModelExport {
       Model model,
       DataShape data,
       Optional<Experiment> experiment,
-      Parameters parameters) {
+      Parameters parameters,
+      Optional<ProbabilityNote> note) {
     int own = model.state(data).stream().mapToInt(Weight::size).sum();
     if (model instanceof Graphless tensors
         && parameters.state().map(Parameters::dimension).orElse(0) > own
         && tensors.unfrozen().isPresent()) {
-      savedModel(dir, (Model) tensors.unfrozen().get(), data, experiment, parameters);
+      savedModel(dir, (Model) tensors.unfrozen().get(), data, experiment, parameters, note);
       return;
     }
     int dimension = length("parameters", model.weights(data), Optional.of(parameters));
@@ -111,7 +125,14 @@ public final class ModelExport {
     float[] values = new float[Math.addExact(dimension, averages.length)];
     parameters.read(0, values, dimension);
     System.arraycopy(averages, 0, values, dimension, averages.length);
-    publish(dir, draft -> write(draft, model, data, experiment, values));
+    publish(
+        dir,
+        draft -> {
+          write(draft, model, data, experiment, values);
+          if (note.isPresent()) {
+            note.get().write(draft);
+          }
+        });
   }
 
   /** Fills an export's folder. */

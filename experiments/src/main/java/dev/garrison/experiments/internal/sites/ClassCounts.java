@@ -46,6 +46,11 @@ public final class ClassCounts {
     return logs;
   }
 
+  /** Returns the number of examples of each class. */
+  public int[] toArray() {
+    return counts.clone();
+  }
+
   /** The size of a balanced batch, less the repetitions that its small classes force. */
   public int distinctInBalancedBatch(int size) {
     int[] present = IntStream.of(counts).filter(count -> count > 0).sorted().toArray();
