@@ -74,7 +74,7 @@ class RecommendedRunsTest {
       textBlock =
           """
       --seed 1 | --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --worker-clip 1 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
-      --partition dirichlet,alpha:5 | --class-weights balanced | offset
+      --partition dirichlet,alpha:5 | --class-weights balanced-training | offset
       --partition dirichlet,alpha:0.2 | --logit-offset | warn
       --partition dirichlet,alpha:5 --class-weights none | caf | balanced
       --validation-share 0.1 | caf | balanced

@@ -10,8 +10,11 @@ import java.util.OptionalInt;
  * earlier release would misread the new files, and list it in docs/upgrading.md.
  */
 public enum StoredFormat {
-  /** A run's folder, marked in {@code run.json}. One without newer contents stays at version 3. */
-  RUN(4),
+  /**
+   * A run's folder, marked in {@code run.json}. A run is written in the lowest version, from 3 on,
+   * that holds its contents.
+   */
+  RUN(5),
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),
   /**

@@ -44,9 +44,14 @@ public record DefenceSpec(OptionValues options) {
   /** The words that may precede a chain, with the options that they stand for. */
   private static final ImmutableMap<String, OptionValues> PREFIXES =
       ImmutableMap.of(
-          "weighted", OptionValues.none().with(Flags.WEIGHTS.name(), "examples"),
-          "balanced", OptionValues.none().with(Flags.CLASS_WEIGHTS.name(), "balanced"),
-          "offset", OptionValues.none().with(Flags.LOGIT_OFFSET.name(), List.of()));
+          "weighted",
+          OptionValues.none().with(Flags.WEIGHTS.name(), "examples"),
+          "balanced",
+          OptionValues.none().with(Flags.CLASS_WEIGHTS.name(), "balanced"),
+          Flags.BALANCED_TRAINING,
+          OptionValues.none().with(Flags.CLASS_WEIGHTS.name(), Flags.BALANCED_TRAINING),
+          "offset",
+          OptionValues.none().with(Flags.LOGIT_OFFSET.name(), List.of()));
 
   /** The chain of the recommendation, where the run's codec and weights allow it. */
   public static final DefenceSpec RECOMMENDED_CHAIN = parse("winsorize caf");

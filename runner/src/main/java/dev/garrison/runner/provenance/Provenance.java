@@ -19,6 +19,7 @@ import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.Processor;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.ValidationOptions;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -95,8 +96,11 @@ public final class Provenance {
         .map(new AddedArguments(registry)::inheritedBy)
         .ifPresent(all -> all.forEach(inherited::add));
     JsonObject run = new JsonObject();
-    run.addProperty(
-        StoredFormat.KEY, config.isEnsemble() ? StoredFormat.RUN.current() : SavedRun.USUAL_FORMAT);
+    run.addProperty(StoredFormat.KEY, config.isEnsemble() ? 4 : SavedRun.USUAL_FORMAT);
+    if (Flags.undoesBalancing(config.options())) {
+      // Earlier releases would predict without the bias shift in its checkpoints
+      raiseFormat(run, 5);
+    }
     Build build = Build.read();
     run.addProperty("garrison", build.version());
     run.addProperty("git-revision", build.revision());
@@ -104,7 +108,7 @@ public final class Provenance {
     if (Set.of("sites", Tensors.NAME).contains(config.experiment().name())
         && ValidationOptions.choosing(config.options()).isPresent()) {
       // Its checkpoints may hold the sites' validation losses
-      run.addProperty(StoredFormat.KEY, StoredFormat.RUN.current());
+      raiseFormat(run, 4);
     }
     run.addProperty("first-step", firstStep);
     run.addProperty("dimension", dimension);
@@ -135,11 +139,15 @@ public final class Provenance {
     JsonObject run = JsonParser.parseString(description).getAsJsonObject();
     degradation.ifPresent(found -> run.add(Degradation.KEY, found.toJson()));
     if (degradation.filter(found -> found.kind() == Degradation.Kind.UNUSED_ROWS).isPresent()) {
-      run.addProperty(StoredFormat.KEY, StoredFormat.RUN.current());
+      raiseFormat(run, 4);
     }
     run.addProperty(History.LAST, step);
     run.addProperty(ENDED, now());
     return GSON.toJson(run) + "\n";
+  }
+
+  private static void raiseFormat(JsonObject run, int format) {
+    run.addProperty(StoredFormat.KEY, Math.max(format, run.get(StoredFormat.KEY).getAsInt()));
   }
 
   private static String now() {

@@ -11,6 +11,7 @@ import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.experiments.partitions.Iid;
@@ -41,10 +42,7 @@ final class ClassChoice {
     }
     Experiment experiment = run.experiment();
     if (experiment instanceof Tensors) {
-      run.notes.add(
-          "sites draw their own batches, and "
-              + WEAKER
-              + (run.isPrivate() ? "" : "; use garrison.torch.balanced_sampler there"));
+      run.notes.add(noteOnPythonSites(run));
       return;
     }
     Optional<PluginSpec> partition = partition(run);
@@ -64,20 +62,30 @@ final class ClassChoice {
     } else if (experiment instanceof Federated
         || (partition.isPresent()
             && (order == BatchOrder.SHUFFLED || order == BatchOrder.BALANCED))) {
-      run.choose(Flags.CLASS_WEIGHTS, "balanced");
+      run.choose(Flags.CLASS_WEIGHTS, Flags.BALANCED_TRAINING);
       allowForMissingClasses(run);
       run.notes.add(
-          "the workers' data may differ, so their classes are balanced: predicted probabilities are those of equally common classes; --class-weights none turns that off");
-      if (experiment instanceof Federated && run.config.isServed()) {
-        run.notes.add(
-            "the joint model can serve a site with an unusual mix of classes badly; such a site should use --personal");
-      }
+          run.isOpen(Flags.CLASS_WEIGHTS) || Flags.undoesBalancing(run.given)
+              ? "the workers' data may differ, so their classes are balanced in training, and the probabilities are corrected where class shares are known; --class-weights balanced favours rare classes in predictions too, and none turns balancing off"
+              : "with --class-weights balanced, predicted probabilities are those of equally common classes; balanced-training corrects them");
     } else if (order != BatchOrder.BALANCED) {
       run.warnings.add(
           "this experiment draws its own batches, so "
               + WEAKER
               + "; balance them in its partition");
     }
+  }
+
+  /** Only the names of its labels tell the server that a model of tensors is a classifier. */
+  private static String noteOnPythonSites(Choices run) {
+    String note = "sites draw their own batches, and the defence is weaker if their data differ";
+    if (run.isPrivate()) {
+      return note;
+    }
+    return note
+        + (run.experiment().model() instanceof Graphless model && !model.labels().isEmpty()
+            ? "; train with garrison.torch.balanced_sampler there, and correct the predictions with logit_offset"
+            : "; for a classifier, docs/python.md has a remedy");
   }
 
   /** Empty if the experiment has no such argument, which class weights would need. */

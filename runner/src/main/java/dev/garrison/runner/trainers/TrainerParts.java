@@ -26,6 +26,7 @@ import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.internal.ComputedInPython;
+import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;
@@ -263,9 +264,15 @@ public final class TrainerParts implements AutoCloseable {
    * @param dir does not exist yet
    */
   public void export(Path dir, Parameters parameters) {
+    export(dir, parameters, Optional.empty());
+  }
+
+  /** Writes the model with any note on its probabilities. */
+  @Internal
+  public void export(Path dir, Parameters parameters, Optional<ProbabilityNote> note) {
     ensemble.ifPresentOrElse(
-        models -> models.export(dir, parameters),
-        () -> ModelExport.savedModel(dir, experiment(), parameters));
+        models -> models.export(dir, parameters, note),
+        () -> ModelExport.savedModel(dir, experiment(), parameters, note));
   }
 
   /** Says that the trainer's parameters are several models, which vote. */

@@ -55,7 +55,7 @@ record CompletedRun(PreparedRun run) {
         .outputs()
         .exportDir()
         .filter(dir -> !Files.exists(dir))
-        .ifPresent(dir -> run.parts.export(dir, chosen.model()));
+        .ifPresent(dir -> run.export(dir, chosen));
     run.config
         .outputs()
         .predictions()

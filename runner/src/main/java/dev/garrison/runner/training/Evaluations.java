@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;
@@ -25,6 +26,7 @@ final class Evaluations implements AutoCloseable {
   private static final long ROOM_BYTES = 128L << 20;
 
   private final Evaluator evaluator;
+  private final BiasShift shift;
   private final Trigger trigger;
   private final boolean wait;
   private final int room;
@@ -50,14 +52,23 @@ final class Evaluations implements AutoCloseable {
 
   /**
    * @param evaluator closed by the caller, after this
+   * @param shift added to the trainer's parameters in {@link #start} and {@link #step}; the other
+   *     methods take the run's result
    * @param wait whether the training waits for evaluations that cannot keep up
    * @param room greatest number of pending evaluations, see {@link #room}
    * @param step updates made before this run
    * @param record called with every evaluation, on the evaluation thread
    */
   Evaluations(
-      Evaluator evaluator, Cadence cadence, boolean wait, int room, long step, Record record) {
+      Evaluator evaluator,
+      BiasShift shift,
+      Cadence cadence,
+      boolean wait,
+      int room,
+      long step,
+      Record record) {
     this.evaluator = evaluator;
+    this.shift = shift;
     this.trigger = new Trigger(cadence, step);
     this.wait = wait;
     this.room = room;
@@ -76,7 +87,7 @@ final class Evaluations implements AutoCloseable {
   /** Evaluates the run's initial parameters. */
   void start(Parameters parameters) {
     if (trigger.isEnabled()) {
-      submit(trigger.lastStep(), parameters);
+      submitShifted(trigger.lastStep(), parameters);
     }
   }
 
@@ -92,7 +103,7 @@ final class Evaluations implements AutoCloseable {
       background.awaitFewer(room);
     }
     if (background.pending() < room) {
-      submit(step, parameters.get());
+      submitShifted(step, parameters.get());
     }
   }
 
@@ -158,6 +169,12 @@ final class Evaluations implements AutoCloseable {
     evaluation
         .accuracy()
         .ifPresent(accuracy -> bestAccuracy = bestAccuracy >= accuracy ? bestAccuracy : accuracy);
+  }
+
+  private void submitShifted(long step, Parameters trained) {
+    try (Parameters model = shift.applyTo(trained)) {
+      submit(step, model);
+    }
   }
 
   private void submit(long step, Parameters parameters) {

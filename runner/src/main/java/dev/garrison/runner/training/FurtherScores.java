@@ -21,6 +21,8 @@ import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Transport;
+import dev.garrison.runner.transport.internal.RehearsedBiases;
+import dev.garrison.runner.transport.internal.RehearsedModels;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ final class FurtherScores {
   private final Optional<Dataset> validation;
   private final LocalEvaluator here;
   private final List<Dataset> sites;
+  private final Optional<RehearsedBiases> biases;
   private final List<Dataset> heldOutBySite;
   private final Map<String, Double> best = new HashMap<>();
   private final List<String> siteNames;
@@ -63,6 +66,7 @@ final class FurtherScores {
     batchSize = experiment.evalBatchSize();
     Optional<Federated> federation =
         Optional.of(experiment).filter(Federated.class::isInstance).map(Federated.class::cast);
+    biases = federation.map(federated -> new RehearsedBiases(parts.config(), federated, replica));
     heldOutBySite = federation.map(Federated::heldOut).orElse(ImmutableList.of());
     validation =
         experiment.partition().holdsOut()
@@ -104,32 +108,10 @@ final class FurtherScores {
   synchronized ImmutableMap<String, Double> at(long step, Parameters parameters) {
     Optional<Scores> test = here.scores(step);
     if (step != card.step() || (test.isPresent() && card.test().isEmpty())) {
-      ImmutableMap.Builder<String, Double> scores = ImmutableMap.builder();
-      Optional<Scores> heldOut = validation.map(data -> here.scoring().of(parameters, data));
-      if (heldOut.isPresent()) {
-        scores.putAll(
-            new EvaluationLine(0, step, ImmutableMap.of())
-                .withValidation(heldOut.get().evaluation())
-                .metrics());
+      try (RehearsedModels atSites =
+          biases.map(fits -> fits.applyTo(parameters)).orElse(new RehearsedModels(List.of()))) {
+        compute(step, parameters, test, atSites.bySite());
       }
-      triggered.forEach((name, data) -> scores.putAll(success(name, parameters, data)));
-      Scorecard own = Scorecard.of(step, test, heldOut);
-      card =
-          sites.isEmpty()
-              ? own
-              : own.withSites(siteNames, here.scoring().ofParts(parameters, sites));
-      Map<String, Double> validated;
-      if (personal && step > 0 && step == last) {
-        try (PersonalModels models = new PersonalModels(parts, siteNames, step, parameters)) {
-          card = card.withPersonal(here.scoring().ofParts(models.bySite(), sites).each());
-          validated = worstValidatedSites(step, parameters, Optional.of(models));
-        }
-      } else {
-        validated = worstValidatedSites(step, parameters, Optional.empty());
-      }
-      latest = scores.putAll(card.named()).putAll(validated).buildOrThrow();
-      latest.forEach(this::noteBest);
-      card.test().ifPresent(all -> noteBest(EvaluationLine.LOSS, all.evaluation().loss()));
     }
     // Their names are the sites' choice, so nobody knows which value is best
     latest =
@@ -138,6 +120,36 @@ final class FurtherScores {
             .putAll(transport.reportedScores(step))
             .buildKeepingLast();
     return latest;
+  }
+
+  private void compute(
+      long step, Parameters parameters, Optional<Scores> test, List<Parameters> atSites) {
+    ImmutableMap.Builder<String, Double> scores = ImmutableMap.builder();
+    Optional<Scores> heldOut =
+        !heldOutBySite.isEmpty() && biases.orElseThrow().areFitted()
+            ? Optional.of(here.scoring().ofParts(atSites, heldOutBySite).pooled())
+            : validation.map(data -> here.scoring().of(parameters, data));
+    if (heldOut.isPresent()) {
+      scores.putAll(
+          new EvaluationLine(0, step, ImmutableMap.of())
+              .withValidation(heldOut.get().evaluation())
+              .metrics());
+    }
+    triggered.forEach((name, data) -> scores.putAll(success(name, parameters, data)));
+    Scorecard own = Scorecard.of(step, test, heldOut);
+    card = sites.isEmpty() ? own : own.withSites(siteNames, here.scoring().ofParts(atSites, sites));
+    Map<String, Double> validated;
+    if (personal && step > 0 && step == last) {
+      try (PersonalModels models = new PersonalModels(parts, siteNames, step, atSites)) {
+        card = card.withPersonal(here.scoring().ofParts(models.bySite(), sites).each());
+        validated = worstValidatedSites(step, atSites, Optional.of(models));
+      }
+    } else {
+      validated = worstValidatedSites(step, atSites, Optional.empty());
+    }
+    latest = scores.putAll(card.named()).putAll(validated).buildOrThrow();
+    latest.forEach(this::noteBest);
+    card.test().ifPresent(all -> noteBest(EvaluationLine.LOSS, all.evaluation().loss()));
   }
 
   /** An attack's success, and for an ensemble also its ceiling. */
@@ -192,12 +204,12 @@ final class FurtherScores {
   }
 
   private Map<String, Double> worstValidatedSites(
-      long step, Parameters parameters, Optional<PersonalModels> own) {
+      long step, List<Parameters> atSites, Optional<PersonalModels> own) {
     Map<String, Double> worst = new LinkedHashMap<>();
     if (!heldOutBySite.isEmpty()) {
       Scorecard joint =
           Scorecard.empty(step)
-              .withSites(siteNames, here.scoring().ofParts(parameters, heldOutBySite));
+              .withSites(siteNames, here.scoring().ofParts(atSites, heldOutBySite));
       Map<String, Double> all =
           own.map(
                   models ->

@@ -1,6 +1,8 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.calibration.BiasShift;
+import dev.garrison.runner.state.internal.StoredShift;
 import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.Trainer;
 import java.util.Map;
@@ -18,6 +20,7 @@ final class LatestState implements AutoCloseable {
   private final Trainer trainer;
   private final ModelSelection selection;
   private final boolean saving;
+  private final BiasShift shift;
   private final long least;
 
   /** Null while there is nothing beside the vectors: they are then the whole state. */
@@ -28,7 +31,8 @@ final class LatestState implements AutoCloseable {
   /**
    * @param saving whether the run saves checkpoints; if not, only the model's vectors matter
    */
-  LatestState(Trainer trainer, ModelSelection selection, boolean saving) {
+  LatestState(Trainer trainer, ModelSelection selection, boolean saving, BiasShift shift) {
+    this.shift = shift;
     this.selection = selection;
     this.trainer = trainer;
     this.saving = saving;
@@ -50,7 +54,8 @@ final class LatestState implements AutoCloseable {
   }
 
   private Moment take(Map<String, float[]> beside) {
-    return new Moment(trainer.step(), trainer.snapshot(), selection.addTo(beside));
+    return new Moment(
+        trainer.step(), trainer.snapshot(), StoredShift.addTo(selection.addTo(beside), shift));
   }
 
   /** Keeps the state after a step, if there is any beside the vectors and the time has come. */

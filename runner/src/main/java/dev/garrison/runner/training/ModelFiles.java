@@ -147,10 +147,11 @@ final class ModelFiles {
         graph.checkSafe();
       }
       return new TrainedModel(
-          schema.get(),
-          SchemaAnnotations.read(dir.resolve(Schema.FILE_NAME)),
-          graph,
-          stored.values());
+              schema.get(),
+              SchemaAnnotations.read(dir.resolve(Schema.FILE_NAME)),
+              graph,
+              stored.values())
+          .markBalanced(stored.isBalanced());
     } catch (UserException e) {
       throw new UserException(dir + ": " + e.getMessage(), e);
     }

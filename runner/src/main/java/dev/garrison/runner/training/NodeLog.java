@@ -7,6 +7,7 @@ import dev.garrison.cluster.Assignments;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.NodeLogFile;
@@ -46,6 +47,7 @@ final class NodeLog implements AutoCloseable {
   private final Trainer trainer;
   private final PeerGraph graph;
   private final ProgressView progress;
+  private final BiasShift shift;
   private final Path dir;
   private final NodeLogFile file;
   private final Trigger trigger;
@@ -57,7 +59,11 @@ final class NodeLog implements AutoCloseable {
 
   /** Empty unless the run has nodes, a folder and evaluations. */
   static Optional<NodeLog> of(
-      RunConfig config, TrainerParts parts, Trainer trainer, ProgressView progress) {
+      RunConfig config,
+      TrainerParts parts,
+      Trainer trainer,
+      ProgressView progress,
+      BiasShift shift) {
     if (config.outputs().runDir().isEmpty() || !config.evaluation().isEnabled()) {
       return Optional.empty();
     }
@@ -66,7 +72,7 @@ final class NodeLog implements AutoCloseable {
         .map(
             peers -> {
               try (peers) {
-                return new NodeLog(config, parts, trainer, peers.graph(), progress);
+                return new NodeLog(config, parts, trainer, peers.graph(), progress, shift);
               } catch (IOException e) {
                 throw new UncheckedIOException(e);
               }
@@ -74,13 +80,19 @@ final class NodeLog implements AutoCloseable {
   }
 
   private NodeLog(
-      RunConfig config, TrainerParts parts, Trainer trainer, PeerGraph graph, ProgressView progress)
+      RunConfig config,
+      TrainerParts parts,
+      Trainer trainer,
+      PeerGraph graph,
+      ProgressView progress,
+      BiasShift shift)
       throws IOException {
     this.config = config;
     this.parts = parts;
     this.trainer = trainer;
     this.graph = graph;
     this.progress = progress;
+    this.shift = shift;
     this.dir = config.outputs().runDir().orElseThrow();
     this.file = new NodeLogFile(dir, trainer.step());
     this.trigger = new Trigger(config.evaluation(), trainer.step());
@@ -131,8 +143,13 @@ final class NodeLog implements AutoCloseable {
               (node, model) -> {
                 float[] values = values(model);
                 Function<Dataset, Evaluation> on =
-                    data ->
-                        parts.replica().evaluate(model, data, parts.experiment().evalBatchSize());
+                    data -> {
+                      try (Parameters shifted = shift.applyTo(model)) {
+                        return parts
+                            .replica()
+                            .evaluate(shifted, data, parts.experiment().evalBatchSize());
+                      }
+                    };
                 OptionalDouble distance =
                     config.peers().isPresent()
                         ? OptionalDouble.empty()

@@ -7,6 +7,7 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.figures.GraphFigure;
@@ -36,11 +37,13 @@ final class NodeResults {
    * @param peers its models are closed here
    * @return a line for people
    */
-  static String of(PeerModels peers, Replica replica, Experiment experiment, RunConfig config)
+  static String of(
+      PeerModels peers, Replica replica, Experiment experiment, RunConfig config, BiasShift shift)
       throws IOException {
     TreeMap<Integer, Evaluation> all = new TreeMap<>();
     for (Map.Entry<Integer, Parameters> node : peers.models().entrySet()) {
-      try (Parameters model = node.getValue()) {
+      try (Parameters trained = node.getValue();
+          Parameters model = shift.applyTo(trained)) {
         all.put(
             node.getKey(), replica.evaluate(model, experiment.test(), experiment.evalBatchSize()));
       }

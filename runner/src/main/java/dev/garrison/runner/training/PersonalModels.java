@@ -15,18 +15,19 @@ final class PersonalModels implements AutoCloseable {
   private final List<Parameters> models;
 
   /** Chooses them, and says so in the run's outcome. */
-  PersonalModels(TrainerParts parts, List<String> names, long step, Parameters joint) {
+  PersonalModels(TrainerParts parts, List<String> names, long step, List<Parameters> joint) {
     Federated sites = (Federated) parts.experiment();
     long gradients = step * Math.max(1, parts.config().rounds().localSteps());
     List<PersonalModel> chosen =
-        sites.rehearsed().stream()
-            .map(
-                site ->
+        Streams.zip(
+                sites.rehearsed().stream(),
+                joint.stream(),
+                (site, start) ->
                     PersonalModel.choose(
                         parts.replica(),
                         sites,
                         site.train(),
-                        joint,
+                        start,
                         gradients,
                         parts.config().numerics().seed()))
             .toList();

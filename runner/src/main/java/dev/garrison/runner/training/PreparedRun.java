@@ -53,6 +53,7 @@ final class PreparedRun implements AutoCloseable {
   final FurtherScores further;
   final RunVerdict verdict;
   final ModelSelection selection;
+  final ClassCorrection correction;
 
   PreparedRun(
       Optional<RunObserver> observer, TrainerParts parts, Trainer trainer, RunFolder folder) {
@@ -65,6 +66,7 @@ final class PreparedRun implements AutoCloseable {
     this.folder = folder;
 
     this.attack = new AttackTracker(parts);
+    this.correction = ClassCorrection.of(parts, trainer);
     this.selection = new ModelSelection(config.options(), Validations.of(parts, trainer));
     this.here = new LocalEvaluator(parts.experiment(), parts.replica(), parts.ensemble());
     this.further = new FurtherScores(parts, trainer, attack.measured(), here);
@@ -104,7 +106,9 @@ final class PreparedRun implements AutoCloseable {
                     HostFlags.PREDICTIONS.name(), file, "name a .csv file"));
     ModelFiles.check(config.outputs(), parts.experiment());
     Optional<String> initialWeights =
-        restored ? RunStart.recorded(latest.get(), config) : RunStart.initialize(trainer, parts);
+        restored
+            ? RunStart.recorded(latest.get(), config)
+            : RunStart.initialize(trainer, parts, correction.shift());
     this.provenance =
         new Provenance(registry, parts.experiment().fingerprint()).startingFrom(initialWeights);
     this.identity = provenance.identity(config);
@@ -140,7 +144,12 @@ final class PreparedRun implements AutoCloseable {
   }
 
   ResultModel resultModel() {
-    return ResultModel.of(selection.kept(), trainer.step(), trainer.parameters());
+    return ResultModel.of(
+        selection.kept(), trainer.step(), trainer.parameters(), correction.shift());
+  }
+
+  void export(Path dir, ResultModel result) {
+    parts.export(dir, result.model(), correction.note());
   }
 
   private Optional<CheckpointStore> store(Outputs outputs) {

@@ -8,6 +8,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.HashMap;
 import java.util.List;
@@ -28,11 +29,16 @@ public final class ProbedModel implements AutoCloseable {
   ProbedModel(PreparedRun run) {
     this.run = run;
     this.result = run.resultModel();
-    differentiated =
-        run.parts
-            .ensemble()
-            .map(models -> models.first(result.model()))
-            .orElseGet(result.model()::retain);
+    // Workers compute their gradients without the correction of the probabilities
+    try (ResultModel trained =
+        ResultModel.of(
+            run.selection.kept(), run.trainer.step(), run.trainer.parameters(), BiasShift.NONE)) {
+      differentiated =
+          run.parts
+              .ensemble()
+              .map(models -> models.first(trained.model()))
+              .orElseGet(trained.model()::retain);
+    }
   }
 
   /** The run's data, options and plugins. */

@@ -103,12 +103,14 @@ final class RunSession {
                 recording ->
                     new ProposalRecorder(
                         config.outputs().runDir().orElseThrow(), recording, firstStep));
-    Optional<NodeLog> nodes = NodeLog.of(config, run.parts, trainer, progress);
+    Optional<NodeLog> nodes =
+        NodeLog.of(config, run.parts, trainer, progress, run.correction.shift());
     this.nodeLog = nodes;
     run.further.endsAt(last);
     this.evaluations =
         new Evaluations(
             run.evaluator,
+            run.correction.shift(),
             config.evaluation(),
             config.behaviour().evaluationWait(),
             // With an observer, checkpoints wait for all of them
@@ -127,7 +129,8 @@ final class RunSession {
                     step, RunResult.quality(result) + RunResult.success(more, "  %s %.4f"));
               }
             });
-    this.latest = new LatestState(trainer, run.selection, store.isPresent());
+    this.latest =
+        new LatestState(trainer, run.selection, store.isPresent(), run.correction.shift());
     this.checkpoints =
         new Checkpoints(
             store,
@@ -190,7 +193,7 @@ final class RunSession {
   }
 
   private void deliver(Moment left) {
-    try (ResultModel chosen = ResultModel.of(left)) {
+    try (ResultModel chosen = ResultModel.of(left, run.correction.shift())) {
       run.parts.transport().deliver(chosen.step(), chosen.model());
     }
   }
@@ -273,7 +276,7 @@ final class RunSession {
     attempts.go(evaluations::settle);
     // A state from before a failed step may be older than the latest evaluation.
     if (end.isPresent() && end.get().step() >= evaluations.lastStep()) {
-      try (ResultModel chosen = ResultModel.of(end.get())) {
+      try (ResultModel chosen = ResultModel.of(end.get(), run.correction.shift())) {
         evaluate(end.get(), chosen);
       }
     }
@@ -286,7 +289,7 @@ final class RunSession {
     Evaluation result =
         run.selection.keepsBest()
             ? evaluateKept(left.step(), chosen)
-            : evaluations.finish(left.step(), left.model());
+            : evaluations.finish(left.step(), chosen.model());
     if (Evaluator.isScored(result)
         && !Double.isFinite(result.loss())
         && !WithheldLoss.is(result.loss())) {
@@ -344,7 +347,8 @@ final class RunSession {
       return "";
     }
     try {
-      return NodeResults.of(peers.get(), run.parts.replica(), run.parts.experiment(), config);
+      return NodeResults.of(
+          peers.get(), run.parts.replica(), run.parts.experiment(), config, run.correction.shift());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -358,8 +362,8 @@ final class RunSession {
     if (end.isPresent()
         && (end.get().step() >= config.resuming().untilStep()
             || run.endsEarlyAt(end.get().step()))) {
-      try (ResultModel chosen = ResultModel.of(end.get())) {
-        config.outputs().exportDir().ifPresent(dir -> run.parts.export(dir, chosen.model()));
+      try (ResultModel chosen = ResultModel.of(end.get(), run.correction.shift())) {
+        config.outputs().exportDir().ifPresent(dir -> run.export(dir, chosen));
         config
             .outputs()
             .predictions()

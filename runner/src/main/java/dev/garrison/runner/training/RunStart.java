@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.InitialWeights;
@@ -23,12 +24,16 @@ final class RunStart {
    *
    * @return their hash, unless they are drawn
    */
-  static Optional<String> initialize(Trainer trainer, TrainerParts parts) {
+  static Optional<String> initialize(Trainer trainer, TrainerParts parts, BiasShift shift) {
     Optional<InitialWeights> given = InitialWeights.of(parts.config());
     float[] values =
         given
             .map(weights -> weights.valuesFor(parts.experiment()))
             .orElseGet(() -> parts.replica().initialParameters(parts.config().numerics().seed()));
+    if (given.isPresent() && !given.get().isBalanced() && parts.ensemble().isEmpty()) {
+      // The given model has the class shares already, and they must not count twice
+      values = shift.subtractedFrom(values);
+    }
     int dimension = parts.replica().dimension();
     if (values.length == dimension) {
       trainer.initialize(values);

@@ -61,7 +61,7 @@ final class RunVerdict {
                 && HostFlags.SITES.isGiven(parts.config().options()));
     mayBalance =
         ClassBalance.isAvailable(parts)
-            && !ClassBalance.inBatches(parts)
+            && (!ClassBalance.inBatches(parts) || Flags.undoesBalancing(parts.config().options()))
             && parts.experiment().train().shape().targets() == 1
             && !parts.config().experiment().name().equals(ExperimentObject.class.getName());
     notes = parts.notes();

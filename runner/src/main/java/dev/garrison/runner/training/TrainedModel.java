@@ -7,6 +7,7 @@ import dev.garrison.experiments.inference.internal.ExampleEncoder;
 import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.inference.internal.InferenceSession;
+import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import dev.garrison.experiments.internal.output.CsvWriter;
 import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.internal.sites.SiteData;
@@ -22,9 +23,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.ObjLongConsumer;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * A trained model that predicts from raw examples. It needs neither the training data nor the
@@ -41,12 +44,16 @@ public final class TrainedModel implements AutoCloseable {
   private final ExampleEncoder encoder;
   private final Optional<Path> mapping;
 
+  /** Set until the first prediction of a model with balanced probabilities. A vote shows none. */
+  private final AtomicBoolean warnsOfBalance;
+
   TrainedModel(Schema schema, SchemaAnnotations annotations, InferenceGraph graph, float[] values) {
     this.schema = schema;
     this.width = Math.max(1, schema.shape().classes());
     this.session = new InferenceSession(graph, values, schema.shape());
     this.encoder = new ExampleEncoder(schema, annotations);
     this.mapping = Optional.empty();
+    this.warnsOfBalance = new AtomicBoolean();
   }
 
   /** Takes a loaded model over, with the mapping that a site has saved beside it. */
@@ -55,6 +62,7 @@ public final class TrainedModel implements AutoCloseable {
     width = loaded.width;
     session = loaded.session;
     encoder = loaded.encoder;
+    warnsOfBalance = loaded.warnsOfBalance;
     mapping = Optional.of(dir.resolve(SiteData.MAPPING)).filter(Files::exists);
   }
 
@@ -70,6 +78,14 @@ public final class TrainedModel implements AutoCloseable {
   /** Like {@link #load}, but the model may do more than compute, such as use files. */
   public static TrainedModel loadTrusted(Path runOrExport) {
     return new TrainedModel(ModelFiles.load(runOrExport, true), runOrExport);
+  }
+
+  /**
+   * Sets whether the first prediction warns that the probabilities are balanced, and returns this.
+   */
+  TrainedModel markBalanced(boolean balanced) {
+    warnsOfBalance.set(balanced);
+    return this;
   }
 
   /** What the model takes, and what its answers mean. */
@@ -188,6 +204,9 @@ public final class TrainedModel implements AutoCloseable {
   }
 
   private Prediction prediction(float[] outputs, long number) {
+    if (warnsOfBalance.compareAndSet(true, false)) {
+      LogManager.getLogger().warn(ProbabilityNote.BALANCED.text());
+    }
     float[] own = Arrays.copyOf(outputs, width);
     for (float output : own) {
       if (!Float.isFinite(output)) {

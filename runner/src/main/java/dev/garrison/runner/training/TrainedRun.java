@@ -15,7 +15,12 @@ public final class TrainedRun implements AutoCloseable {
   private final Optional<String> obstacle;
   private final Optional<TrainedModel> model;
 
-  TrainedRun(RunResult result, RunOutcome outcome, TrainerParts parts, Parameters parameters) {
+  TrainedRun(
+      RunResult result,
+      RunOutcome outcome,
+      TrainerParts parts,
+      Parameters parameters,
+      boolean balanced) {
     Experiment experiment = parts.experiment();
     this.result = result;
     this.outcome = outcome;
@@ -27,7 +32,8 @@ public final class TrainedRun implements AutoCloseable {
     this.model =
         obstacle.isPresent()
             ? Optional.empty()
-            : Optional.of(ModelFiles.of(experiment, StoredModel.flatten(parameters)));
+            : Optional.of(
+                ModelFiles.of(experiment, StoredModel.flatten(parameters)).markBalanced(balanced));
   }
 
   /** The run's scores and folder. */

@@ -102,7 +102,8 @@ public final class Training implements AutoCloseable {
   private TrainedRun fit() {
     RunResult result = run();
     try (ResultModel chosen = run.resultModel()) {
-      return new TrainedRun(result, outcome(), run.parts, chosen.model());
+      return new TrainedRun(
+          result, outcome(), run.parts, chosen.model(), run.correction.note().isPresent());
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.transport.Evaluator;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ class EvaluationsTest {
   private Evaluations every(boolean wait) {
     return new Evaluations(
         this::evaluate,
+        BiasShift.NONE,
         new Cadence(1, -1),
         wait,
         4,
@@ -83,7 +85,13 @@ class EvaluationsTest {
           throw new OutOfMemoryError("of the test's");
         };
     return new Evaluations(
-        evaluator, cadence, true, 4, 0, (step, parameters, evaluation) -> fail("recorded"));
+        evaluator,
+        BiasShift.NONE,
+        cadence,
+        true,
+        4,
+        0,
+        (step, parameters, evaluation) -> fail("recorded"));
   }
 
   @Test

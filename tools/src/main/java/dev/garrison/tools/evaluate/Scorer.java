@@ -14,6 +14,7 @@ import dev.garrison.runner.config.SchemaArgument;
 import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.internal.StoredShift;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.util.concurrent.CancellationException;
@@ -74,7 +75,8 @@ final class Scorer implements AutoCloseable {
    */
   Scores score(Checkpoint checkpoint) {
     TopFive five = new TopFive(shape.classes());
-    try (Parameters model = checkpoint.model()) {
+    try (Parameters trained = checkpoint.model();
+        Parameters model = StoredShift.in(checkpoint).applyTo(trained)) {
       var all =
           scoring.of(
               model,

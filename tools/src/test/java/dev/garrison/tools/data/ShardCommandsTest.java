@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,6 +109,29 @@ class ShardCommandsTest {
             "--nb-workers 3 --f 1 --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --class-weights balanced --logit-offset");
 
     assertEquals(0, run.status(), run.err());
+  }
+
+  @Test
+  void aHugeUnusualShardDoesNotDecideTheClassShares() throws IOException {
+    for (int k = 0; k < 3; k++) {
+      // The input says nothing, so the best model predicts the shares
+      Files.writeString(
+          folder.resolve("d/" + k + ".csv"),
+          "x,y\n"
+              + "0,a\n1,a\n".repeat(90 * (k + 1))
+              + "0,b\n1,b\n".repeat(k < 2 ? 10 * (k + 1) : 2000));
+    }
+    Files.delete(manifest);
+    assertEquals(0, write("").status());
+    Path export = folder.resolve("export");
+    Outcome run =
+        train("--nb-workers 3 --f 1 --lr 0.001 --model jvm-logistic --export-dir " + export);
+
+    assertEquals(0, run.status(), run.err());
+    try (TrainedModel model = TrainedModel.load(export)) {
+      // At the input's mean only the bias counts, which one small step hardly moves
+      assertEquals(0.1, model.predict(0.5f).probabilities()[1], 0.01);
+    }
   }
 
   private Outcome train(String options) {

@@ -34,5 +34,8 @@ public final class SiteFeatures {
   /** The site adds the AUC and the balanced accuracy to its test scores. */
   @Internal public static final String METRICS = "metrics";
 
+  /** The site undoes balanced batches, by fitting the model's output bias to its own examples. */
+  @Internal public static final String OWN_BIAS = "own-bias";
+
   private SiteFeatures() {}
 }

@@ -207,6 +207,7 @@ final class Handshake {
         .omissions()
         .filter(line -> recipients.isEmpty())
         .ifPresent(line -> log.remark(member, line));
+    session.negotiation.missingBias().ifPresent(line -> log.remark(member, line));
     if (joined.getKernelFallback() && fallenBack.add("site " + member.name())) {
       log.warn(member, "oneDNN failed its check there, so it computes without, which is slower");
     }

@@ -23,6 +23,7 @@ record Negotiation(Hello hello, Task task) {
           SiteFeatures.SAME_MODEL,
           SiteFeatures.VALIDATION,
           SiteFeatures.METRICS,
+          SiteFeatures.OWN_BIAS,
           SiteFeatures.SETTINGS,
           SiteFeatures.HELD_TENSORS,
           SiteFeatures.EVALUATE_ONLY,
@@ -76,6 +77,16 @@ record Negotiation(Hello hello, Task task) {
                 .formatted(
                     String.join(", ", lacking),
                     task.getTensorsCount() > 0 ? ", and the argument validate" : ""));
+  }
+
+  /**
+   * Returns a line if the site cannot fit the bias that the run asks for. It joins all the same.
+   */
+  Optional<String> missingBias() {
+    return task.getFeaturesList().contains(SiteFeatures.OWN_BIAS) && !has(SiteFeatures.OWN_BIAS)
+        ? Optional.of(
+            "fits no output bias, so its scores and probabilities ignore its own class shares; it needs Garrison 0.6.0 or later, or --personal")
+        : Optional.empty();
   }
 
   /** Why the two cannot work together; empty if they can. */
@@ -139,6 +150,7 @@ record Negotiation(Hello hello, Task task) {
     task.getFeaturesList().stream()
         .filter(name -> !name.equals(SiteFeatures.VALIDATION) || validates())
         .filter(name -> !name.equals(SiteFeatures.METRICS) || has(name))
+        .filter(name -> !name.equals(SiteFeatures.OWN_BIAS) || has(name))
         .forEach(agreed::addFeatures);
     if (!validates()) {
       agreed.clearValidationShare();

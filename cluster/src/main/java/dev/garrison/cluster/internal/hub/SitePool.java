@@ -164,6 +164,12 @@ public final class SitePool implements SeatedPool, TensorSites {
     handshake.extend(task -> task.addFeatures(SiteFeatures.METRICS));
   }
 
+  /** Asks the sites to fit the model's output bias to their own examples. */
+  @Internal
+  public void offerOwnBias() {
+    handshake.extend(task -> task.addFeatures(SiteFeatures.OWN_BIAS));
+  }
+
   /** The validation losses that sites claim, within the time limits of {@link #namedScores}. */
   @Internal
   public List<SiteLoss> validationLosses(long step, Parameters model) {

@@ -38,10 +38,11 @@ final class AcceptedTask implements AutoCloseable {
   private final Experiment experiment;
   private final TaskExamples examples;
   private final Custody custody;
+  private final SiteBias bias;
   private final List<String> farOff;
   private final boolean hasTests;
   private Optional<Replica> replica = Optional.empty();
-  private boolean kept;
+  private Optional<ModelValues> kept = Optional.empty();
 
   AcceptedTask(
       Membership member,
@@ -61,6 +62,7 @@ final class AcceptedTask implements AutoCloseable {
     this.hasTests = hasTests;
     this.experiment = experiment;
     examples = TaskExamples.of(offer, experiment, member.consent());
+    bias = new SiteBias(offer, member.consent(), examples.training(), this::replica);
   }
 
   OfferedTask offer() {
@@ -102,6 +104,16 @@ final class AcceptedTask implements AutoCloseable {
             set ->
                 measure(
                     model, tensors -> set.loss(replica(), tensors, experiment.evalBatchSize())));
+  }
+
+  /** Returns the model to score for the server; empty if fitting its bias fails. */
+  Optional<ModelValues> toReport(ModelValues model) {
+    return measure(model, tensors -> bias.forServer(model));
+  }
+
+  /** Tells the member the scores of the run's result, as the home keeps it. */
+  void scoreResult(ModelValues model) {
+    score("final model", kept.orElse(model));
   }
 
   /** The further test scores that the task asks for. */
@@ -162,20 +174,23 @@ final class AcceptedTask implements AutoCloseable {
     }
     try {
       Task task = offer.task().toBuilder().clearCertificate().build();
+      ModelValues own = bias.forHome(model);
       Path dir =
           models.saveJoint(
               new StoredTask(task, offer.files(), model.step(), data, DataVersion.of(experiment)),
               experiment,
-              model);
+              own,
+              bias.note());
       member.tell(
           SiteLog.Event.MODEL, "saved the model of step %s in %s".formatted(model.step(), dir));
+      kept = Optional.of(own);
     } catch (IOException e) {
       throw new UncheckedIOException(Reason.withFile(e), e);
     } catch (UserException | TensorFlowException | TFInvalidArgumentException e) {
       LOG.error("the final model cannot be exported; ask the operator for the run's folder", e);
       return false;
     }
-    kept = true;
+
     return true;
   }
 
@@ -187,7 +202,7 @@ final class AcceptedTask implements AutoCloseable {
   }
 
   boolean hasResult() {
-    return kept;
+    return kept.isPresent();
   }
 
   @Override

@@ -13,6 +13,7 @@ import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import dev.garrison.experiments.internal.sites.SiteData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,13 +77,19 @@ public final class HomeModels {
     return switch (export.getFileName().toString()) {
       case FINE_TUNED -> "the joint model, fine-tuned at this site";
       case ALONE -> "a model that this site trained alone";
-      default -> "the joint model";
+      default ->
+          "the joint model"
+              + (ProbabilityNote.SITE_BIAS.isIn(export) ? ", with this site's output bias" : "");
     };
   }
 
   /** Whether a folder is a home's joint model, or was fine-tuned from it, in any of its runs. */
   @Internal
   public static boolean isJoint(Path export) {
+    if (ProbabilityNote.SITE_BIAS.isIn(export)) {
+      // Copies from two homes differ in their biases, so equal weights would not reveal them
+      return true;
+    }
     return (export.endsWith(JOINT) || export.endsWith(FINE_TUNED))
         && (HomeFiles.isHome(export.resolve(".."))
             || (export.toAbsolutePath().getParent().resolveSibling("").endsWith("earlier")
@@ -124,10 +131,12 @@ public final class HomeModels {
   }
 
   /** Saves a run's result. The models before it move to a numbered folder in {@code earlier}. */
-  Path saveJoint(StoredTask task, Experiment experiment, ModelValues model) throws IOException {
+  Path saveJoint(
+      StoredTask task, Experiment experiment, ModelValues model, Optional<ProbabilityNote> note)
+      throws IOException {
     Path draft = Files.createTempDirectory(home, "new-");
     try {
-      export(draft.resolve(JOINT), experiment, model);
+      export(draft.resolve(JOINT), experiment, model, note);
       task.write(Files.createDirectory(draft.resolve(TASK)));
       Durable.sync(draft);
       // In this order, a crash never leaves a model beside the task of another
@@ -158,7 +167,7 @@ public final class HomeModels {
   private Path saveOwn(String name, Experiment experiment, ModelValues model) throws IOException {
     Path draft = Files.createTempDirectory(home, "new-");
     try {
-      export(draft.resolve(name), experiment, model);
+      export(draft.resolve(name), experiment, model, Optional.empty());
       Durable.sync(draft);
       archive(FINE_TUNED, ALONE);
       return Durable.move(draft.resolve(name), home.resolve(name));
@@ -167,9 +176,11 @@ public final class HomeModels {
     }
   }
 
-  private void export(Path dir, Experiment experiment, ModelValues model) throws IOException {
+  private void export(
+      Path dir, Experiment experiment, ModelValues model, Optional<ProbabilityNote> note)
+      throws IOException {
     try (Parameters tensors = model.tensors()) {
-      ModelExport.savedModel(dir, experiment, tensors);
+      ModelExport.savedModel(dir, experiment, tensors, note);
     } catch (UserException e) {
       if (!(e.getCause() instanceof IOException)) {
         throw e;

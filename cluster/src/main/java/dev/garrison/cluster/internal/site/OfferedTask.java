@@ -54,6 +54,19 @@ record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec up
     return task.getFeaturesList().contains(SiteFeatures.METRICS);
   }
 
+  /**
+   * Returns whether the site is to fit the output bias. No noise covers that, so a private task
+   * never does.
+   */
+  boolean fitsBias() {
+    return task.getFeaturesList().contains(SiteFeatures.OWN_BIAS) && !isPrivate();
+  }
+
+  /** Returns whether training treats all classes as equally common. */
+  boolean isBalanced() {
+    return update.balancesClasses() || update.names().contains("offset-gradient");
+  }
+
   boolean onlyEvaluates() {
     return task.getFeaturesList().contains(SiteFeatures.EVALUATE_ONLY);
   }

@@ -120,10 +120,11 @@ final class Requests implements DialledCall.Handler {
   private void evaluate(ModelValues model) {
     Evaluated.Builder answer = Evaluated.newBuilder().setStep(model.step());
     // Even the time that scoring takes would tell the number of test examples
-    Optional<Evaluation> scores =
-        task.offer().isPrivate() ? Optional.empty() : task.score("step " + model.step(), model);
+    Optional<ModelValues> reported =
+        task.offer().isPrivate() ? Optional.empty() : task.toReport(model);
+    Optional<Evaluation> scores = reported.flatMap(own -> task.score("step " + model.step(), own));
     if (scores.isPresent()) {
-      answer.setLoss(scores.get().loss()).putAllMetrics(task.metrics(model));
+      answer.setLoss(scores.get().loss()).putAllMetrics(task.metrics(reported.orElseThrow()));
       scores.get().accuracy().ifPresent(answer::setAccuracy);
     } else {
       answer.setProblem(Departure.UNDISCLOSED);
@@ -152,7 +153,7 @@ final class Requests implements DialledCall.Handler {
     if (task.offer().isPrivate()) {
       unscored = Optional.of(model);
     } else {
-      task.score("final model", model);
+      task.scoreResult(model);
     }
   }
 
@@ -161,8 +162,7 @@ final class Requests implements DialledCall.Handler {
    * next call of a site that stays still could.
    */
   void scoreResult() {
-    unscored.ifPresent(
-        model -> task.custody().inAnswerTime(() -> task.score("final model", model)));
+    unscored.ifPresent(model -> task.custody().inAnswerTime(() -> task.scoreResult(model)));
   }
 
   /** The result of a complete run in protocol 1: the model evaluated after the last step. */

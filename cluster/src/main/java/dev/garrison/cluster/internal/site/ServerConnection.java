@@ -39,6 +39,7 @@ final class ServerConnection implements AutoCloseable {
             .addAllStages(UpdateSpec.known())
             .addFeatures(SiteFeatures.EVALUATE_ONLY)
             .addFeatures(SiteFeatures.VALIDATION)
+            .addFeatures(SiteFeatures.OWN_BIAS)
             .addFeatures(SiteFeatures.AWAIT_RESULT);
     member.metrics().ifPresent(scorer -> hello.addFeatures(SiteFeatures.METRICS));
     member.policy().registry().list(Codec.KIND).forEach(codec -> hello.addCodecs(codec.name()));

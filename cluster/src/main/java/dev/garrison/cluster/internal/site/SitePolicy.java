@@ -107,6 +107,7 @@ public record SitePolicy(
           feature.equals(SiteFeatures.EVALUATE_ONLY)
               || feature.equals(SiteFeatures.AWAIT_RESULT)
               || feature.equals(SiteFeatures.VALIDATION)
+              || feature.equals(SiteFeatures.OWN_BIAS)
               || feature.equals(SiteFeatures.METRICS),
           "the site lacks the feature \"" + feature + "\"; upgrade it");
     }

@@ -36,11 +36,10 @@ record TaskExamples(Experiment training, Optional<ValidationSet> validation) {
         consent.check(offer, kept.train().size(), kept.test().size());
         consent.checkBalancing(offer, kept.train());
         consent.checkValidation(heldOut.size());
-        boolean balanced =
-            offer.update().balancesClasses() || offer.update().names().contains("offset-gradient");
+
         return new TaskExamples(
             offer.recipe().on(kept, all.model()),
-            Optional.of(new ValidationSet(heldOut, balanced)));
+            Optional.of(new ValidationSet(heldOut, offer.isBalanced())));
       } catch (UserException e) {
         LogManager.getLogger()
             .warn(

@@ -40,7 +40,11 @@ final class TaskText {
             model(offer, unit),
             data,
             columns(offer.recipe().schema()),
-            sent(offer) + furtherScores(offer, "\n"));
+            sent(offer)
+                + furtherScores(offer, "\n")
+                + (offer.fitsBias()
+                    ? "\nwill fit: the model's output bias to the training examples; the bias stays here"
+                    : ""));
   }
 
   private static String model(OfferedTask offer, Optional<String> unit) {

@@ -165,7 +165,8 @@ class SiteHomeTest {
       models.saveJoint(
           new StoredTask(task.build(), ByteString.EMPTY, step, data, version),
           experiment,
-          new ModelValues(step, values, new float[0]));
+          new ModelValues(step, values, new float[0]),
+          Optional.empty());
     }
     assertEquals(1, new HomeModels(dir.resolve("earlier/1")).task().step());
     assertEquals(2, new HomeModels(dir.resolve("earlier/2")).task().step());

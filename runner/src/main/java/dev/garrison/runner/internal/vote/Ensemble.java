@@ -5,6 +5,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -81,14 +82,15 @@ public record Ensemble(List<WorkerExperiment> workers, Replica replica, int f) {
   }
 
   /** Writes a new folder with an export for each model that has not failed. */
-  public void export(Path dir, Parameters packed) {
+  public void export(Path dir, Parameters packed, Optional<ProbabilityNote> note) {
     ModelExport.publish(
         dir,
         draft -> {
           eachModel(
               packed,
               (model, id) ->
-                  ModelExport.savedModel(EnsembleFile.exportOf(draft, id), workers.get(id), model));
+                  ModelExport.savedModel(
+                      EnsembleFile.exportOf(draft, id), workers.get(id), model, note));
           file().write(draft);
         });
   }

@@ -25,6 +25,11 @@ public final class PackedModels {
         values + 1L);
   }
 
+  /** Returns the position of a worker's first parameter, for models of so many values each. */
+  public static int start(int worker, int values) {
+    return worker * (values + 1) + 1;
+  }
+
   /** Writes one worker's part. */
   public static void write(
       ParameterBuffers.Filling packed,

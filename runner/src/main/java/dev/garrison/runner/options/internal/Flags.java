@@ -10,7 +10,6 @@ import dev.garrison.runner.options.Feature;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -70,21 +69,25 @@ public final class Flags {
               "how workers share the examples, like dirichlet,alpha:0.5; default iid")
           .in(Scope.RESOLVED)
           .refusedWith(Circumstance.SCHEMA, "each site has its own examples; leave it out");
+
+  /** The value of {@link #CLASS_WEIGHTS} whose balancing is undone in the model's probabilities. */
+  @Internal public static final String BALANCED_TRAINING = "balanced-training";
+
   public static final RunOption<String> CLASS_WEIGHTS =
       METHOD
           .choice(
               "class-weights",
-              "balanced|none",
-              "balanced: all classes count the same, since each worker draws them equally often")
+              "balanced|balanced-training|none",
+              "balanced: all classes count the same, since each worker draws them equally often; balanced-training: the same, but undone in scores, predictions and exports")
           .orElse("none")
           .in(Scope.RESOLVED)
-          // Other experiments have it in their partition
+          // Other experiments have the balancing itself in their partition
           .recorded(
               (option, run) ->
                   Flags.SCHEMA.isGiven(run.given)
                           || EXPERIMENT.get(run.given).name().equals("sites")
                       ? option.unusual(run.given)
-                      : Optional.empty())
+                      : option.unusual(run.given).filter(BALANCED_TRAINING::equals))
           .refusedWith(Circumstance.PRIVACY, "draws rare examples more often");
 
   @Internal
@@ -628,6 +631,12 @@ public final class Flags {
       ImmutableSet.of(MODEL.name(), BATCH_SIZE.name(), PARTITION.name());
 
   private Flags() {}
+
+  /** Returns whether a run balances its classes only for training. */
+  @Internal
+  public static boolean undoesBalancing(OptionValues options) {
+    return CLASS_WEIGHTS.get(options).equals(BALANCED_TRAINING);
+  }
 
   /** In the order of the help. */
   public static List<OptionGroup> groups() {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
@@ -49,6 +50,12 @@ public final class InitialWeights {
     } catch (UserException e) {
       throw e.inOption(OPTION);
     }
+  }
+
+  /** Returns whether their probabilities are known to be those of equally common classes. */
+  @Internal
+  public boolean isBalanced() {
+    return stored.isBalanced();
   }
 
   /** Tells these weights from others. */

@@ -10,6 +10,7 @@ import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
+import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.vote.EnsembleFile;
@@ -40,9 +41,14 @@ public final class StoredModel {
   private final float[] values;
   private final OptionalLong step;
   private final boolean best;
+  private final boolean balanced;
 
   private StoredModel(
-      Optional<InferenceGraph> graph, float[] values, OptionalLong step, boolean best) {
+      Optional<InferenceGraph> graph,
+      float[] values,
+      OptionalLong step,
+      boolean best,
+      boolean balanced) {
     if (graph.isPresent() && graph.get().size() != values.length) {
       throw new UserException(
           "its graph has %d weights, but %d are saved; copy the whole folder again"
@@ -52,6 +58,7 @@ public final class StoredModel {
     this.values = values;
     this.step = step;
     this.best = best;
+    this.balanced = balanced;
   }
 
   /**
@@ -71,7 +78,8 @@ public final class StoredModel {
             Optional.of(graph),
             graph.readValues(dir, new ReplicaOptions(threads, false, 0, 0)),
             OptionalLong.empty(),
-            false);
+            false,
+            ProbabilityNote.BALANCED.isIn(dir));
       }
       return ofRun(dir, threads);
     } catch (IOException e) {
@@ -94,9 +102,10 @@ public final class StoredModel {
       try (Parameters model = kept.map(BestModel::model).orElseGet(checkpoint::model)) {
         return new StoredModel(
             Files.exists(graph) ? Optional.of(graph(graph)) : Optional.empty(),
-            flatten(model),
+            StoredShift.in(checkpoint).addedTo(flatten(model)),
             OptionalLong.of(kept.map(BestModel::step).orElse(checkpoint.step())),
-            kept.isPresent());
+            kept.isPresent(),
+            StoredShift.isMissing(SavedRun.read(dir), checkpoint));
       }
     }
   }
@@ -114,22 +123,28 @@ public final class StoredModel {
   @Internal
   public static List<Optional<StoredModel>> readEnsemble(Path dir, int workers) throws IOException {
     // Refuses a later format
-    SavedRun.read(dir);
+    SavedRun run = SavedRun.read(dir);
     Optional<InferenceGraph> graph = Optional.of(graph(dir.resolve(GRAPH)));
-    try (Checkpoint checkpoint = latest(dir, 1)) {
+    try (Checkpoint checkpoint = latest(dir, 1);
+        Parameters packed = StoredShift.in(checkpoint).applyTo(checkpoint.parameters())) {
       if (checkpoint.parameters().dimension() != workers * (graph.get().size() + 1)) {
         throw new UserException(
             "%s: its checkpoint does not hold %d such models; copy the whole folder again"
                 .formatted(dir, workers));
       }
+      boolean balanced = StoredShift.isMissing(run, checkpoint);
       return IntStream.range(0, workers)
           .mapToObj(
               id ->
-                  PackedModels.read(checkpoint.parameters(), id, workers)
+                  PackedModels.read(packed, id, workers)
                       .map(
                           values ->
                               new StoredModel(
-                                  graph, values, OptionalLong.of(checkpoint.step()), false)))
+                                  graph,
+                                  values,
+                                  OptionalLong.of(checkpoint.step()),
+                                  false,
+                                  balanced)))
           .toList();
     }
   }
@@ -170,6 +185,12 @@ public final class StoredModel {
   /** Whether {@code --keep-best} chose these weights among those of a run. */
   public boolean isBest() {
     return best;
+  }
+
+  /** Returns whether its probabilities are known to be those of equally common classes. */
+  @Internal
+  public boolean isBalanced() {
+    return balanced;
   }
 
   /** A hash of the values: the same for a run and its export, wherever they lie. */

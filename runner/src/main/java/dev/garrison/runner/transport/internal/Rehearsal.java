@@ -1,5 +1,6 @@
 package dev.garrison.runner.transport.internal;
 
+import com.google.common.collect.Streams;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.Plugin;
 import dev.garrison.experiments.internal.sites.Federated;
@@ -17,12 +18,12 @@ import dev.garrison.runner.transport.TransportRun;
 @Supports({Feature.BUFFERING, Feature.PRIVACY})
 public final class Rehearsal implements Transport {
   private final InProcess workers;
-  private final int f;
+  private final RunConfig config;
 
   /** Refuses a run that has a cluster. */
   public Rehearsal(RunConfig config) {
     workers = new InProcess(config);
-    f = config.population().declared();
+    this.config = config;
   }
 
   @Override
@@ -37,14 +38,22 @@ public final class Rehearsal implements Transport {
   @Override
   public Evaluator evaluator(TransportRun run, Evaluator here) {
     Federated sites = (Federated) run.experiment();
-    return sites.serverData().isPresent()
-        ? here
-        : (step, model) ->
-            MedianScores.of(
-                sites.rehearsed().stream()
-                    .map(site -> run.replica().evaluate(model, site.test(), sites.evalBatchSize()))
-                    .toList(),
-                f);
+    if (sites.serverData().isPresent()) {
+      return here;
+    }
+    RehearsedBiases biases = new RehearsedBiases(config, sites, run.replica());
+    return (step, joint) -> {
+      try (RehearsedModels models = biases.applyTo(joint)) {
+        return MedianScores.of(
+            Streams.zip(
+                    models.bySite().stream(),
+                    sites.rehearsed().stream(),
+                    (model, site) ->
+                        run.replica().evaluate(model, site.test(), sites.evalBatchSize()))
+                .toList(),
+            config.population().declared());
+      }
+    };
   }
 
   @Override

@@ -191,6 +191,9 @@ public final class SiteTransport implements Transport {
       if (metrics) {
         pool.offerMetrics();
       }
+      if (Flags.undoesBalancing(config.options())) {
+        pool.offerOwnBias();
+      }
       if (!HostFlags.MIN_SITES.isGiven(config.options())) {
         pool.skipDeclinedSteps();
       }

@@ -1,0 +1,170 @@
+package dev.garrison.runner.training;
+
+import com.google.common.collect.ImmutableSet;
+import dev.garrison.cluster.Assignment;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.calibration.BiasShift;
+import dev.garrison.experiments.internal.calibration.OutputBias;
+import dev.garrison.experiments.internal.calibration.PriorShift;
+import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.sites.ClassCounts;
+import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.validation.ServerValidation;
+import dev.garrison.runner.internal.vote.PackedModels;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.ClassBalance;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * Decides how a run undoes {@code --class-weights balanced-training}. Training never sees the
+ * shift, which is added to each model that is scored, exported or delivered. Immutable.
+ *
+ * @param shift empty if the run undoes nothing, or cannot
+ * @param note what the run's exports say of their probabilities
+ */
+record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
+  /**
+   * The partitions that simulate workers. Under any other, a worker may stand for a supplier who
+   * lies.
+   */
+  private static final ImmutableSet<String> DEALING =
+      ImmutableSet.of(
+          "iid",
+          "dirichlet",
+          "sorted",
+          "similarity",
+          "classes",
+          "class-groups",
+          "overlapping-classes",
+          "pytorch-iid",
+          "pytorch-halves");
+
+  private static final String TOPIC = "probabilities";
+  private static final ClassCorrection BALANCED =
+      new ClassCorrection(BiasShift.NONE, Optional.of(ProbabilityNote.BALANCED));
+
+  /** Finds a run's correction, and describes it in the run's notes. */
+  static ClassCorrection of(TrainerParts parts, Trainer trainer) {
+    if (!Flags.undoesBalancing(parts.config().options())) {
+      return ClassBalance.inModel(parts)
+          ? BALANCED
+          : new ClassCorrection(BiasShift.NONE, Optional.empty());
+    }
+    Optional<OutputBias> bias = OutputBias.find(parts.experiment(), parts.replica());
+    if (bias.isEmpty()) {
+      String warning =
+          "the probabilities stay balanced, like those of equally common classes: undoing that needs logits that end in a trained bias, and the cross-entropy; change the model, or give --class-weights none";
+      LogManager.getLogger().warn(warning);
+      parts.notes().warnUntilResume(warning);
+      return BALANCED;
+    } else if (parts.ensemble().isPresent()) {
+      return ofEnsemble(parts, trainer, bias.get());
+    } else if (parts.experiment() instanceof Federated sites) {
+      return ofServer(parts, sites, bias.get());
+    }
+    List<int[]> counts =
+        trainer.assignments().byWorker().values().stream().map(own -> counts(parts, own)).toList();
+    int liars = isDealt(parts) ? 0 : parts.config().population().declared();
+    return corrected(
+        parts,
+        bias.get().shift(PriorShift.of(counts, liars, hasOffset(parts))),
+        "corrected to the class shares of the workers' training examples");
+  }
+
+  /** Uses only the server's own examples, also in a rehearsal, since sites send no class counts. */
+  private static ClassCorrection ofServer(TrainerParts parts, Federated sites, OutputBias bias) {
+    String atSites =
+        "each site fits its own output bias, for its scores and its home's model; the server's model ";
+    Optional<Dataset> validation = ServerValidation.of(sites);
+    Optional<Dataset> trusted = validation.or(() -> sites.serverData().map(Split::train));
+    if (trusted.isEmpty()) {
+      parts
+          .notes()
+          .put(
+              TOPIC,
+              atSites
+                  + "stays balanced, since only --validation-data or --test-data give it class shares");
+      return BALANCED;
+    }
+    return corrected(
+        parts,
+        bias.shift(PriorShift.ofSample(ClassCounts.of(trusted.get()).toArray())),
+        atSites
+            + "is corrected to the class shares of "
+            + (validation.isPresent() ? "--validation-data" : "--test-data"));
+  }
+
+  /**
+   * Shifts each model by its own worker's counts alone, since any others would void the
+   * certificate.
+   */
+  private static ClassCorrection ofEnsemble(TrainerParts parts, Trainer trainer, OutputBias bias) {
+    if (isDealt(parts) && parts.experiment().train().shape().classes() > 2) {
+      // Of two classes, the vote follows the median worker's shares. Among more, shares that a
+      // partition has skewed only scatter the votes
+      parts
+          .notes()
+          .put(
+              TOPIC,
+              "the models stay balanced, since none may use another worker's class counts, and its own are those of the partition; --class-weights none turns balancing off");
+      return BALANCED;
+    }
+    int values = parts.replica().dimension() + parts.replica().stateSize();
+    Map<Integer, List<Float>> byStart = new HashMap<>();
+    trainer
+        .assignments()
+        .byWorker()
+        .forEach(
+            (id, own) -> {
+              OutputBias packed =
+                  new OutputBias(PackedModels.start(id, values) + bias.start(), bias.size());
+              byStart.putAll(
+                  packed
+                      .shift(PriorShift.of(List.of(counts(parts, own)), 0, hasOffset(parts)))
+                      .byStart());
+            });
+    return corrected(
+        parts,
+        new BiasShift(byStart),
+        "each model is corrected to the class shares of its own worker");
+  }
+
+  private static ClassCorrection corrected(
+      TrainerParts parts, BiasShift shift, String description) {
+    parts.notes().put(TOPIC, description);
+    return new ClassCorrection(shift, Optional.empty());
+  }
+
+  private static int[] counts(TrainerParts parts, Assignment worker) {
+    return new ClassCounts(parts.experiment().train(), IntStream.of(worker.shard())).toArray();
+  }
+
+  private static boolean hasOffset(TrainerParts parts) {
+    return Flags.LOGIT_OFFSET.isGiven(parts.config().options());
+  }
+
+  /**
+   * Returns whether the run itself deals one data set out, so that no worker supplies its counts.
+   */
+  private static boolean isDealt(TrainerParts parts) {
+    return !(parts.experiment().train() instanceof ShardedDataset)
+        && isDealt(
+            PluginSpec.parse(
+                parts.config().experiment().args().getOrDefault(Flags.PARTITION.name(), "iid")));
+  }
+
+  private static boolean isDealt(PluginSpec partition) {
+    String inner = partition.args().get("of");
+    return inner == null ? DEALING.contains(partition.name()) : isDealt(PluginSpec.parse(inner));
+  }
+}
