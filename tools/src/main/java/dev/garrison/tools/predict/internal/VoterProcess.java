@@ -34,9 +34,12 @@ final class VoterProcess {
   private static final int MOST_WARNINGS = 5;
   private static final int MOST_CHARACTERS = 500;
 
-  /** The heap's limit does not cover TensorFlow's tensors, and Linux's limit on data does. */
+  /**
+   * The heap's limit does not cover TensorFlow's tensors, and Linux's limit on data does. That
+   * limit also counts the unused stacks of native threads, so they get the usual 8 MB.
+   */
   private static final String LIMITED =
-      "ulimit -c 0; ulimit -d \"$1\"; echo 1000 >/proc/self/oom_score_adj; shift; exec \"$@\"";
+      "ulimit -c 0; ulimit -s 8192; ulimit -d \"$1\"; echo 1000 >/proc/self/oom_score_adj; shift; exec \"$@\"";
 
   private final VoteRequest request;
   private final Path input;
