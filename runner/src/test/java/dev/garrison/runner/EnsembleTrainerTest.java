@@ -109,7 +109,7 @@ class EnsembleTrainerTest {
         Trained attacked = train(run + LIAR + spec);
         assertEquals(clean.honest(), attacked.honest(), spec);
         assertTrue(
-            attacked.scores.get("top1-X-acc") >= clean.scores.get(VoteScores.ACCURACY), spec);
+            attacked.scores.get("top1-X-acc") >= clean.scores.get(VoteScores.EXACT_FLOOR), spec);
         assertTrue(
             attacked.scores.get("attack-success") <= clean.scores.get(VoteScores.CEILING), spec);
         acted += clean.models.equals(attacked.models) ? 0 : 1;

@@ -62,6 +62,10 @@ final class VerdictSection {
     plain("Certified accuracy %.4f: no f models can push the vote below it.", VoteScores.ACCURACY)
         .ifPresent(parts::add);
     plain("For the worst class, it is %.4f.", VoteScores.WORST_RECALL).ifPresent(parts::add);
+    plain(
+            "Exact floor %.4f: the least accuracy if the same f models lie on all examples.",
+            VoteScores.EXACT_FLOOR)
+        .ifPresent(parts::add);
     plain("Certified RMSE %.6g: no f models can push the vote above it.", VoteScores.RMSE)
         .ifPresent(parts::add);
     plain("No f models can raise the attack's success above %.4f.", VoteScores.CEILING)

@@ -27,7 +27,7 @@ public record Criterion(String label) {
   /** The possible values, for help and messages. */
   public static final String NAMES =
       String.join(", ", Metric.labels())
-          + ", recall-CLASS, precision-CLASS, certified-accuracy, certified-worst-recall, certified-rmse, pooled-accuracy or worst-site-SCORE";
+          + ", recall-CLASS, precision-CLASS, certified-accuracy, certified-worst-recall, certified-rmse, exact-floor, pooled-accuracy or worst-site-SCORE";
 
   /** The usual score of a classification. */
   public static final Criterion ACCURACY = of(Metric.ACCURACY);
@@ -40,6 +40,8 @@ public record Criterion(String label) {
           Scorecard.POOLED_ACCURACY,
           Metric.ACCURACY,
           VoteScores.ACCURACY,
+          Metric.ACCURACY,
+          VoteScores.EXACT_FLOOR,
           Metric.ACCURACY,
           VoteScores.WORST_RECALL,
           Metric.WORST_RECALL,

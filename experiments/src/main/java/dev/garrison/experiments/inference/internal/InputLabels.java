@@ -5,6 +5,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.npz.NpzFile;
+import dev.garrison.experiments.internal.tables.ClassNames;
+import dev.garrison.experiments.internal.tables.LabelVisitor;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
@@ -13,8 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /** Lists the examples of a prediction's input with their labels, and needs no model for that. */
 @Internal
@@ -22,18 +24,14 @@ public final class InputLabels {
   private InputLabels() {}
 
   /**
-   * Visits the examples in the order of {@link ExampleEncoder}. An image's label is its folder.
+   * Visits the examples in the order of {@link ExampleEncoder}. An image's label is its folder, if
+   * any folder is named after a class.
    *
-   * @param each gets a table's kept cells or an image's file, and the class's number or the value;
-   *     NaN if the example has no valid label
-   * @return the names of those cells
+   * @return the names of the kept cells
    */
   public static List<String> read(
-      Path input,
-      Schema schema,
-      String tableFormat,
-      List<String> keep,
-      ObjDoubleConsumer<List<String>> each) {
+      Path input, Schema schema, String tableFormat, List<String> keep, LabelVisitor each) {
+    ToDoubleFunction<String> parser = parser(schema.label());
     boolean table = DataFormat.of(input).hasColumns();
     boolean pictures = Files.isDirectory(input) ? !table : ImageExamples.isImage(input);
     if (table && !pictures) {
@@ -41,26 +39,37 @@ public final class InputLabels {
     } else if (!keep.isEmpty()) {
       throw UserException.option("keep", "the input is not a table; leave the option out");
     } else if (pictures) {
-      for (Path file : ImageExamples.filesIn(input)) {
-        each.accept(List.of(file.toString()), parse(schema.label(), file.getName(0).toString()));
+      List<Path> files = ImageExamples.filesIn(input);
+      boolean labelled =
+          files.stream().anyMatch(file -> !Double.isNaN(parser.applyAsDouble(folderOf(file))));
+      for (Path file : files) {
+        String text = labelled ? folderOf(file) : "";
+        each.accept(List.of(file.toString()), parser.applyAsDouble(text), text);
       }
       return List.of("file");
     }
     try (NpzFile file = NpzFile.open(input)) {
       Optional<Supplier<String>> labels = file.labels();
       for (int left = file.inputs().rows(); left > 0; left--) {
-        each.accept(
-            List.of(), labels.map(next -> parse(schema.label(), next.get())).orElse(Double.NaN));
+        String text = labels.map(Supplier::get).orElse("");
+        each.accept(List.of(), labels.isPresent() ? parser.applyAsDouble(text) : Double.NaN, text);
       }
       return List.of();
     }
   }
 
-  private static double parse(Label label, String text) {
+  private static String folderOf(Path file) {
+    return file.getNameCount() > 1 ? file.getName(0).toString() : "";
+  }
+
+  private static ToDoubleFunction<String> parser(Label label) {
     if (label instanceof Label.Classes classes) {
-      int number = classes.names().indexOf(text);
-      return number < 0 ? Double.NaN : number;
+      ClassNames names = new ClassNames(classes.names());
+      return text -> {
+        int number = names.indexOf(text);
+        return number < 0 ? Double.NaN : number;
+      };
     }
-    return Objects.requireNonNullElse(Doubles.tryParse(text), Double.NaN);
+    return text -> Objects.requireNonNullElse(Doubles.tryParse(text), Double.NaN);
   }
 }

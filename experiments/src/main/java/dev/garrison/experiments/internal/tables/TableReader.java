@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.function.ObjDoubleConsumer;
 
 /**
  * Encodes a table under a schema, in one pass and constant memory. It needs no labels, and gives an
@@ -124,24 +123,19 @@ public final class TableReader implements AutoCloseable {
   /**
    * Visits the rows that a reader would encode, and parses only their labels.
    *
-   * @param each gets a row's kept cells, and its class's number or its value; NaN if it has no
-   *     valid label
    * @return the names of the kept columns
    */
   @Internal
   public static List<String> labels(
-      Path path,
-      Schema schema,
-      String arguments,
-      List<String> keep,
-      ObjDoubleConsumer<List<String>> each) {
+      Path path, Schema schema, String arguments, List<String> keep, LabelVisitor each) {
     try (TableFile file = file(path, schema, arguments, Optional.empty(), true)) {
       List<Integer> kept = positions(file, keep);
       Optional<Field> label = new Matching(file, schema, SchemaAnnotations.NONE).label();
       for (Row row = file.next(); row != null; row = file.next()) {
         each.accept(
             kept.stream().map(row::cell).toList(),
-            label.isPresent() ? label(label.get(), row) : Double.NaN);
+            label.isPresent() ? label(label.get(), row) : Double.NaN,
+            label.isPresent() ? label.get().cell(row) : "");
       }
       return kept.stream().map(file.names()::get).toList();
     }

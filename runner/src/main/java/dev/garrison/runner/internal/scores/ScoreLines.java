@@ -26,7 +26,12 @@ public final class ScoreLines {
   /** The result line's pairs beyond accuracy and loss, with a space before each. */
   public static String pairs(Map<String, Double> scores) {
     Map<String, Metric> keys = new LinkedHashMap<>();
-    for (String key : List.of(VoteScores.ACCURACY, VoteScores.WORST_RECALL, VoteScores.CEILING)) {
+    for (String key :
+        List.of(
+            VoteScores.ACCURACY,
+            VoteScores.WORST_RECALL,
+            VoteScores.CEILING,
+            VoteScores.EXACT_FLOOR)) {
       keys.put(key, Metric.ACCURACY);
     }
     keys.put(VoteScores.RMSE, Metric.RMSE);

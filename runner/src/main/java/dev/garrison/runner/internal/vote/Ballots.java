@@ -16,12 +16,14 @@ public final class Ballots {
 
   private final Dataset examples;
   private final Label label;
+  private final int models;
   private final int f;
 
-  Ballots(double[][] votes, Dataset examples, Label label, int f) {
+  Ballots(double[][] votes, Dataset examples, Label label, int models, int f) {
     this.votes = votes;
     this.examples = examples;
     this.label = label;
+    this.models = models;
     this.f = f;
   }
 
@@ -48,7 +50,7 @@ public final class Ballots {
    *     classes' shares of the votes, or the scaled median
    */
   public VoteScores score(Replica.OutputListener listener) {
-    VoteScores scores = new VoteScores(label, f);
+    VoteScores scores = new VoteScores(label, models, f);
     Batch example = new Batch(examples.shape(), 1);
     float[] outputs = new float[Math.max(1, examples.shape().classes())];
     for (int index = 0; index < votes.length; index++) {

@@ -42,7 +42,8 @@ public record Ensemble(List<WorkerExperiment> workers, Replica replica, int f) {
                 }
               });
         });
-    return new Ballots(votes, examples, workers.get(0).shared().schema().label(), f);
+    return new Ballots(
+        votes, examples, workers.get(0).shared().schema().label(), workers.size(), f);
   }
 
   /** Visits the models that have not failed, with their workers' ids. */

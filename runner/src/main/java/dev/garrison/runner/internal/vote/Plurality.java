@@ -1,5 +1,6 @@
 package dev.garrison.runner.internal.vote;
 
+import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.internal.Internal;
 
@@ -14,18 +15,26 @@ import dev.garrison.core.internal.Internal;
  */
 @Internal
 public final class Plurality {
+  /** A missing vote for a class that is not listed, but would win a tie with all that are. */
+  public static final double UNLISTED_FIRST = -1;
+
+  private final double[] votes;
   private final int[] counts;
   private final int cast;
   private final int missing;
   private final int winner;
   private final int lead;
 
-  /** Counts each model's vote: the number of a class, or NaN. */
+  /** The votes that the winner needs against a class without any: 1 if it can lose a tie. */
+  private final int minNeeded;
+
+  /** Counts each model's vote: the number of a class, NaN or {@link #UNLISTED_FIRST}. */
   public Plurality(double[] votes, int classes) {
+    this.votes = votes.clone();
     counts = new int[classes];
     int valid = 0;
     for (double vote : votes) {
-      if (!Double.isNaN(vote)) {
+      if (vote >= 0) {
         counts[(int) vote]++;
         valid++;
       }
@@ -33,7 +42,8 @@ public final class Plurality {
     cast = valid;
     missing = votes.length - valid;
     winner = Ints.indexOf(counts, Ints.max(counts));
-    int needed = 0;
+    minNeeded = winner > 0 || Doubles.contains(votes, UNLISTED_FIRST) ? 1 : 0;
+    int needed = minNeeded;
     for (int rival = 0; rival < classes; rival++) {
       if (rival != winner) {
         needed = Math.max(needed, toBeat(rival, winner));
@@ -70,6 +80,32 @@ public final class Plurality {
   /** Whether the winner stays, however any f models change their votes. */
   public boolean withstands(int f) {
     return lead >= 2 * f;
+  }
+
+  /** Returns whether the winner stays, however these models and the missing ones vote. */
+  boolean withstands(int[] liars) {
+    int free = missing;
+    for (int liar : liars) {
+      free += votes[liar] >= 0 ? 1 : 0;
+    }
+    int spare = counts[winner] - votesAmong(liars, winner) - free;
+    for (double vote : votes) {
+      int rival = (int) vote;
+      if (vote >= 0
+          && rival != winner
+          && toBeat(rival, winner) - votesAmong(liars, rival) > spare) {
+        return false;
+      }
+    }
+    return spare >= minNeeded;
+  }
+
+  private int votesAmong(int[] models, int candidate) {
+    int count = 0;
+    for (int model : models) {
+      count += votes[model] == candidate ? 1 : 0;
+    }
+    return count;
   }
 
   /** Whether a class wins if it gets the missing votes, and the f others that help it most. */

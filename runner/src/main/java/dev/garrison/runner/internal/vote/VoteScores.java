@@ -8,6 +8,7 @@ import dev.garrison.experiments.schema.Label;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
@@ -20,6 +21,12 @@ public final class VoteScores {
   /** The least such share within a class. */
   public static final String WORST_RECALL = "certified-worst-recall";
 
+  /** The least accuracy that f models can cause, if the same ones lie on all examples. */
+  public static final String EXACT_FLOOR = "exact-floor";
+
+  /** The exact floor tries every set of f models, and is left out if there are more sets. */
+  public static final int MAX_LIAR_SETS = 5000;
+
   /** The RMSE if each answer were the worse of its bounds. */
   public static final String RMSE = "certified-rmse";
 
@@ -29,6 +36,8 @@ public final class VoteScores {
   private final Label label;
   private final int f;
   private final Map<Integer, StatsAccumulator> certifiedByClass = new TreeMap<>();
+  private final Optional<ExactFloor> floor;
+  private Optional<String> unknownClass = Optional.empty();
   private long examples;
   private long right;
   private long certified;
@@ -36,19 +45,30 @@ public final class VoteScores {
   private double worstSquares;
 
   /** Starts without examples. */
-  public VoteScores(Label label, int f) {
+  public VoteScores(Label label, int models, int f) {
     this.label = label;
     this.f = f;
+    floor = ExactFloor.create(models, f);
   }
 
   /** Adds an example of a class. */
   public void add(Plurality vote, int actual) {
     int safe = vote.winner() == actual && vote.withstands(f) ? 1 : 0;
     examples++;
-    right += vote.winner() == actual && vote.cast() > 0 ? 1 : 0;
+    if (vote.winner() == actual && vote.cast() > 0) {
+      right++;
+      floor.ifPresent(counter -> counter.addRightAnswer(vote));
+    }
     certified += safe;
     certifiedByClass.computeIfAbsent(actual, first -> new StatsAccumulator()).add(safe);
     losses -= StrictMath.log(vote.share(actual));
+  }
+
+  /** Adds an example of a class that the vote lacks, so that its answer is wrong. */
+  public void addUnknown(String name) {
+    examples++;
+    losses = Double.POSITIVE_INFINITY;
+    unknownClass = unknownClass.or(() -> Optional.of(name));
   }
 
   /** Adds an example with a value in the label's units. */
@@ -74,8 +94,12 @@ public final class VoteScores {
             : OptionalDouble.empty());
   }
 
-  /** The first class with the least certified recall. */
-  public int worstClass() {
+  /** Returns the name of a class with the least certified recall. */
+  public String worstClass() {
+    return unknownClass.orElseGet(() -> ((Label.Classes) label).names().get(worstKnownClass()));
+  }
+
+  private int worstKnownClass() {
     return Collections.min(
         certifiedByClass.keySet(), Comparator.comparingDouble(k -> certifiedByClass.get(k).mean()));
   }
@@ -87,10 +111,12 @@ public final class VoteScores {
           ? Map.of(RMSE, Math.sqrt(worstSquares / examples))
           : Map.of();
     }
-    return ImmutableMap.of(
-        ACCURACY,
-        (double) certified / examples,
+    ImmutableMap.Builder<String, Double> scores = ImmutableMap.builder();
+    scores.put(ACCURACY, (double) certified / examples);
+    scores.put(
         WORST_RECALL,
-        certifiedByClass.get(worstClass()).mean());
+        unknownClass.isPresent() ? 0 : certifiedByClass.get(worstKnownClass()).mean());
+    floor.ifPresent(counter -> scores.put(EXACT_FLOOR, (double) counter.remaining() / examples));
+    return scores.buildOrThrow();
   }
 }

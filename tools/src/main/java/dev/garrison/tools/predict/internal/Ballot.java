@@ -2,6 +2,7 @@ package dev.garrison.tools.predict.internal;
 
 import com.google.common.math.StatsAccumulator;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.vote.Plurality;
 import dev.garrison.runner.training.TrainedModel;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -12,10 +13,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -55,16 +54,19 @@ record Ballot(String model, ModelClaims claims, Path file) {
     private final String model;
     private final DataInputStream in;
 
-    /** For each of the model's classes, its position among the vote's. */
-    private final int[] positions;
+    private final List<String> ownClasses;
 
+    /** The vote that each of the model's own classes stands for. */
+    private final double[] positions;
+
+    private final BitSet unknownClasses = new BitSet();
+    private long unknown;
     private long missing;
 
-    Reader(Ballot ballot, List<String> classes) throws IOException {
+    Reader(Ballot ballot, VoteClasses classes) throws IOException {
       model = ballot.model;
-      Map<String, Integer> byName = new HashMap<>();
-      IntStream.range(0, classes.size()).forEach(k -> byName.putIfAbsent(classes.get(k), k));
-      positions = ballot.claims.classes().stream().mapToInt(byName::get).toArray();
+      ownClasses = ballot.claims.classes();
+      positions = classes.votesFor(ownClasses);
       in = new DataInputStream(new BufferedInputStream(Files.newInputStream(ballot.file)));
     }
 
@@ -73,7 +75,12 @@ record Ballot(String model, ModelClaims claims, Path file) {
       if (positions.length == 0 && Double.isFinite(vote)) {
         return vote;
       } else if (vote >= 0 && vote < positions.length) {
-        return positions[(int) vote];
+        double position = positions[(int) vote];
+        if (Double.isNaN(position) || position == Plurality.UNLISTED_FIRST) {
+          unknownClasses.set((int) vote);
+          unknown++;
+        }
+        return position;
       }
       missing++;
       return Double.NaN;
@@ -82,6 +89,14 @@ record Ballot(String model, ModelClaims claims, Path file) {
     @Override
     public void close() throws IOException {
       in.close();
+      if (unknown > 0) {
+        LogManager.getLogger()
+            .warn(
+                "{} is a missing vote on {} of the examples: it answers another class, {}; if that is no misspelling, list all classes with --classes",
+                model,
+                unknown,
+                VoteClasses.quoted(unknownClasses.stream().mapToObj(ownClasses::get).toList()));
+      }
       if (missing > 0) {
         LogManager.getLogger()
             .warn(

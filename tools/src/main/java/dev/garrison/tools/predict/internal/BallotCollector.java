@@ -1,6 +1,6 @@
 package dev.garrison.tools.predict.internal;
 
-import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.schema.Schema;
@@ -13,14 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 
@@ -76,7 +75,7 @@ final class BallotCollector {
         ballots.add(
             new Ballot(
                 name,
-                ModelClaims.of(model.schema(), ModelClaims.Origin.UNKNOWN),
+                ModelClaims.of(model.schema(), ModelClaims.Origin.UNKNOWN, List.of()),
                 ballots.isEmpty() ? voting.get() : Quietly.get(voting)));
       } catch (UserException e) {
         missing.put(name, e.getMessage());
@@ -111,17 +110,12 @@ final class BallotCollector {
    */
   List<Ballot> ballots() {
     if (2 * ballots.size() <= request.models()) {
-      String commonest =
-          Collections.max(
-              missing.values(),
-              Comparator.comparingInt(why -> Collections.frequency(missing.values(), why)));
+      String reasons =
+          Multimaps.index(missing.keySet(), missing::get).asMap().entrySet().stream()
+              .map(group -> String.join(", ", group.getValue()) + ": " + group.getKey())
+              .collect(Collectors.joining(". "));
       throw new UserException(
-          "only %d of %d models can vote; %s: %s"
-              .formatted(
-                  ballots.size(),
-                  request.models(),
-                  String.join(", ", Maps.filterValues(missing, commonest::equals).keySet()),
-                  commonest));
+          "only %d of %d models can vote; %s".formatted(ballots.size(), request.models(), reasons));
     }
     return List.copyOf(ballots);
   }

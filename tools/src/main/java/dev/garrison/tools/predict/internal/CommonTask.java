@@ -6,7 +6,6 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multiset;
-import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.schema.ArrayInputs;
@@ -17,8 +16,8 @@ import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,20 +30,14 @@ import java.util.stream.Stream;
  *
  * @param schema the label, and enough of a table's columns to find its header; it scales nothing
  */
-record CommonTask(Schema schema) {
-  /** Numbers by value, and then words. */
-  private static final Comparator<String> SORTED =
-      Comparator.<String, Double>comparing(
-              Doubles::tryParse, Comparator.nullsLast(Comparator.naturalOrder()))
-          .thenComparing(Comparator.naturalOrder());
-
+record CommonTask(Schema schema, VoteClasses classes) {
   /**
    * Finds the task.
    *
    * @param models their number, including those without claims
-   * @param classes empty to take those that more than f models list
+   * @param given empty to take those that more than f models list
    */
-  static CommonTask of(List<ModelClaims> claims, int models, int f, List<String> classes) {
+  static CommonTask of(List<ModelClaims> claims, int models, int f, Optional<VoteClasses> given) {
     String name =
         ofMost(claims, models, one -> List.of(one.label()))
             .findAny()
@@ -52,31 +45,15 @@ record CommonTask(Schema schema) {
                 () ->
                     new UserException(
                         "most models must predict the same column, and these do not; train them with the same --label"));
-    List<String> names = classes.isEmpty() ? sharedClasses(claims, models, f) : classes;
+    VoteClasses classes =
+        given.orElseGet(
+            () -> VoteClasses.infer(claims.stream().map(ModelClaims::classes).toList(), models, f));
+    List<String> names = classes.names();
     Label label =
         names.isEmpty()
             ? new Label.Value(name, Scaling.NONE)
             : new Label.Classes(name, ImmutableList.copyOf(names));
-    return new CommonTask(new Schema(inputs(claims, models), label));
-  }
-
-  /**
-   * Empty for a regression. Each class is counted separately: among whole lists, a liar would
-   * decide between honest models that have a rare class and those that lack it.
-   */
-  private static List<String> sharedClasses(List<ModelClaims> claims, int models, int f) {
-    if (2 * claims.stream().filter(one -> one.classes().isEmpty()).count() > models) {
-      return List.of();
-    }
-    Multiset<String> counts = HashMultiset.create();
-    claims.forEach(one -> counts.addAll(new HashSet<>(one.classes())));
-    List<String> names =
-        counts.elementSet().stream().filter(name -> counts.count(name) > f).sorted(SORTED).toList();
-    if (names.size() < 2) {
-      throw UserException.option(
-          "classes", "missing; list all classes, since the models disagree about them");
-    }
-    return names;
+    return new CommonTask(new Schema(inputs(claims, models), label), classes);
   }
 
   private static Inputs inputs(List<ModelClaims> claims, int models) {
@@ -114,29 +91,23 @@ record CommonTask(Schema schema) {
         .sorted(Comparator.comparing(Object::toString));
   }
 
-  /** Empty for a regression. */
-  List<String> classes() {
-    return schema.label() instanceof Label.Classes named ? named.names() : List.of();
-  }
-
-  /** Why a model cannot vote on this. One that lacks some classes can. */
+  /** Why a model cannot vote on this. One that lacks some classes, or has others too, can. */
   Optional<String> misfit(ModelClaims model) {
     if (!model.label().equals(schema.label().name())) {
       return Optional.of(
           "it predicts another column, \"%s\"".formatted(Escape.excerpt(model.label())));
-    } else if (model.classes().isEmpty() != classes().isEmpty()) {
+    } else if (model.classes().isEmpty() != classes.names().isEmpty()) {
       return Optional.of(
-          classes().isEmpty()
+          classes.names().isEmpty()
               ? "it predicts classes, not a value"
               : "it predicts a value, not classes");
     }
-    Set<String> known = new HashSet<>(classes());
-    return model.classes().stream()
-        .filter(name -> !known.contains(name))
-        .findFirst()
-        .map(
-            name ->
-                "it has another class, \"%s\"; if that is right, list all classes with --classes"
-                    .formatted(Escape.excerpt(name)));
+    // Liars have a say in inferred classes, so those must not decide whether a model can vote.
+    return !classes.inferred()
+            && Arrays.stream(classes.votesFor(model.classes())).allMatch(Double::isNaN)
+        ? Optional.of(
+            "it has none of the vote's classes, but %s; if those are right, list them with --classes"
+                .formatted(VoteClasses.quoted(model.classes())))
+        : Optional.empty();
   }
 }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param header whether it finds a table's columns by name
  * @param inputs the columns that it reads
  * @param columns all columns of its training table but the label
+ * @param externalFiles the URIs of those of its files that links place outside its folder
  */
 record ModelClaims(
     String label,
@@ -35,7 +36,8 @@ record ModelClaims(
     boolean header,
     List<String> inputs,
     List<String> columns,
-    Origin origin) {
+    Origin origin,
+    List<String> externalFiles) {
   /**
    * How the model was trained. A hash is empty where the files do not tell.
    *
@@ -83,11 +85,12 @@ record ModelClaims(
     }
   }
 
-  static ModelClaims of(Schema schema, Origin origin) {
+  static ModelClaims of(Schema schema, Origin origin, List<String> externalFiles) {
     List<String> classes =
         schema.label() instanceof Label.Classes named ? named.names() : List.of();
     if (!(schema.inputs() instanceof TableInputs table)) {
-      return new ModelClaims(schema.label().name(), classes, false, List.of(), List.of(), origin);
+      return new ModelClaims(
+          schema.label().name(), classes, false, List.of(), List.of(), origin, externalFiles);
     }
     Set<String> computed =
         Sets.union(MissingMarks.sources(table).keySet(), DatePart.sources(table).keySet());
@@ -102,6 +105,7 @@ record ModelClaims(
         table.notation().header(),
         inputs,
         Stream.concat(inputs.stream(), table.ignored().stream()).toList(),
-        origin);
+        origin,
+        externalFiles);
   }
 }

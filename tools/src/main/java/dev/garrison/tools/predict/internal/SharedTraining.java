@@ -3,9 +3,11 @@ package dev.garrison.tools.predict.internal;
 import com.google.common.collect.Multimaps;
 import dev.garrison.core.UserException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -32,12 +34,18 @@ final class SharedTraining {
    *     another's, nor which is the copy, and dropping either could cost an honest vote.
    */
   static void check(List<Ballot> ballots, boolean allowed) {
-    for (String problem : problems(ballots)) {
-      if (!allowed) {
-        throw new UserException(
-            problem
-                + ", which voids the certificate; give one model for each owner, trained alone on its own data. If you did, and a liar copied from another, add --allow-shared");
-      }
+    // A liar can link to files that it has never seen, so a linked model gets only the warning.
+    List<Ballot> unlinked =
+        ballots.stream().filter(ballot -> ballot.claims().externalFiles().isEmpty()).toList();
+    // It can also hand over the public model that several others started from.
+    List<String> starts = ballots.stream().map(ballot -> ballot.claims().origin().start()).toList();
+    List<String> refused = problems(unlinked, start -> Collections.frequency(starts, start) == 1);
+    if (!allowed && !refused.isEmpty()) {
+      throw new UserException(
+          refused.get(0)
+              + ", which voids the certificate; give one model for each owner, trained alone on its own data. If you did, and a liar copied from another, add --allow-shared");
+    }
+    for (String problem : problems(ballots, start -> true)) {
       LOG.warn(
           "{}; the certificate holds only if --f counts each of them that a liar has shaped",
           problem);
@@ -57,18 +65,17 @@ final class SharedTraining {
                     names));
   }
 
-  private static List<String> problems(List<Ballot> ballots) {
+  private static List<String> problems(List<Ballot> ballots, Predicate<String> comparedStart) {
     List<String> problems = new ArrayList<>();
     sharing(ballots, ModelClaims.Origin::weights)
         .forEach(names -> problems.add(names + " are the same model"));
     sharing(ballots, ModelClaims.Origin::data)
         .forEach(names -> problems.add(names + " were trained on the same examples"));
-    sharing(ballots, ModelClaims.Origin::start)
-        .forEach(names -> problems.add(names + " started from the same model"));
     for (Ballot ballot : ballots) {
       for (Ballot other : ballots) {
         if (!other.equals(ballot)
-            && ballot.claims().origin().start().equals(other.claims().origin().weights())) {
+            && ballot.claims().origin().start().equals(other.claims().origin().weights())
+            && comparedStart.test(ballot.claims().origin().start())) {
           problems.add(ballot.model() + " started from the weights of " + other.model());
         }
       }

@@ -3,6 +3,8 @@ package dev.garrison.tools.predict.internal;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.internal.output.OutputColumn;
+import dev.garrison.experiments.internal.tables.ClassNames;
+import dev.garrison.experiments.internal.tables.LabelVisitor;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.vote.BoundedMedian;
@@ -19,11 +21,12 @@ final class VoteTable {
   private final VoteScores scores;
   private long rows;
   private long certified;
+  private long unknownLabels;
 
   VoteTable(VoteRequest request, CommonTask task) {
     this.request = request;
-    classes = task.classes();
-    scores = new VoteScores(task.schema().label(), request.f());
+    classes = task.classes().names();
+    scores = new VoteScores(task.schema().label(), request.models(), request.f());
   }
 
   List<OutputColumn> header() {
@@ -37,8 +40,8 @@ final class VoteTable {
             new OutputColumn("certified", OutputColumn.Type.BOOLEAN));
   }
 
-  /** The label is NaN for an example without one. */
-  List<String> cells(double[] votes, double label) {
+  /** Counts one example, whose label is given as to a {@link LabelVisitor}. */
+  List<String> cells(double[] votes, double label, String labelText) {
     rows++;
     if (classes.isEmpty()) {
       BoundedMedian vote = BoundedMedian.of(votes, request.f());
@@ -53,6 +56,9 @@ final class VoteTable {
     Plurality vote = new Plurality(votes, classes.size());
     if (!Double.isNaN(label)) {
       scores.add(vote, (int) label);
+    } else if (!ClassNames.isMissing(labelText)) {
+      scores.addUnknown(labelText);
+      unknownLabels++;
     }
     boolean isCertified = vote.isCertified(request.f());
     return List.of(
@@ -84,13 +90,16 @@ final class VoteTable {
                 certified == rows || request.uncertified()
                     ? ""
                     : "; the others are left empty, unless you give --uncertified"));
+    if (!classes.isEmpty()) {
+      lines.add("the vote's classes are " + VoteClasses.quoted(classes));
+    }
     if (scores.examples() == 0) {
       return lines;
     }
     if (scores.examples() < rows) {
       lines.add(
-          "the scores leave out %d examples whose label is missing or unknown"
-              .formatted(rows - scores.examples()));
+          "the scores leave out %d examples whose label is missing%s"
+              .formatted(rows - scores.examples(), classes.isEmpty() ? " or no number" : ""));
     }
     Evaluation plain = scores.evaluation();
     if (classes.isEmpty()) {
@@ -99,9 +108,19 @@ final class VoteTable {
               + Metric.RMSE.format(Math.sqrt(plain.loss()))
               + ScoreLines.pairs(scores.certified()));
     } else {
+      if (unknownLabels > 0) {
+        lines.add(
+            "%d examples have a class that the vote lacks, and count as wrong"
+                .formatted(unknownLabels));
+      }
+      if (!scores.certified().containsKey(VoteScores.EXACT_FLOOR)) {
+        lines.add(
+            "the exact floor is left out, since there are over %d sets of f models; it is at least the certified accuracy"
+                .formatted(VoteScores.MAX_LIAR_SETS));
+      }
       lines.add(
           "the class with the least certified accuracy is \"%s\""
-              .formatted(Escape.excerpt(classes.get(scores.worstClass()))));
+              .formatted(Escape.excerpt(scores.worstClass())));
       lines.add(
           "result: accuracy="
               + Metric.ACCURACY.format(plain.accuracy().orElseThrow())

@@ -7,6 +7,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.inference.internal.InputLabels;
 import dev.garrison.experiments.internal.output.TableWriter;
+import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.internal.vote.VoteSize;
 import java.io.Closeable;
 import java.io.IOException;
@@ -44,20 +45,28 @@ final class VotedPrediction implements Closeable {
 
   /** Writes the table, and returns its number of examples. */
   long write(Path given, TableWriter out) throws IOException {
+    Optional<VoteClasses> classes = givenClasses();
     Path input = rereadable(given);
     BallotCollector collector = new BallotCollector(request, input, scratch);
     collector.collect();
     collector.reject(SharedTraining::misfit);
+    if (!request.allowShared() && request.ensemble().isEmpty()) {
+      collector.reject(new ModelLinks(request.folders())::misfit);
+    }
     CommonTask task =
         CommonTask.of(
             Lists.transform(collector.ballots(), Ballot::claims),
             request.models(),
             request.f(),
-            classes());
+            classes);
     collector.reject(ballot -> task.misfit(ballot.claims()));
     List<String> kept =
         InputLabels.read(
-            input, task.schema(), request.tableFormat(), request.keep(), (cells, label) -> rows++);
+            input,
+            task.schema(),
+            request.tableFormat(),
+            request.keep(),
+            (cells, label, text) -> rows++);
     collector.reject(
         ballot ->
             Optional.of(ballot.file().toFile().length() / Double.BYTES)
@@ -68,6 +77,7 @@ final class VotedPrediction implements Closeable {
       SharedTraining.check(ballots, request.allowShared());
     }
     collector.nameMissing();
+    task.classes().warnOfMismatches(ballots);
     VoteSize.check(request.models(), request.f(), task.schema().label())
         .ifPresent(LogManager.getLogger()::warn);
     VoteTable table = new VoteTable(request, task);
@@ -78,12 +88,14 @@ final class VotedPrediction implements Closeable {
   }
 
   /** An ensemble breaks ties as its run did. */
-  private List<String> classes() {
-    return request
-        .ensemble()
-        .filter(file -> request.classes().isEmpty())
-        .map(file -> new CommonTask(file.schemas().get(0)).classes())
-        .orElse(request.classes());
+  private Optional<VoteClasses> givenClasses() {
+    if (!request.classes().isEmpty()) {
+      return Optional.of(VoteClasses.listed(request.classes()));
+    }
+    return request.ensemble().isPresent()
+            && request.ensemble().get().schemas().get(0).label() instanceof Label.Classes label
+        ? Optional.of(new VoteClasses(label.names(), false))
+        : Optional.empty();
   }
 
   private void writeRows(
@@ -101,12 +113,13 @@ final class VotedPrediction implements Closeable {
           task.schema(),
           request.tableFormat(),
           request.keep(),
-          (cells, label) -> {
+          (cells, label, text) -> {
             try {
               for (int k = 0; k < readers.size(); k++) {
                 votes[k] = readers.get(k).next();
               }
-              out.row(Stream.concat(cells.stream(), table.cells(votes, label).stream()).toList());
+              out.row(
+                  Stream.concat(cells.stream(), table.cells(votes, label, text).stream()).toList());
             } catch (IOException e) {
               throw new UncheckedIOException(e);
             }

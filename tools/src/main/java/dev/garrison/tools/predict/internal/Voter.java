@@ -44,7 +44,10 @@ public final class Voter {
     try (TrainedModel model = Predict.load(dir, trusted)) {
       Ballot.write(model, input, format, results.resolve(VOTES));
       ModelClaims claims =
-          ModelClaims.of(model.schema(), ModelClaims.Origin.of(dir.toRealPath(), model.schema()));
+          ModelClaims.of(
+              model.schema(),
+              ModelClaims.Origin.of(dir.toRealPath(), model.schema()),
+              ModelLinks.externalFiles(named, dir));
       Files.writeString(results.resolve(CLAIMS), new Gson().toJson(claims));
     }
   }

@@ -17,6 +17,7 @@ import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.training.TrainedRun;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -111,6 +113,7 @@ class VotedPredictionTest {
     Outcome vote = predict("@run --keep town");
     assertEquals(scores.get("top1-X-acc"), score(vote, "accuracy"));
     assertEquals(scores.get(VoteScores.ACCURACY), score(vote, VoteScores.ACCURACY));
+    assertEquals(scores.get(VoteScores.EXACT_FLOOR), score(vote, VoteScores.EXACT_FLOOR));
     assertTrue(
         vote.out()
             .matches(
@@ -152,7 +155,8 @@ class VotedPredictionTest {
   }
 
   private static ModelClaims claims(ModelClaims.Origin origin, String... classes) {
-    return new ModelClaims("y", List.of(classes), true, List.of("x"), List.of("x"), origin);
+    return new ModelClaims(
+        "y", List.of(classes), true, List.of("x"), List.of("x"), origin, List.of());
   }
 
   @Test
@@ -167,7 +171,9 @@ class VotedPredictionTest {
             claims(ModelClaims.Origin.UNKNOWN))) {
       assertEquals(
           all.classes(),
-          CommonTask.of(List.of(liar, some, some, all, all), 5, 1, List.of()).classes());
+          CommonTask.of(List.of(liar, some, some, all, all), 5, 1, Optional.empty())
+              .classes()
+              .names());
     }
   }
 
@@ -176,9 +182,10 @@ class VotedPredictionTest {
     ModelClaims honest = claims(ModelClaims.Origin.UNKNOWN, "a", "10", "9");
     for (String listed : List.of("10 9 a", "9 a", "0 9 10 a")) {
       ModelClaims liar = claims(ModelClaims.Origin.UNKNOWN, listed.split(" "));
-      CommonTask task = CommonTask.of(List.of(liar, honest, honest), 3, 1, List.of());
-      assertEquals(List.of("9", "10", "a"), task.classes());
-      assertEquals(listed.startsWith("0"), task.misfit(liar).isPresent());
+      CommonTask task = CommonTask.of(List.of(liar, honest, honest), 3, 1, Optional.empty());
+      assertEquals(List.of("9", "10", "a"), task.classes().names());
+      assertEquals(Optional.empty(), task.misfit(liar));
+      assertEquals(listed.startsWith("0"), task.classes().votesFor(liar.classes())[0] < 0);
     }
   }
 
@@ -186,7 +193,6 @@ class VotedPredictionTest {
   @CsvSource({
     "w, '', '', are the same model",
     "v, d, '', the same examples",
-    "v, '', s, from the same model",
     "v, '', w, from the weights of a"
   })
   void refusesModelsThatShareTrainingUnlessThatIsAllowed(
@@ -203,6 +209,85 @@ class VotedPredictionTest {
       SharedTraining.check(both, true);
       assertTrue(printed.err().contains(message), printed.err());
     }
+  }
+
+  @Test
+  void aSharedStartGetsOnlyAWarningEvenIfALiarHandsItOver() {
+    List<Ballot> ballots =
+        Stream.of("a", "b", "public")
+            .map(
+                name ->
+                    new Ballot(
+                        name,
+                        claims(
+                            new ModelClaims.Origin(
+                                name, "", name.equals("public") ? "" : "public", "", false)),
+                        folder))
+            .toList();
+    try (Printed printed = new Printed()) {
+      SharedTraining.check(ballots, false);
+      assertTrue(printed.err().contains("b started from another model"), printed.err());
+      assertTrue(printed.err().contains("b started from the weights of public"), printed.err());
+    }
+  }
+
+  @Test
+  void aClassThatTheVoteLacksCountsAsWrongAndAnEmptyLabelIsLeftOut() throws IOException {
+    Map<String, Double> scores = ensemble("label:kind,drop:price", 5);
+    Files.writeString(
+        input,
+        Files.readString(input)
+            + "1000,t1,0,free\n1000,t1,0,none\n1000,t1,0,\n1000,t1,0,NA\n".repeat(100));
+    Outcome vote = predict("@run");
+    assertSays(
+        vote,
+        0,
+        "classes are \"cheap\", \"dear\"",
+        "leave out 200 examples",
+        "200 examples have a class that the vote lacks",
+        "least certified accuracy is \"free\"");
+    for (String key : List.of(VoteScores.ACCURACY, VoteScores.EXACT_FLOOR)) {
+      assertEquals(scores.get(key) / 2, score(vote, key));
+    }
+    assertEquals(0, score(vote, VoteScores.WORST_RECALL));
+    Files.writeString(input, "area,town,kind\n1000,t1,free\n");
+    assertEquals(0, score(predict("@run"), "accuracy"));
+    assertSays(predict("@run --classes a b"), 2, "none of the vote's classes");
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("gate")
+  void linksIntoAnotherModelAreAMissingVoteAndARefusalGivesEveryReason() throws IOException {
+    ensemble("label:kind,drop:price", 3);
+    Path links = Files.createDirectory(folder.resolve("links"));
+    for (String name : List.of(Schema.FILE_NAME, "saved_model.pb", "variables")) {
+      Files.createSymbolicLink(links.resolve(name), links.relativize(file(0, name)));
+    }
+    assertSays(
+        predict("@export/worker-0 @links @absent --f 1"),
+        2,
+        "only 1 of 3 models",
+        "links: its files lead outside its folder",
+        "absent: no such folder");
+    // A user may keep all models elsewhere, and a liar may guess where.
+    Files.createSymbolicLink(folder.resolve("stored"), file(0, ""));
+    assertSays(predict("@stored @links --f 0"), 0, "links are the same model", "200 of 200");
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("gate")
+  @EnabledOnOs(OS.LINUX)
+  void aModelVotesUnderALargeStackLimit() throws IOException, InterruptedException {
+    ensemble("label:kind,drop:price", 3);
+    ProcessBuilder command =
+        OwnJvm.brief(
+            Predict.class, file(0, "").toString(), "--f", "0", "--input", input.toString());
+    command.command().addAll(0, List.of("/bin/sh", "-c", "ulimit -s 524288; exec \"$@\"", "sh"));
+    Path log = folder.resolve("log");
+    int status = command.redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
+    assertEquals(0, status, Files.readString(log));
   }
 
   @Test
@@ -315,7 +400,8 @@ class VotedPredictionTest {
   void hostileModelsAreNamedMissingVotes() throws IOException {
     ensemble("label:kind,drop:price", 11);
     Files.writeString(file(0, "saved_model.pb"), "damaged");
-    replaceInSchema(1, "cheap", "bargain");
+    replaceInSchema(1, "cheap", "low");
+    replaceInSchema(1, "dear", "pricey");
     replaceInSchema(2, "area", "volume");
     addSum(3, 1, "nan", 0);
     addSum(4, 18_000, "0.5", 0);
@@ -329,7 +415,7 @@ class VotedPredictionTest {
         vote,
         0,
         "worker-0 is a missing vote: the graph is damaged",
-        "worker-1 is a missing vote: it has another class",
+        "worker-1 is a missing vote on 200 of the examples: it answers another class",
         "lacks the column volume",
         "worker-3 is a missing vote: all its answers are NaN",
         "worker-4 is a missing vote: it needs more than 1024 MB");
