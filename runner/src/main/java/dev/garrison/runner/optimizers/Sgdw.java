@@ -3,6 +3,7 @@ package dev.garrison.runner.optimizers;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import java.util.OptionalInt;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
 
@@ -12,10 +13,30 @@ import org.tensorflow.op.Ops;
 @Plugin(name = "sgdw", summary = "SGD with weight decay at the server: x ← x − η·(a + λx)")
 public final class Sgdw implements Optimizer {
   private final float decay;
+  private final int undecayed;
 
   /** With λ = 0 it is {@code sgd}. */
-  public Sgdw(@Arg(name = "weight-decay", value = "1e-4", min = 0, help = "λ") float decay) {
+  public Sgdw(
+      @Arg(name = "weight-decay", value = "1e-4", min = 0, help = "λ") float decay,
+      @Arg(
+              name = "undecayed",
+              min = 0,
+              help =
+                  "how many of the last parameters, the output layer's biases, have no weight decay; unset: none")
+          OptionalInt undecayed) {
     this.decay = decay;
+    this.undecayed = undecayed.orElse(0);
+  }
+
+  /**
+   * Decays all parameters.
+   *
+   * @deprecated use the constructor that takes {@code undecayed}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Sgdw(float decay) {
+    this(decay, OptionalInt.empty());
   }
 
   @Override
@@ -26,6 +47,6 @@ public final class Sgdw implements Optimizer {
   @Override
   public Op apply(Ops tf, Update update) {
     return tf.train.resourceApplyGradientDescent(
-        update.parameters(), update.learningRate(), update.decayed(tf, decay));
+        update.parameters(), update.learningRate(), update.decayed(tf, decay, undecayed));
   }
 }

@@ -39,8 +39,10 @@ public record Update(
     if (spared == 0) {
       return decayed(tf, decay);
     }
-    Operand<TInt32> fromEnd = tf.range(tf.size(gradient), tf.constant(0), tf.constant(-1));
-    return tf.select(tf.math.greater(fromEnd, tf.constant(spared)), decayed(tf, decay), gradient);
+    Operand<TInt32> size = tf.size(gradient);
+    Operand<TInt32> first = tf.math.maximum(tf.constant(0), tf.math.sub(size, tf.constant(spared)));
+    Operand<TInt32> last = tf.expandDims(tf.range(first, size, tf.constant(1)), tf.constant(1));
+    return tf.tensorScatterNdUpdate(decayed(tf, decay), last, tf.gatherNd(gradient, last));
   }
 
   /** A number that the optimizer declares. */
