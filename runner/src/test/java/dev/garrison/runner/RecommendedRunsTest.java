@@ -72,13 +72,18 @@ class RecommendedRunsTest {
   @CsvSource(
       delimiter = '|',
       textBlock =
-          """
+"""
+<<<<<<< HEAD
       --seed 1 | --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --worker-clip 1 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
       --partition dirichlet,alpha:5 | --class-weights balanced-training | offset
+=======
+      --seed 1 | --pre-aggregators clipping,threshold:0.2 winsorize --aggregator caf --worker-momentum 0.9 --optimizer sgdw,weight-decay:0.003,undecayed:10 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
+      --partition dirichlet,alpha:5 | --class-weights balanced | offset
+>>>>>>> 1da518a0 (wip)
       --partition dirichlet,alpha:0.2 | --logit-offset | warn
       --partition dirichlet,alpha:5 --class-weights none | caf | balanced
       --validation-share 0.1 | caf | balanced
-      --pre-aggregators nnm --worker-momentum 0.5 | --aggregator caf --worker-clip | winsorize
+      --pre-aggregators nnm --worker-momentum 0.5 | --worker-clip 1 | winsorize
       --lr fixed,initial-rate:0.3 | --worker-momentum 0.9 | polynomial
       --local-steps 3 | --local-learning-rate 0.1 | momentum
       --participation 4 | --worker-momentum 0.83 | warn
@@ -109,7 +114,7 @@ class RecommendedRunsTest {
     assertTrue(
         chosen(outcome)
             .endsWith(
-                "--worker-clip 20 --learning-rate polynomial,initial-rate:0.05,end-rate:0,decay-step:%d,power:0.5"
+                "--learning-rate polynomial,initial-rate:0.05,end-rate:0,decay-step:%d,power:0.5"
                     .formatted((int) outcome.result("step"))),
         outcome.out());
   }

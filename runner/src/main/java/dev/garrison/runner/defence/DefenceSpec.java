@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * A whole defence: its chain of pre-aggregators and a rule, the workers' momentum and clipping, the
- * treatment of classes, the weights and the schedule. Immutable.
+ * treatment of classes, the weights, the optimizer with its weight decay, and the schedule.
+ * Immutable.
  *
  * @param options those of a run's options that belong to its defence; others are dropped
  */
@@ -36,6 +37,7 @@ public record DefenceSpec(OptionValues options) {
           Flags.WORKER_CLIP,
           Flags.CLASS_WEIGHTS,
           Flags.LOGIT_OFFSET,
+          Flags.OPTIMIZER,
           Flags.LEARNING_RATE,
           Flags.LOCAL_LEARNING_RATE);
 

@@ -34,6 +34,9 @@ final class ChainChoice {
               .formatted(2L * f + 1, n, size));
     } else if (f == 0) {
       run.notes.add("with --f 0, the defence withstands no Byzantine worker");
+    } else if (n == 2L * f + 1) {
+      run.notes.add(
+          "with only 2f + 1 workers in a step, the defence is merely a median, which attacks move more easily; add workers if you can");
     }
   }
 

@@ -9,6 +9,9 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.imported.ImportedModel;
+import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A run whose defence is being chosen, and the choices so far. One thread. */
 final class Choices {
@@ -94,6 +98,46 @@ final class Choices {
         .filter(rate -> rate >= 0 && Double.isFinite(rate));
   }
 
+  /** Puts a pre-aggregator before the chosen ones. */
+  void prependStage(String stage) {
+    String name = Flags.PRE_AGGREGATORS.name();
+    chosen = chosen.with(name, Stream.concat(Stream.of(stage), chosen.all(name).stream()).toList());
+  }
+
+  boolean balancesClasses() {
+    return experiment().train().shape().isClassification()
+        && experiment().train().shape().targets() == 1
+        && Flags.CLASS_WEIGHTS
+            .find(given.with(chosen))
+            .filter(mode -> !mode.equals("none"))
+            .isPresent();
+  }
+
+  /** Returns whether sites have all the examples, also those for testing. */
+  boolean lacksServerData() {
+    return experiment() instanceof Federated sites && sites.serverData().isEmpty();
+  }
+
+  boolean isRegression() {
+    return !experiment().train().shape().isClassification();
+  }
+
+  List<Weight> weights() {
+    return experiment().model().weights(experiment().train().shape());
+  }
+
+  /** Returns whether the model has one layer, and so no hidden units. */
+  boolean isLinear() {
+    return weights().stream().filter(weight -> weight.shape().size() > 1).count() <= 1
+        && weights().size() <= 2;
+  }
+
+  /** Returns whether the initial weights come from the user, and so may be pretrained. */
+  boolean bringsOwnWeights() {
+    return experiment().model() instanceof Graphless
+        || experiment().model() instanceof ImportedModel;
+  }
+
   boolean isShortForm() {
     return kind != RunKind.FULL_FORM;
   }
@@ -126,13 +170,17 @@ final class Choices {
     return counted.maxSteps() > 0 ? LongMath.saturatedAdd(firstStep, counted.maxSteps()) : 0;
   }
 
-  private long stepsFor(long epochs) {
+  /** Returns parts without workers, which the caller closes. */
+  TrainerParts parts() {
     Transport unused =
         run -> {
-          throw new IllegalStateException("counting an epoch needs no workers");
+          throw new IllegalStateException("choosing a defence needs no workers");
         };
-    try (TrainerParts parts =
-        new TrainerParts(registry, config, unused, new StopSignal(), experiment())) {
+    return new TrainerParts(registry, config, unused, new StopSignal(), experiment());
+  }
+
+  private long stepsFor(long epochs) {
+    try (TrainerParts parts = parts()) {
       return new WorkerPlan(parts, Participation.of(config)).stepsFor(epochs);
     }
   }

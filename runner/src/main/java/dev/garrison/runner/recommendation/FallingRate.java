@@ -11,6 +11,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.PluginTree;
 import dev.garrison.runner.options.internal.Flags;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,15 @@ public record FallingRate(double peak, double power, List<Long> ends) {
                 .set("decay-step", Long.toString(end()))
             : PluginSpec.of(EXTENDED).set(PEAK, text(peak)).set("steps", Joiner.on('-').join(ends));
     return power == 1 ? spec : spec.set("power", text(power));
+  }
+
+  /** Rounds to two significant digits. */
+  static double rounded(double value) {
+    return new BigDecimal(value, new MathContext(2)).doubleValue();
+  }
+
+  static String roundedText(double value) {
+    return text(rounded(value));
   }
 
   static String text(double value) {

@@ -1,5 +1,7 @@
 package dev.garrison.runner.recommendation;
 
+import static dev.garrison.runner.recommendation.FallingRate.rounded;
+
 import com.google.common.primitives.Doubles;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
@@ -11,24 +13,20 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.PrivacyRequest;
 import dev.garrison.runner.trainers.internal.RunRules;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses the momentum and the learning rate, without a trial and without reading a training
- * example, so that no worker can steer them.
+ * Chooses the momentum, the learning rate and its schedule.
  *
- * <p>Workers clip their gradients to norm 1, and the rate starts near 1. A flat loss then gets that
- * high rate, and a steep one gets steps of a bounded length, whatever the scale of its gradients.
- * After a change here, run examples/recommendation/default.json.
+ * <p>{@link StepChoice} fits the steps of SGD to the model. Where the server does not clip, workers
+ * clip their gradients to norm 1, so that a steep loss gets steps of a bounded length.
  */
 final class RateChoice {
-  private static final double MOMENTUM = 0.9;
+  static final double MOMENTUM = 0.9;
 
   /** The rate where nothing bounds the gradients, or where trained weights are to be kept. */
-  private static final double CAUTIOUS = 0.1;
+  static final double CAUTIOUS = 0.1;
 
   /** The rate where each step moves every weight by about the rate. */
   private static final double PER_WEIGHT = 0.005;
@@ -63,9 +61,15 @@ final class RateChoice {
       return;
     }
     long steps = run.lastStep(0);
-    double peak = run.givenPeak().orElseGet(() -> rounded(peak(steps)));
+    boolean fitted = StepChoice.appliesTo(run);
+    boolean serverClips = fitted && StepChoice.clipsAtServer(run);
+    double fittedRate = fitted ? StepChoice.make(run, steps) : 1;
+    double peak =
+        run.givenPeak()
+            .orElseGet(() -> rounded(serverClips ? fittedRate : fittedRate * peak(steps)));
     if (run.givenPeak().isPresent()
         && peak > 0
+        && !serverClips
         && !run.sendsDeltas()
         && !run.isPrivate()
         && !run.codec().packsSigns()) {
@@ -77,11 +81,7 @@ final class RateChoice {
     if (appliesDeltasInFull(peak)) {
       run.choose(Flags.LEARNING_RATE, 1);
     } else if (steps > 0) {
-      // A delta's rate cannot start above 1, so it stays high for longer. So does a user's
-      // rate, which is usually one that works as a constant.
-      run.schedule(
-          new FallingRate(
-              peak, run.sendsDeltas() || run.givenPeak().isPresent() ? 0.5 : 1, List.of(steps)));
+      run.schedule(new FallingRate(peak, power(serverClips), List.of(steps)));
     } else {
       run.choose(
           Flags.LEARNING_RATE,
@@ -89,6 +89,17 @@ final class RateChoice {
       run.warnings.add(
           "the run has no end, so its learning rate cannot fall, and an attacker can make the model oscillate; give a positive --max-step");
     }
+  }
+
+  private double power(boolean serverClips) {
+    if (run.sendsDeltas() || run.givenPeak().isPresent()) {
+      // A delta's rate cannot start above 1, so it stays high for longer. So does a user's rate,
+      // which is usually one that works as a constant.
+      return 0.5;
+    }
+    // A regression follows its last batches closely, so it needs many steps at a low rate to find
+    // the mean
+    return serverClips && run.isRegression() ? 3 : 1;
   }
 
   /**
@@ -151,22 +162,13 @@ final class RateChoice {
     } else if (run.isPrivate()) {
       return peak < 1 ? Math.min(peak, privateRate(steps)) : privateRate(steps);
     }
-    peak *= DataScale.rateFactor(run, steps, peak == 1 && isUsualUpdate());
+
     if (run.isOpen(Flags.WORKER_CLIP)) {
       run.choose(Flags.WORKER_CLIP, FallingRate.text(clip()));
       return peak;
     }
     double own = run.config.numerics().workerClip();
     return peak * (own > 0 ? Doubles.constrainToRange(clip() / own, CAUTIOUS, 1) : CAUTIOUS);
-  }
-
-  /** Whether nothing adds delay or noise to the recommended update. */
-  private boolean isUsualUpdate() {
-    return run.isOpen(Flags.WORKER_CLIP)
-        && Flags.WORKER_MOMENTUM.get(run.given.with(run.chosen())) == MOMENTUM
-        && run.config.hasOneServer()
-        && run.config.arrivals().isEmpty()
-        && !(run.codec() instanceof SparseCodec);
   }
 
   /** The rate at which the optimizer's steps are about as long as plain SGD's at rate 1. */
@@ -210,14 +212,15 @@ final class RateChoice {
         privacy.noise()
             / divisor
             * Math.sqrt(Math.max(1, steps) / 3.0 / run.config.rounds().participants());
-    return Math.min(1, MOST_NOISE / noise) / privacy.clip();
+    // A private run cannot try whether a high rate kills a deep net, or erases pretrained weights
+    double maxRate =
+        run.bringsOwnWeights() || run.weights().size() > 4
+            ? 1
+            : run.isLinear() ? 5 : StepSize.UNIT_RATE;
+    return Math.min(maxRate, MOST_NOISE / noise) / privacy.clip();
   }
 
   private double clip() {
-    return rounded(DataScale.clip(run));
-  }
-
-  private static double rounded(double value) {
-    return new BigDecimal(value, new MathContext(2)).doubleValue();
+    return rounded(LabelScale.gradientUnit(run));
   }
 }

@@ -10,6 +10,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.recommendation.ServerClipping;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.tools.internal.StandardAttacks;
 import dev.garrison.tools.internal.triggers.TriggerProbe;
@@ -110,7 +111,12 @@ record Plan(
 
   /** The same run with the plain average in place of the defence. */
   OptionValues control(TrialKey key) {
-    return options(key)
+    OptionValues defended = options(key);
+    return defended
+        .with(
+            ServerClipping.stageOf(defended)
+                .map(ServerClipping::atWorkers)
+                .orElse(OptionValues.none()))
         .without(Flags.names(Flags.AGGREGATOR, Flags.PRE_AGGREGATORS))
         .with(Flags.AGGREGATOR.name(), AVERAGE);
   }

@@ -9,6 +9,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.recommendation.ServerClipping;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -85,6 +86,17 @@ record Candidate(DefenceSpec spec, boolean recommended) {
   /** The options of {@code garrison train}, without the weights. */
   OptionValues options() {
     return spec.options().without(Flags.names(Flags.WEIGHTS));
+  }
+
+  /**
+   * The same with clipping: at the server for the recommended chain, and otherwise at the workers.
+   */
+  OptionValues clippedBy(String stage) {
+    String before = Flags.PRE_AGGREGATORS.name();
+    return spec.toString().endsWith(DefenceSpec.RECOMMENDED_CHAIN.toString())
+        ? options()
+            .with(before, Stream.concat(Stream.of(stage), options().all(before).stream()).toList())
+        : options().with(ServerClipping.atWorkers(stage));
   }
 
   @Override

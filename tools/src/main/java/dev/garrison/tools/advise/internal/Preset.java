@@ -23,6 +23,7 @@ import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.recommendation.ServerClipping;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.training.RunObserver;
@@ -79,6 +80,9 @@ final class Preset {
   private final Backdoors backdoors;
 
   private OptionValues shared;
+
+  /** The recommended clipping at the server, if the short list shares the recommended rate. */
+  private Optional<String> clipping = Optional.empty();
 
   /**
    * The recommended schedule, which the whole short list has, but of a user's list only
@@ -160,23 +164,22 @@ final class Preset {
   }
 
   /**
-   * Gives all defences the recommended momentum and clipping; false if the run has no
+   * Gives all defences the recommended momentum, decay and clipping; false if the run has no
    * recommendation.
    */
   private boolean shareUpdateOf(Supplier<Recommendation> recommendation) {
     try {
+      OptionValues chosen = recommendation.get().chosen();
+      clipping = ServerClipping.firstStage(chosen);
       shared =
           shared.with(
-              recommendation
-                  .get()
-                  .chosen()
-                  .without(
-                      Flags.names(
-                          Flags.PRE_AGGREGATORS,
-                          Flags.AGGREGATOR,
-                          Flags.CLASS_WEIGHTS,
-                          Flags.LOGIT_OFFSET,
-                          Flags.LEARNING_RATE)));
+              chosen.without(
+                  Flags.names(
+                      Flags.PRE_AGGREGATORS,
+                      Flags.AGGREGATOR,
+                      Flags.CLASS_WEIGHTS,
+                      Flags.LOGIT_OFFSET,
+                      Flags.LEARNING_RATE)));
       falling.ifPresent(
           rate -> notes.add("In all runs, the learning rate falls from its peak to zero."));
       return true;
@@ -369,7 +372,8 @@ final class Preset {
 
   /** The cap on the weights shrinks with the share of the examples that is trained on. */
   private OptionValues command(Candidate defence, double share) {
-    OptionValues command = shared.with(defence.options());
+    OptionValues command =
+        shared.with(clipping.map(defence::clippedBy).orElseGet(defence::options));
     return defence.weighted() && !Flags.WEIGHT_CAP.isGiven(shared)
         ? command
             .with(Flags.WEIGHTS.name(), "examples")
