@@ -303,6 +303,9 @@ final class RunSession {
     ofNodes = nodes();
     run.verdict.conclude(
         run.further.complete(chosen.step(), chosen.model()), chosen.step() == last);
+    if (chosen.step() == last) {
+      run.verdict.checkFit(run.parts, chosen.model());
+    }
     config.outputs().runDir().ifPresent(dir -> run.verdict.rankColumns(run.parts, chosen.model()));
     noteAttack(left);
     config.outputs().runDir().ifPresent(run.verdict::write);

@@ -117,6 +117,14 @@ final class RunVerdict {
     card = scores;
   }
 
+  /** Checks how the final model fits. A finding replaces the advice to train longer. */
+  void checkFit(TrainerParts parts, Parameters model) {
+    note =
+        card.test()
+            .flatMap(test -> new FitWarning(parts).find(model, test, trend.finalLoss()))
+            .or(() -> note);
+  }
+
   /** Measures which columns of a table matter to the final model. */
   void rankColumns(TrainerParts parts, Parameters model) {
     if (findings.isPresent() && parts.ensemble().isEmpty()) {

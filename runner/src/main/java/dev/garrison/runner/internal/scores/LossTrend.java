@@ -5,6 +5,7 @@ import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** Tells whether a run ended while it was still learning, in constant memory. Any thread. */
 public final class LossTrend {
@@ -84,6 +85,12 @@ public final class LossTrend {
                     Math.round(100 * fall / before.mean()),
                     constantRate ? " or a larger --lr" : ""))
         : Optional.empty();
+  }
+
+  /** Returns the mean loss of the last quarter of the steps, or empty if they are too few. */
+  @Internal
+  public synchronized OptionalDouble finalLoss() {
+    return steps < LEAST_STEPS ? OptionalDouble.empty() : OptionalDouble.of(quarter(3).mean());
   }
 
   private StatsAccumulator quarter(int number) {

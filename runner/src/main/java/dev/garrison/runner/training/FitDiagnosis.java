@@ -1,0 +1,60 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.runner.internal.ClassScores;
+import dev.garrison.runner.internal.scores.Metric;
+import dev.garrison.runner.internal.scores.Scores;
+import java.util.Optional;
+
+/** The ways in which the rate or the weight decay can fail a model. */
+enum FitDiagnosis {
+  /** Most units no longer respond to any example. */
+  DEAD,
+  /** The model has memorized its training examples. */
+  OVERFIT,
+  /** The model is less confident than its accuracy allows, since its weights stayed too small. */
+  UNDERFIT;
+
+  private static final int MIN_TEST_EXAMPLES = 100;
+
+  /** A gap between the losses counts beyond this share of the constant answer's loss. */
+  private static final double MAX_GAP = 0.25;
+
+  /** Compares the final training loss with the test scores. */
+  static Optional<FitDiagnosis> of(double trainingLoss, Scores test) {
+    double loss = test.value(Metric.LOSS).orElse(Double.NaN);
+    if (test.examples() < MIN_TEST_EXAMPLES) {
+      return Optional.empty();
+    } else if (test.classes().isEmpty()) {
+      double constant = loss / (1 - test.value(Metric.R2).orElse(Double.NaN));
+      // Heavy tails lower the workers' trimmed loss too, but not this far
+      boolean memorized = trainingLoss < 0.2 * loss && loss - trainingLoss > MAX_GAP * constant;
+      return memorized ? Optional.of(OVERFIT) : Optional.empty();
+    }
+    double total = (double) test.classes().stream().mapToLong(ClassScores.Score::examples).sum();
+    double constant =
+        test.classes().stream()
+            .mapToDouble(score -> entropyTerm((double) score.examples() / total))
+            .sum();
+    double error = 1 - test.value(Metric.ACCURACY).orElse(Double.NaN);
+
+    double calibrated = fanoBound(error, test.classes().size());
+    if (loss - trainingLoss > MAX_GAP * constant && loss > 0.9 * calibrated) {
+      return Optional.of(OVERFIT);
+    }
+    // With many classes, errors fall on a few similar ones, so a sound model is far below the bound
+    double limit = 1.1 * Math.min(calibrated, fanoBound(error, 6));
+    boolean learned = 1 - error > test.baseline(Metric.ACCURACY).orElse(1) + 0.05;
+    return learned && error > 0.03 && loss > limit && trainingLoss > 0.75 * loss && loss < constant
+        ? Optional.of(UNDERFIT)
+        : Optional.empty();
+  }
+
+  /** Returns the greatest loss that a calibrated model with an error rate can have. */
+  private static double fanoBound(double error, int classes) {
+    return entropyTerm(error) + entropyTerm(1 - error) + error * StrictMath.log(classes - 1.0);
+  }
+
+  private static double entropyTerm(double share) {
+    return share > 0 ? -share * StrictMath.log(share) : 0;
+  }
+}

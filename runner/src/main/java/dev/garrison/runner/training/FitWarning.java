@@ -1,0 +1,138 @@
+package dev.garrison.runner.training;
+
+import com.google.common.primitives.Doubles;
+import dev.garrison.core.Batch;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.experiments.BatchSampler;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.GradientComputer;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.recommendation.FallingRate;
+import dev.garrison.runner.recommendation.ServerClipping;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.RunRules;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+
+/** Tells the user of a finished run that its net died, overfits or underfits, with the remedy. */
+final class FitWarning {
+  /** A useless net that keeps a smaller share of its nonzero gradient values has died. */
+  private static final double MIN_ACTIVE_SHARE = 0.2;
+
+  /** Larger nets are not checked, since the server may lack the memory for their gradients. */
+  private static final int MAX_PARAMETERS = 5_000_000;
+
+  private static final String DECAY = "weight-decay";
+
+  private final TrainerParts parts;
+  private final RunConfig config;
+  private final Optional<FallingRate> rate;
+  private final boolean linear;
+
+  FitWarning(TrainerParts parts) {
+    this.parts = parts;
+    config = parts.config();
+    rate = FallingRate.of(config.learningRate());
+    linear = parts.experiment().model().weights(parts.experiment().train().shape()).size() <= 2;
+  }
+
+  /** Returns the warning for a final model. A simulated attack may be the cause, so it has none. */
+  Optional<String> find(Parameters model, Scores test, OptionalDouble trainingLoss) {
+    if (!config.isServed()
+        || !config.population().faulty().isEmpty()
+        || parts.experiment() instanceof Tensors) {
+      return Optional.empty();
+    } else if (!test.useless().isEmpty() && isDead(model)) {
+      return text(FitDiagnosis.DEAD);
+    } else if (trainingLoss.isEmpty()
+        || RunRules.sendsDeltas(config)
+        || Flags.PRIVACY.isGiven(config.options())) {
+      // Local steps lower a worker's loss below the joint model's, and private losses are withheld
+      return Optional.empty();
+    }
+    return FitDiagnosis.of(trainingLoss.getAsDouble(), test).flatMap(this::text);
+  }
+
+  private Optional<String> text(FitDiagnosis diagnosis) {
+    return switch (diagnosis) {
+      case DEAD ->
+          Optional.of(
+              "the net has died: most of its units no longer respond to any example; standardize its inputs if they are not, or train anew with the rate that --f alone chooses, or with "
+                  + rate.map(falling -> "--lr " + rounded(falling.peak() / 30))
+                      .orElse("a far lower --lr"));
+      case OVERFIT ->
+          Optional.of(
+              "the model overfits, or the test examples are of another kind: its test loss is far above its training loss; train anew with "
+                  + (isSgd()
+                      ? withDecay(decay() > 0 ? 4 * decay() : 0.02)
+                      : "--validation-share 0.1 --keep-best"));
+      // Only clipping makes a higher rate safe, and nets leave less room than linear models
+      case UNDERFIT ->
+          rate.filter(falling -> isSgd() && ServerClipping.firstStage(config.options()).isPresent())
+              .map(
+                  falling ->
+                      "the model underfits: it is less confident than its accuracy allows; try a new run with --lr "
+                          + rounded((linear ? 4 : 3) * falling.peak())
+                          + " and the defence that --f alone chooses");
+    };
+  }
+
+  private boolean isSgd() {
+    return config.optimizer().name().matches("sgdw?");
+  }
+
+  private double decay() {
+    return Optional.ofNullable(config.optimizer().args().get(DECAY))
+        .map(Doubles::tryParse)
+        .orElse(0.0);
+  }
+
+  private String withDecay(double decay) {
+    PluginSpec optimizer =
+        config.optimizer().name().equals("sgdw") ? config.optimizer() : PluginSpec.of("sgdw");
+    return "--optimizer " + optimizer.set(DECAY, rounded(decay));
+  }
+
+  private static String rounded(double value) {
+    return new BigDecimal(value, new MathContext(2)).stripTrailingZeros().toPlainString();
+  }
+
+  /** Compares the gradients of the initial and the final model on a batch of test examples. */
+  private boolean isDead(Parameters model) {
+    Dataset test = parts.experiment().test();
+    if (linear
+        || test instanceof AbsentExamples
+        || test.size() == 0
+        || parts.replica().dimension() > MAX_PARAMETERS) {
+      return false;
+    }
+    Seed seed = config.numerics().seed();
+    Replica replica = parts.replica();
+    Batch batch = new Batch(test.shape(), parts.experiment().batchSize());
+    try (BatchSampler sampler =
+            new BatchSampler(test, IntStream.range(0, test.size()).toArray(), seed);
+        GradientComputer computer = replica.lane(batch.size());
+        Parameters initial = replica.initialModel(replica.initialParameters(seed))) {
+      sampler.fill(0, batch);
+      float[] gradient = new float[replica.dimension()];
+      computer.gradient(initial, batch, seed, gradient);
+      double before = countNonzero(gradient);
+      computer.gradient(model, batch, seed, gradient);
+      return countNonzero(gradient) < MIN_ACTIVE_SHARE * before;
+    }
+  }
+
+  private static int countNonzero(float[] values) {
+    return (int) IntStream.range(0, values.length).filter(k -> values[k] != 0).count();
+  }
+}

@@ -1,0 +1,126 @@
+package dev.garrison.runner;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Doubles;
+import dev.garrison.testing.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The recommended rate, clipping and weight decay follow the scale of the gradients. */
+class MeasuredStepsTest {
+  private static final String UNSCALED =
+      "--dataset digits,std:0.002 --model mlp,hidden:16 --max-step 100";
+
+  @TempDir private Path folder;
+
+  private static Outcome train(String options) {
+    Outcome outcome =
+        Runs.run(
+            Splitter.on(' ')
+                .splitToList(
+                    options
+                        + " --nb-workers 5 --f 1 --evaluation-delta -1 --no-progress --checkpoint-dir -"));
+    assertEquals(0, outcome.status(), outcome.err());
+    return outcome;
+  }
+
+  private static String find(String pattern, Outcome outcome) {
+    Matcher matcher = Pattern.compile(pattern).matcher(outcome.out());
+    assertTrue(matcher.find(), outcome.out());
+    return matcher.group(1);
+  }
+
+  private String table(String header, int rows, Function<SplittableRandom, String> row)
+      throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    Path file = folder.resolve("table.csv");
+    Files.write(
+        file,
+        Stream.concat(Stream.of(header), Stream.generate(() -> row.apply(random)).limit(rows))
+            .toList());
+    return "--dataset csv,label:y,file:" + file;
+  }
+
+  @Test
+  void smallInputsGetAHigherRateAndTheAdvisedOneIsBetterStill() {
+    String command = "--dataset digits,std:30 --model jvm-logistic --max-step 100";
+    Outcome first = train(command);
+
+    Outcome advised = train(command + find("underfits.*( --lr \\S+)", first));
+
+    assertTrue(Double.parseDouble(find("initial-rate:([\\d.]+)", first)) > 10, first.out());
+    assertTrue(advised.result("loss") < 0.8 * first.result("loss"), advised.out());
+  }
+
+  @Test
+  void unscaledInputsGetARateThatTheNetSurvives() {
+    Outcome outcome = train(UNSCALED);
+
+    assertTrue(Double.parseDouble(find("initial-rate:([\\d.]+)", outcome)) < 1, outcome.out());
+    assertTrue(outcome.out().contains("deactivated most of the net's units"), outcome.out());
+  }
+
+  @Test
+  void aDeadNetIsReported() {
+    Outcome outcome = train(UNSCALED + " --lr 3");
+
+    assertEquals("0.1", find("the net has died.*--lr (\\S+)", outcome));
+  }
+
+  @Test
+  void decayKeepsANetFromMemorizingASmallTable() throws IOException {
+    String command =
+        table(
+                "a,b,c,d,e,f,y",
+                600,
+                random -> {
+                  double[] inputs = random.doubles(6).toArray();
+                  return Doubles.join(",", inputs)
+                      + (inputs[0] > random.nextDouble() ? ",yes" : ",no");
+                })
+            + " --model mlp --max-step 500";
+
+    Outcome undecayed = train(command + " --optimizer sgd");
+    Outcome advised = train(command + find("overfits.*( --optimizer \\S+)", undecayed));
+
+    for (Outcome outcome : List.of(advised, train(command))) {
+      // The true probabilities have a loss of 0.5
+      assertTrue(outcome.result("loss") < 0.6, outcome.out());
+      assertFalse(outcome.out().contains("overfits"), outcome.out());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--trainer ensemble", "--privacy rate:0.05,noise:1"})
+  void ensemblesAndPrivateRunsMeasureNothing(String mode) {
+    String rest = " --model jvm-logistic --max-step 2 " + mode;
+
+    assertEquals(
+        find("chosen:(.*)", train("--dataset digits" + rest)),
+        find("chosen:(.*)", train("--dataset digits,std:30" + rest)));
+  }
+
+  @Test
+  void attackersDoNotChangeTheChoice() {
+    String command = "--dataset digits,std:30 --model jvm-logistic --max-step 2";
+
+    assertEquals(
+        find("chosen:(.*)", train(command)),
+        find("chosen:(.*)", train(command + " --nb-real-byz-workers 1 --attack huge")));
+  }
+}
