@@ -72,14 +72,9 @@ class RecommendedRunsTest {
   @CsvSource(
       delimiter = '|',
       textBlock =
-"""
-<<<<<<< HEAD
-      --seed 1 | --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --worker-clip 1 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
+          """
+      --seed 1 | --pre-aggregators clipping,threshold:0.2 winsorize --aggregator caf --worker-momentum 0.9 --optimizer sgdw,weight-decay:0.0032,undecayed:10 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
       --partition dirichlet,alpha:5 | --class-weights balanced-training | offset
-=======
-      --seed 1 | --pre-aggregators clipping,threshold:0.2 winsorize --aggregator caf --worker-momentum 0.9 --optimizer sgdw,weight-decay:0.003,undecayed:10 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
-      --partition dirichlet,alpha:5 | --class-weights balanced | offset
->>>>>>> 1da518a0 (wip)
       --partition dirichlet,alpha:0.2 | --logit-offset | warn
       --partition dirichlet,alpha:5 --class-weights none | caf | balanced
       --validation-share 0.1 | caf | balanced
@@ -111,6 +106,7 @@ class RecommendedRunsTest {
   @Test
   void aPlainRateIsThePeakAndTheScheduleEndsWithTheLastEpoch() {
     Outcome outcome = train(BLOBS + "--lr 0.05 --epochs 2", "-");
+    assertTrue(chosen(outcome).contains("clipping,threshold:1.5 "), outcome.out());
     assertTrue(
         chosen(outcome)
             .endsWith(

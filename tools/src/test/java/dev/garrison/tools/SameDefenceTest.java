@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,8 +85,14 @@ class SameDefenceTest {
     return Request.arguments(words(line.substring(line.indexOf("--"))));
   }
 
+  /** Clipping belongs to the steps of SGD, and the short form has another optimizer. */
   private static OptionValues chain(OptionValues options) {
-    return options.without(Sets.difference(options.given(), CHAIN));
+    String before = Flags.PRE_AGGREGATORS.name();
+    List<String> stages =
+        options.all(before).stream().filter(stage -> !stage.startsWith("clipping,")).toList();
+    OptionValues unclipped =
+        stages.isEmpty() ? options.without(Set.of(before)) : options.with(before, stages);
+    return unclipped.without(Sets.difference(unclipped.given(), CHAIN));
   }
 
   @ParameterizedTest
@@ -111,7 +118,8 @@ class SameDefenceTest {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       expected = Recommendation.of(registry, Request.arguments(words(fullForm + rest)));
     }
-    assertEquals(name, new DefenceSpec(expected.chosen()).toString());
+    assertEquals(
+        name, new DefenceSpec(expected.chosen()).toString().replaceFirst("clipping,\\S+ ", ""));
     assertEquals(warnings, expected.warnings().size());
 
     Outcome brief = train(shortForm + rest);

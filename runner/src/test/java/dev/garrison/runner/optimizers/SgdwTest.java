@@ -10,6 +10,10 @@ class SgdwTest extends OptimizerContract {
         new Case(
             "sgdw,weight-decay:0.25",
             (x, a, rate, step, slots) -> x - rate * (a + 0.25 * x),
+            Map.of()),
+        new Case(
+            "sgdw,weight-decay:0.25,undecayed:1000000",
+            (x, a, rate, step, slots) -> x - rate * a,
             Map.of()));
   }
 }
