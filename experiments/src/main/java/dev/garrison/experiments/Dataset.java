@@ -1,18 +1,47 @@
 package dev.garrison.experiments;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Floats;
+import com.google.common.primitives.Ints;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /** Examples by index. Immutable, any thread. */
 public interface Dataset {
+  /**
+   * Copies rows and their classes. Any numbers will do: they become the classes' names, in
+   * ascending order.
+   *
+   * @throws UserException if the lengths differ, or a value is not finite
+   */
+  static ArrayDataset of(float[][] x, int[] y) {
+    return ArrayDataset.ofClasses(x, Ints.asList(y));
+  }
+
+  /** Copies rows and the names of their classes, which are numbered in sorted order. */
+  static ArrayDataset of(float[][] x, String[] y) {
+    return ArrayDataset.ofClasses(x, Arrays.asList(y));
+  }
+
+  /** Copies rows and the real value that a regression is to predict for each. */
+  static ArrayDataset of(float[][] x, float[] y) {
+    return of(
+        x, Floats.asList(y).stream().map(value -> new float[] {value}).toArray(float[][]::new));
+  }
+
+  /** Copies rows and several real targets for each. Several targets are never scaled. */
+  static ArrayDataset of(float[][] x, float[][] y) {
+    return ArrayDataset.ofValues(x, y);
+  }
+
   /** Shape of each example. */
   DataShape shape();
 

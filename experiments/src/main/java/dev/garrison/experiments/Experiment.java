@@ -13,7 +13,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A dataset and a model, with how batches are made. Built once per process; any thread.
+ * A dataset and a model, with how batches are made. Built once per process; any thread. The easiest
+ * way to write one is to extend {@code DatasetExperiment}.
  *
  * <p>Constructor parameters provided: {@link dev.garrison.core.PluginRegistry}, {@link
  * dev.garrison.core.Seed}, {@link ModelFile}.
@@ -45,8 +46,8 @@ public interface Experiment {
     if (!registry.knows(KIND, spec.name()) && DataFile.isMeant(spec.name())) {
       throw DataFile.inPlaceOfName(spec.name());
     }
-    return registry.create(
-        KIND,
+    return StandardArguments.create(
+        registry,
         spec,
         Bindings.none()
             .with(PluginRegistry.class, registry)
@@ -55,7 +56,7 @@ public interface Experiment {
   }
 
   /**
-   * An experiment of parts that a Java program has at hand.
+   * An experiment of parts that a Java program has at hand. Its examples are not scaled.
    *
    * @param batchSize examples per worker and step
    * @throws IllegalArgumentException if the parts do not fit each other

@@ -6,6 +6,9 @@ import com.google.common.base.Preconditions;
 record PlainExperiment(Dataset train, Dataset test, Model model, int batchSize, Partition partition)
     implements Experiment {
   PlainExperiment {
+    if (test instanceof ArrayDataset arrays) {
+      test = arrays.numberedBy(train.schema().label());
+    }
     Preconditions.checkArgument(
         train.shape().equals(test.shape()),
         "test: expected the shape of train, %s, got %s",

@@ -13,6 +13,8 @@ import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.TestShare;
+import dev.garrison.experiments.internal.arrays.SuppliedData;
 import dev.garrison.experiments.objectives.Objective;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +23,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** An experiment on a dataset, with the user's choices. Immutable, any thread. */
-abstract class DatasetExperiment implements Experiment {
+/**
+ * The base class of an experiment that supplies its data and a default model. Its constructor takes
+ * {@code @ArgGroup Options options} and a {@link PluginRegistry}, and passes both on. Users can
+ * then choose the batch size, the partition, validation, class weights, another model and an
+ * objective. Immutable and thread-safe.
+ */
+public abstract class DatasetExperiment implements Experiment {
   private final Options options;
   private final Split data;
   private final Model model;
@@ -30,6 +37,52 @@ abstract class DatasetExperiment implements Experiment {
 
   /** Why the default model does not fit. It matters only to callers that use that model. */
   private final Optional<String> misfit;
+
+  /**
+   * Holds out a fifth of the examples for tests, the same in every process. The arrays of {@code
+   * Dataset.of} are standardized by the other rows.
+   *
+   * @param model the net unless the user chooses another
+   */
+  protected DatasetExperiment(
+      Options options, PluginRegistry registry, Dataset examples, Model model) {
+    this(
+        options,
+        registry,
+        () ->
+            new SuppliedData(examples, Optional.empty())
+                .split(TestShare.DEFAULTS, Optional.empty()),
+        Optional.of(model));
+  }
+
+  /**
+   * Takes separate test examples. The arrays of {@code Dataset.of} are standardized by the training
+   * rows.
+   */
+  protected DatasetExperiment(
+      Options options, PluginRegistry registry, Dataset train, Dataset test, Model model) {
+    this(
+        options,
+        registry,
+        () ->
+            new SuppliedData(train, Optional.of(test)).split(TestShare.DEFAULTS, Optional.empty()),
+        Optional.of(model));
+  }
+
+  /** Without a model, the default is a linear one, as for a table. */
+  DatasetExperiment(
+      Options options, PluginRegistry registry, Supplier<Split> source, Optional<Model> model) {
+    this(
+        "data",
+        shape ->
+            model
+                .map(own -> own.getClass().getName())
+                .orElse(shape.isClassification() ? "logistic" : "linregnet"),
+        model,
+        options,
+        registry,
+        source);
+  }
 
   /**
    * Names are resolved before the data is made, so that a misspelt one is told at once.
@@ -58,6 +111,16 @@ abstract class DatasetExperiment implements Experiment {
       Options options,
       PluginRegistry registry,
       Supplier<Split> source) {
+    this(name, ownModel, Optional.empty(), options, registry, source);
+  }
+
+  private DatasetExperiment(
+      String name,
+      Function<DataShape, String> ownModel,
+      Optional<Model> built,
+      Options options,
+      PluginRegistry registry,
+      Supplier<Split> source) {
     this.options = options;
     Optional<Model> chosen = options.model().map(spec -> model(spec, registry));
     partition = Partition.create(registry, options.partition());
@@ -66,7 +129,7 @@ abstract class DatasetExperiment implements Experiment {
     data = source.get();
     PluginSpec modelSpec =
         options.model().orElseGet(() -> PluginSpec.of(ownModel.apply(data.train().shape())));
-    Model net = chosen.orElseGet(() -> model(modelSpec, registry));
+    Model net = chosen.or(() -> built).orElseGet(() -> model(modelSpec, registry));
     misfit =
         net.fits(data.train().shape())
             ? Optional.empty()

@@ -6,6 +6,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
@@ -28,12 +29,22 @@ public final class ClassBalanced implements Partition {
   public ClassBalanced(
       @Arg(name = "of", value = "iid", help = "the underlying partition") PluginSpec of,
       PluginRegistry registry) {
-    inner = Partition.create(registry, of);
+    this(Partition.create(registry, of), of.toString());
+  }
+
+  private ClassBalanced(Partition inner, String of) {
+    this.inner = inner;
     if (inner.order() != BatchOrder.SHUFFLED) {
       throw new UserException(
               "class-balanced: the partition %s has its own order of examples".formatted(of))
           .withRemedy("take another partition, or leave --class-weights out");
     }
+  }
+
+  /** Wraps a partition that has no name. */
+  @Internal
+  public static Partition around(Partition inner) {
+    return new ClassBalanced(inner, inner.getClass().getName());
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.YieldsName;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
@@ -39,8 +40,18 @@ public final class ValidationSplit implements Partition {
           double share,
       @Arg(name = "of", value = "iid", help = "the underlying partition") PluginSpec of,
       PluginRegistry registry) {
+    this(share, Partition.create(registry, of));
+  }
+
+  private ValidationSplit(double share, Partition inner) {
     this.share = share;
-    this.inner = Partition.create(registry, of);
+    this.inner = inner;
+  }
+
+  /** Wraps a partition that has no name. */
+  @Internal
+  public static Partition around(Partition inner, double share) {
+    return new ValidationSplit(share, inner);
   }
 
   @Override

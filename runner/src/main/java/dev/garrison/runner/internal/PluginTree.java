@@ -12,6 +12,8 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.StandardArguments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,6 +137,9 @@ public record PluginTree(PluginRegistry registry) {
     for (ArgDescription argument : description.arguments()) {
       String value = given.getOrDefault(argument.name(), argument.defaultValue());
       args.addProperty(argument.name(), value);
+    }
+    if (kind.equals(Experiment.KIND)) {
+      StandardArguments.in(registry, spec).forEach(args::addProperty);
     }
     JsonObject json = new JsonObject();
     json.addProperty("name", description.name());

@@ -11,6 +11,7 @@ import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
+import dev.garrison.experiments.StandardArguments;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
@@ -100,7 +101,12 @@ final class ClassChoice {
         .map(
             argument ->
                 PluginSpec.parse(
-                    spec.args().getOrDefault(argument.name(), argument.defaultValue())));
+                    spec.args().getOrDefault(argument.name(), argument.defaultValue())))
+        .or(
+            () ->
+                Optional.ofNullable(
+                        StandardArguments.in(run.registry, spec).get(Flags.PARTITION.name()))
+                    .map(PluginSpec::parse));
   }
 
   private static boolean isEven(PluginSpec partition) {

@@ -108,9 +108,12 @@ public final class Standardization {
         all.get(k % length).add(example.inputs()[k]);
       }
     }
-    return all.stream()
-        .map(values -> scaling(values).orElse(ConstantColumns.scaling(values.mean())))
-        .toList();
+    return all.stream().map(Standardization::columnScaling).toList();
+  }
+
+  /** Returns the scaling of a column of floats. A constant column is scaled to zero. */
+  public static Scaling columnScaling(StatsAccumulator values) {
+    return scaling(values).orElse(ConstantColumns.scaling(values.mean()));
   }
 
   /** Empty if the values differ by no more than rounding. */

@@ -1,0 +1,85 @@
+package dev.garrison.experiments;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dev.garrison.core.Bindings;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import java.util.Arrays;
+import java.util.Map;
+
+/**
+ * Gives {@code batch-size} and {@code partition} to a user's experiment that does not declare them.
+ * Validation and class weights arrive as partitions.
+ */
+@Internal
+public final class StandardArguments {
+  private static final String BATCH_SIZE = "batch-size";
+  private static final String PARTITION = "partition";
+
+  private StandardArguments() {}
+
+  /** Returns those arguments of an experiment that Garrison applies in its place. */
+  public static Map<String, String> in(PluginRegistry registry, PluginSpec spec) {
+    PluginDescription plugin = registry.describe(Experiment.KIND, spec.name());
+    if (plugin.type().getPackageName().startsWith(Experiment.class.getPackageName())) {
+      return Map.of();
+    }
+    return Maps.filterKeys(
+        registry.spelled(Experiment.KIND, spec).args(),
+        key ->
+            (key.equals(BATCH_SIZE) || key.equals(PARTITION))
+                && plugin.arguments().stream().noneMatch(own -> own.name().equals(key)));
+  }
+
+  static Experiment create(PluginRegistry registry, PluginSpec spec, Bindings bindings) {
+    Map<String, String> standard = in(registry, spec);
+    if (standard.isEmpty()) {
+      return registry.create(Experiment.KIND, spec, bindings);
+    }
+    Map<String, String> declared =
+        Maps.filterKeys(
+            registry.spelled(Experiment.KIND, spec).args(), key -> !standard.containsKey(key));
+    Experiment own =
+        registry.create(
+            Experiment.KIND, new PluginSpec(spec.name(), ImmutableMap.copyOf(declared)), bindings);
+    return new RebatchedExperiment(
+        own,
+        standard.containsKey(BATCH_SIZE)
+            ? OptionValues.none()
+                .with(BATCH_SIZE, standard.get(BATCH_SIZE))
+                .integer(BATCH_SIZE, 1, 1)
+            : own.batchSize(),
+        standard.containsKey(PARTITION)
+            ? partition(registry, PluginSpec.parse(standard.get(PARTITION)), own)
+            : own.partition());
+  }
+
+  /**
+   * Options like --validation-share wrap iid if no partition is named, which must not replace the
+   * experiment's own unnoticed.
+   */
+  private static Partition partition(PluginRegistry registry, PluginSpec spec, Experiment own) {
+    PluginSpec inner = spec;
+    while (inner.args().containsKey("of")) {
+      inner = PluginSpec.parse(inner.args().get("of"));
+    }
+    if (!inner.equals(spec) && inner.equals(PluginSpec.of("iid"))) {
+      Partition iid = Partition.create(registry, inner);
+      Seed seed = new Seed(0);
+      if (!iid.getClass().isInstance(own.partition())
+          || !Arrays.deepEquals(
+              iid.assign(own.train(), 1, seed), own.partition().assign(own.train(), 1, seed))) {
+        throw new UserException(
+            "%s has a partition of its own, which %s would replace; name that one with --partition, or extend DatasetExperiment"
+                .formatted(own.getClass().getName(), spec.name()));
+      }
+    }
+    return Partition.create(registry, spec);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.garrison.experiments.internal.arrays;
+
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.ArrayDataset;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.TestShare;
+import dev.garrison.experiments.internal.splits.HeldOut;
+import dev.garrison.experiments.schema.Schema;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The examples that a program or a plugin supplies.
+ *
+ * @param test empty if a share of the examples is to be held out
+ */
+@Internal
+public record SuppliedData(Dataset examples, Optional<Dataset> test) {
+  /**
+   * Splits the examples, and scales those of an {@link ArrayDataset}.
+   *
+   * @param schema replaces the one that is fitted to the training rows of arrays
+   */
+  public Split split(TestShare share, Optional<Schema> schema) {
+    if (test.isPresent() && !share.equals(TestShare.DEFAULTS)) {
+      throw new UserException("the test examples are given; leave test-share and data-seed out");
+    }
+    Dataset testing = test.orElse(examples);
+    Optional<HeldOut> division = test.isPresent() ? Optional.empty() : Optional.of(divide(share));
+    if (examples instanceof ArrayDataset trainArrays
+        && testing instanceof ArrayDataset testArrays) {
+      int[] kept = division.map(HeldOut::kept).orElseGet(() -> allRows(examples));
+      Schema used = schema.orElseGet(() -> ArraySchema.of(trainArrays.subset(kept)));
+      return new Split(
+          new ScaledRows(trainArrays, kept, used),
+          new ScaledRows(
+              testArrays, division.map(HeldOut::held).orElseGet(() -> allRows(testing)), used));
+    } else if (examples instanceof ArrayDataset
+        || testing instanceof ArrayDataset
+        || schema.isPresent()) {
+      throw new UserException(
+          "only the arrays of Dataset.of are scaled by a schema; make both the training and the test examples with it");
+    }
+    return division
+        .map(parts -> new Split(examples.subset(parts.kept()), examples.subset(parts.held())))
+        .orElseGet(() -> new Split(examples, testing));
+  }
+
+  private HeldOut divide(TestShare share) {
+    return Optional.of(examples)
+        .filter(all -> all.size() > 1)
+        .map(all -> HeldOut.of(all, share.value(), share.seed()))
+        .filter(parts -> parts.kept().length > 0 && parts.held().length > 0)
+        .orElseThrow(
+            () ->
+                new UserException(
+                    "none of the %d examples can be held out for tests; add examples of each class, or give real values as a float[]"
+                        .formatted(examples.size())));
+  }
+
+  private static int[] allRows(Dataset data) {
+    return IntStream.range(0, data.size()).toArray();
+  }
+}
