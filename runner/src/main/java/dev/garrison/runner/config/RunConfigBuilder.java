@@ -2,9 +2,14 @@ package dev.garrison.runner.config;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Model;
+import dev.garrison.experiments.internal.arrays.SuppliedData;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -12,6 +17,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Configures a run from a Java program. Each method sets the option of {@code bin/runner} that its
@@ -23,6 +30,8 @@ import java.util.List;
  */
 public final class RunConfigBuilder {
   private OptionValues options = OptionValues.none();
+  private Optional<SuppliedData> data = Optional.empty();
+  private Optional<Model> model = Optional.empty();
 
   RunConfigBuilder() {}
 
@@ -33,7 +42,61 @@ public final class RunConfigBuilder {
    *     message names it
    */
   public RunConfig build() {
+    if (data.isPresent() || model.isPresent()) {
+      throw new UserException(
+          "a RunConfig cannot hold data or a Model object; pass the builder itself to Training.fit, without build()");
+    }
     return RunConfig.of(options);
+  }
+
+  /** Builds the configuration of a run whose registry provides the {@link #objects}. */
+  @Internal
+  public RunConfig buildWithObjects() {
+    if (data.isEmpty() && model.isPresent()) {
+      throw new UserException(
+          "a Model object needs data(…); with a named experiment, make the model a plugin and give its class name");
+    }
+    return RunConfig.of(data.isPresent() ? SuppliedDataOptions.of(options, model) : options);
+  }
+
+  /** Returns the data and the model that were given as objects. */
+  @Internal
+  public Bindings objects() {
+    Bindings ofData =
+        data.map(given -> Bindings.none().with(SuppliedData.class, given)).orElse(Bindings.none());
+    return model.map(given -> ofData.with(Model.class, given)).orElse(ofData);
+  }
+
+  /**
+   * Trains on a program's own examples, in this process. A fifth is held out for tests, and the
+   * arrays of {@code Dataset.of} are standardized like a table. Pass this builder to {@code
+   * Training.fit}.
+   */
+  public RunConfigBuilder data(Dataset examples) {
+    data = Optional.of(new SuppliedData(examples, Optional.empty()));
+    return this;
+  }
+
+  /** Like {@link #data(Dataset)}, with separate test examples. */
+  public RunConfigBuilder data(Dataset train, Dataset test) {
+    data = Optional.of(new SuppliedData(train, Optional.of(test)));
+    return this;
+  }
+
+  /**
+   * The net, {@code --model}, like {@code mlp,hidden:32}. For {@link #data(Dataset)}, the default
+   * is linear.
+   */
+  public RunConfigBuilder model(String spec) {
+    model = Optional.empty();
+    return plugin(Flags.MODEL, spec);
+  }
+
+  /** The program's own net for its {@link #data(Dataset)}. */
+  public RunConfigBuilder model(Model net) {
+    model = Optional.of(net);
+    options = options.without(Set.of(Flags.MODEL.name()));
+    return this;
   }
 
   /** The data and model to train, {@code --experiment}; {@code digits} by default. */
@@ -41,7 +104,10 @@ public final class RunConfigBuilder {
     return plugin(Flags.EXPERIMENT, spec);
   }
 
-  /** The gradient aggregation rule, {@code --aggregator}; required. */
+  /**
+   * The gradient aggregation rule, {@code --aggregator}. With only {@link #declaredByzantine}, the
+   * run chooses the recommended defence.
+   */
   public RunConfigBuilder aggregator(String spec) {
     return plugin(Flags.AGGREGATOR, spec);
   }
@@ -199,7 +265,7 @@ public final class RunConfigBuilder {
     return set(HostFlags.OVERWRITE, ImmutableList.of());
   }
 
-  /** Shows no progress on standard error, {@code --no-progress}. */
+  /** Prints neither the progress nor the chosen options, {@code --no-progress}. */
   public RunConfigBuilder quiet() {
     return set(HostFlags.NO_PROGRESS, ImmutableList.of());
   }

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.bundled.JavaData;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
@@ -21,9 +22,9 @@ public final class SchemaArgument {
 
   private SchemaArgument() {}
 
-  /** Returns whether the run reads a table or shards. */
+  /** Returns whether the run reads a table, shards or a program's arrays. */
   public static boolean appliesTo(OptionValues options) {
-    return Set.of("csv", "shards").contains(Flags.EXPERIMENT.get(options).name());
+    return Set.of("csv", "shards", JavaData.NAME).contains(Flags.EXPERIMENT.get(options).name());
   }
 
   /** Returns the file that the argument names, or empty if it is not given. */

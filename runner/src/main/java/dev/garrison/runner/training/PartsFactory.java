@@ -9,8 +9,10 @@ import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.state.internal.KeptSchema;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.training.internal.ExperimentObject;
 import dev.garrison.runner.transport.Transport;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -22,17 +24,28 @@ final class PartsFactory {
   private final RunConfig asked;
   private Optional<Experiment> experiment;
   private boolean watchesInput;
+  private Consumer<String> choices = System.out::println;
+
+  /** A Java program's own experiment, before the options are applied to it. */
+  private final Optional<Experiment> object;
 
   /** Takes a Java program's own experiment, if there is one. */
   PartsFactory(PluginRegistry registry, RunConfig asked, Optional<Experiment> own) {
     this.registry = registry;
     this.asked = asked;
-    experiment = own;
+    object = own;
+    experiment = own.map(given -> ExperimentObject.withOptions(given, asked.options()));
   }
 
   /** Lets the end of standard input stop the run, if its options ask for that. */
   PartsFactory watchingInput() {
     watchesInput = asked.behaviour().endWithInput();
+    return this;
+  }
+
+  /** Sends the chosen options to the log instead of standard output. */
+  PartsFactory loggingChoices() {
+    choices = LOG::info;
     return this;
   }
 
@@ -48,6 +61,10 @@ final class PartsFactory {
     if (watchesInput) {
       // Not before the transport is built, which may read its credentials from there
       EndOfInput.watch(stop::ask);
+    }
+    if (own) {
+      // A resumed run may have inherited its class weights
+      experiment = object.map(given -> ExperimentObject.withOptions(given, config.options()));
     }
     // Class weights change the experiment's partition, and then the data are read again
     TrainerParts asRead =
@@ -73,8 +90,7 @@ final class PartsFactory {
             found -> {
               found.warnings().forEach(parts.notes()::warn);
               if (!quietly) {
-                (recommended.isPresent() ? found.lines() : found.noteLines())
-                    .forEach(System.out::println);
+                (recommended.isPresent() ? found.lines() : found.noteLines()).forEach(choices);
                 found.warnings().forEach(LOG::warn);
               }
             });

@@ -22,7 +22,6 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.ClassBalance;
-import dev.garrison.runner.training.internal.ExperimentObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -62,8 +61,7 @@ final class RunVerdict {
     mayBalance =
         ClassBalance.isAvailable(parts)
             && (!ClassBalance.inBatches(parts) || Flags.undoesBalancing(parts.config().options()))
-            && parts.experiment().train().shape().targets() == 1
-            && !parts.config().experiment().name().equals(ExperimentObject.class.getName());
+            && parts.experiment().train().shape().targets() == 1;
     notes = parts.notes();
     findings =
         Flags.PRIVACY.isGiven(parts.config().options()) || parts.experiment() instanceof Federated

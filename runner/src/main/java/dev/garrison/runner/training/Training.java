@@ -9,8 +9,10 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ModelFailure;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.outcome.RunOutcome;
@@ -19,7 +21,6 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.training.internal.ExperimentObject;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,23 +59,32 @@ public final class Training implements AutoCloseable {
    *
    * @return the result; the files are in {@link RunResult#dir}
    * @throws UserException if the configuration is invalid
+   * @throws java.util.concurrent.CancellationException if the thread is interrupted. The run first
+   *     finishes its step and saves a checkpoint, and the thread stays interrupted.
    * @throws dev.garrison.runner.trainers.DivergedException if the model diverges
    */
   public static RunResult run(RunConfig config) {
-    try (PluginRegistry registry =
-            PluginRegistry.load(Kinds.ALL, RunConfig.plugins(config.options()));
-        Training training = prepare(registry, config, new StopSignal(), 0)) {
-      return training.run();
-    }
+    return new EmbeddedRun(config).call(Training::run);
   }
 
   /** Like {@link #run(RunConfig)}, and keeps the model. The caller closes the result. */
   public static TrainedRun fit(RunConfig config) {
-    try (PluginRegistry registry =
-            PluginRegistry.load(Kinds.ALL, RunConfig.plugins(config.options()));
-        Training training = prepare(registry, config, new StopSignal(), 0)) {
-      return training.fit();
-    }
+    return new EmbeddedRun(config).fit();
+  }
+
+  /** Like {@link #fit(RunConfig)}, and reports to an observer instead of the console. */
+  public static TrainedRun fit(RunConfig config, RunObserver observer) {
+    return new EmbeddedRun(config).observedBy(observer).fit();
+  }
+
+  /** Like {@link #fit(RunConfig)}, for a builder that may hold the program's own data and model. */
+  public static TrainedRun fit(RunConfigBuilder settings) {
+    return new EmbeddedRun(settings).fit();
+  }
+
+  /** Like {@link #fit(RunConfigBuilder)}, and reports to an observer instead of the console. */
+  public static TrainedRun fit(RunConfigBuilder settings, RunObserver observer) {
+    return new EmbeddedRun(settings).observedBy(observer).fit();
   }
 
   /**
@@ -83,23 +93,17 @@ public final class Training implements AutoCloseable {
    * @param config names no experiment, model, batch size, partition or cluster
    */
   public static TrainedRun fit(RunConfig config, Experiment experiment) {
-    RunConfig named = ExperimentObject.configure(config, experiment);
-    try (PluginRegistry registry =
-            PluginRegistry.load(Kinds.ALL, RunConfig.plugins(config.options()));
-        Training training =
-            prepare(
-                new PartsFactory(registry, named, Optional.of(experiment))
-                    .parts(new StopSignal(), false),
-                0,
-                Optional.empty())) {
-      training.run.trainer.warnings().forEach(LOG::warn);
-      training.warnings().forEach(LOG::warn);
-      RunPlugins.noteOptions(registry, training.run.parts.config());
-      return training.fit();
-    }
+    return new EmbeddedRun(config, experiment).fit();
   }
 
-  private TrainedRun fit() {
+  /**
+   * Like {@link #fit(RunConfig, Experiment)}, and reports to an observer instead of the console.
+   */
+  public static TrainedRun fit(RunConfig config, Experiment experiment, RunObserver observer) {
+    return new EmbeddedRun(config, experiment).observedBy(observer).fit();
+  }
+
+  TrainedRun fit() {
     RunResult result = run();
     try (ResultModel chosen = run.resultModel()) {
       return new TrainedRun(
@@ -123,10 +127,14 @@ public final class Training implements AutoCloseable {
             new PartsFactory(registry, asked, Optional.empty()).watchingInput().parts(stop, false),
             terminalWidth,
             Optional.empty());
-    training.run.trainer.warnings().forEach(LOG::warn);
-    training.warnings().forEach(LOG::warn);
-    RunPlugins.noteOptions(registry, training.run.parts.config());
+    training.logWarnings();
     return training;
+  }
+
+  void logWarnings() {
+    run.trainer.warnings().forEach(LOG::warn);
+    warnings().forEach(LOG::warn);
+    RunPlugins.noteOptions(run.parts.registry(), run.parts.config());
   }
 
   /**
@@ -143,8 +151,7 @@ public final class Training implements AutoCloseable {
         Optional.of(observer));
   }
 
-  private static Training prepare(
-      TrainerParts parts, int terminalWidth, Optional<RunObserver> observer) {
+  static Training prepare(TrainerParts parts, int terminalWidth, Optional<RunObserver> observer) {
     RunFolder folder = new RunFolder(parts.config().outputs());
     Optional<Trainer> trainer = Optional.empty();
     try {
@@ -210,7 +217,7 @@ public final class Training implements AutoCloseable {
       threads.shutdown();
     }
     outputs.runDir().ifPresent(run::recordLaterFallbacks);
-    Optional<Throwable> failure = session.failure();
+    Optional<Throwable> failure = session.failure().map(ModelFailure::explain);
     if (failure.isPresent()) {
       ending = Optional.of(session.ending(PluginBlame.reason(failure.get(), run.parts.registry())));
       Throwables.throwIfUnchecked(failure.get());

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training.internal;
 
 import dev.garrison.core.Arg;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
@@ -8,6 +9,9 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
+import dev.garrison.experiments.RebatchedExperiment;
+import dev.garrison.experiments.partitions.ClassBalanced;
+import dev.garrison.experiments.partitions.ValidationSplit;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.options.internal.Flags;
@@ -33,9 +37,7 @@ public final class ExperimentObject implements Experiment {
    */
   public static RunConfig configure(RunConfig config, Experiment experiment) {
     for (String option : config.options().given()) {
-      if (Flags.names(Flags.EXPERIMENT, Flags.VALIDATION_SHARE, Flags.CLASS_WEIGHTS)
-              .contains(option)
-          || Flags.SHORTHANDS.contains(option)) {
+      if (Flags.names(Flags.EXPERIMENT).contains(option) || Flags.SHORTHANDS.contains(option)) {
         throw UserException.option(option, "the Experiment object decides that; leave it out");
       } else if (RunOptions.ELSEWHERE.contains(option)) {
         throw UserException.option(
@@ -51,6 +53,23 @@ public final class ExperimentObject implements Experiment {
     RunConfig named = RunConfig.of(config.options().with(Flags.EXPERIMENT.name(), spec));
     named = config.epochs().total() ? named.withEpochsInAll() : named;
     return config.outputs().isNew() ? named : named.writing(config.outputs());
+  }
+
+  /**
+   * Returns the object with the validation split and the class weights that the options ask for.
+   */
+  public static Experiment withOptions(Experiment experiment, OptionValues options) {
+    Partition own = experiment.partition();
+    Partition split =
+        Flags.VALIDATION_SHARE
+            .unusual(options)
+            .map(share -> ValidationSplit.around(own, share))
+            .orElse(own);
+    Partition partition =
+        Flags.CLASS_WEIGHTS.unusual(options).isPresent() ? ClassBalanced.around(split) : split;
+    return partition.equals(own)
+        ? experiment
+        : new RebatchedExperiment(experiment, experiment.batchSize(), partition);
   }
 
   /** A lambda's class has another name in every process. */
