@@ -21,6 +21,7 @@ import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.state.internal.TransposedWeights;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.ShardConditions;
@@ -115,6 +116,10 @@ final class PreparedRun implements AutoCloseable {
     if (latest.isPresent()) {
       try (Checkpoint checkpoint = latest.get()) {
         resumption.restore(checkpoint, identity, parts.experiment().schema(), observer.isPresent());
+        if (config.resuming().withChanges()) {
+          TransposedWeights.checkResume(
+              config.outputs().runDir().orElseThrow(), parts.experiment());
+        }
       }
     }
     PrivacyClaim.of(identity).ifPresent(claim -> claim.checkLimit(config.options(), lastStep()));

@@ -91,6 +91,7 @@ public final class InitialWeights {
     if (size != stored.values().length) {
       throw misfit(stored.values().length + " weights", Long.toString(size));
     }
+    TransposedWeights.check(OPTION, dir, stored.graph(), experiment);
     return stored.values();
   }
 
