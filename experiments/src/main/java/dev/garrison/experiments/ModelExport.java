@@ -11,6 +11,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -187,11 +188,7 @@ public final class ModelExport {
       if (experiment.isPresent()) {
         Schema schema = experiment.get().schema();
         export.addRaw(schema, experiment.get().annotations().constantWords());
-        Files.writeString(
-            dir.resolve(Schema.FILE_NAME), experiment.get().annotations().toJson(schema));
-        if (schema.inputs() instanceof TableInputs table) {
-          Files.writeString(dir.resolve(InputKeys.FILE), InputKeys.toJson(table));
-        }
+        writeSchema(dir, schema, experiment.get().annotations());
       }
       export.write(dir, values);
     }
@@ -204,6 +201,27 @@ public final class ModelExport {
   public static byte[] graph(Model model, DataShape data) {
     try (Graph graph = Graphs.empty()) {
       return new ExportGraph(graph, model, data).toBytes();
+    }
+  }
+
+  /** Returns the {@code saved_model.pb} of an export that has the signature {@code raw} too. */
+  @Internal
+  public static byte[] graph(
+      Model model, DataShape data, Schema schema, SchemaAnnotations annotations) {
+    try (Graph graph = Graphs.empty()) {
+      ExportGraph export = new ExportGraph(graph, model, data);
+      export.addRaw(schema, annotations.constantWords());
+      return export.toBytes();
+    }
+  }
+
+  /** Writes the files of an export that describe its raw examples. */
+  @Internal
+  public static void writeSchema(Path dir, Schema schema, SchemaAnnotations annotations)
+      throws IOException {
+    Files.writeString(dir.resolve(Schema.FILE_NAME), annotations.toJson(schema));
+    if (schema.inputs() instanceof TableInputs table) {
+      Files.writeString(dir.resolve(InputKeys.FILE), InputKeys.toJson(table));
     }
   }
 }

@@ -6,10 +6,10 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
-import dev.garrison.experiments.inference.internal.InferenceSession;
 import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.python.PythonExperiment;
@@ -98,12 +98,7 @@ final class ModelFiles {
     if (experiment.model() instanceof Graphless) {
       return Optional.of(Graphless.NO_GRAPH);
     }
-    if (!hasOutputs(experiment)) {
-      return Optional.of(NO_OUTPUTS);
-    }
-    return experiment.train().shape().targets() > 1
-        ? Optional.of(InferenceSession.SEVERAL_TARGETS)
-        : Optional.empty();
+    return hasOutputs(experiment) ? Optional.empty() : Optional.of(NO_OUTPUTS);
   }
 
   /** An experiment's model with these parameters and running averages. */
@@ -116,7 +111,16 @@ final class ModelFiles {
       throw new UserException(
           "the model has %d weights, but %d are saved".formatted(graph.size(), values.length));
     }
-    return new TrainedModel(experiment.schema(), experiment.annotations(), graph, values);
+    // The model must not keep the experiment, and so its data, in memory
+    Model model = experiment.model();
+    DataShape data = experiment.train().shape();
+    Schema schema = experiment.schema();
+    SchemaAnnotations annotations = experiment.annotations();
+    return new TrainedModel(
+        schema,
+        annotations,
+        graph.exportedAs(() -> ModelExport.graph(model, data, schema, annotations)),
+        values);
   }
 
   static TrainedModel load(Path dir, boolean trusted) {

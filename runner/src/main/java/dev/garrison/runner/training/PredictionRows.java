@@ -13,42 +13,69 @@ import java.util.function.Consumer;
 
 /**
  * Writes a row for each prediction: kept cells, the answer, the probabilities, and an image's file.
- * One thread.
+ * Several targets get a column each, and no probabilities. One thread.
  */
 final class PredictionRows implements Consumer<Prediction> {
   private final TableWriter out;
   private final Examples examples;
   private final Iterator<String> files;
+  private final List<String> classes;
+  private final List<String> kept;
+  private boolean begun;
 
   /**
-   * Writes the header.
-   *
    * @param keep columns of the input to copy
    */
-  PredictionRows(Label label, Examples examples, List<String> keep, TableWriter out)
-      throws IOException {
+  PredictionRows(Label label, Examples examples, List<String> keep, TableWriter out) {
     this.examples = examples;
     this.out = out;
     files = examples.files().iterator();
-    List<String> classes = label instanceof Label.Classes named ? named.names() : List.of();
+    classes = label instanceof Label.Classes named ? named.names() : List.of();
+    kept = examples.keep(keep);
+  }
+
+  /** Writes the header once. Only the first prediction tells the number of targets. */
+  private void begin(int targets) {
+    if (begun) {
+      return;
+    }
+    begun = true;
     List<OutputColumn> own = new ArrayList<>();
-    own.add(
-        new OutputColumn(
-            "prediction", classes.isEmpty() ? OutputColumn.Type.DOUBLE : OutputColumn.Type.TEXT));
-    classes.forEach(
-        name -> own.add(new OutputColumn("probability_" + name, OutputColumn.Type.FLOAT)));
+    for (int k = 0; k < targets; k++) {
+      own.add(
+          new OutputColumn(
+              targets == 1 ? "prediction" : "prediction_" + k,
+              classes.isEmpty() ? OutputColumn.Type.DOUBLE : OutputColumn.Type.TEXT));
+    }
+    if (targets == 1) {
+      classes.forEach(
+          name -> own.add(new OutputColumn("probability_" + name, OutputColumn.Type.FLOAT)));
+    }
     if (files.hasNext()) {
       own.add(new OutputColumn("file", OutputColumn.Type.TEXT));
     }
-    out.begin(examples.keep(keep), own);
+    try {
+      out.begin(kept, own);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Gives a table without rows its header. */
+  void finish() {
+    begin(1);
   }
 
   @Override
   public void accept(Prediction prediction) {
+    List<Prediction> targets = prediction.targets();
+    begin(targets.size());
     List<String> cells = new ArrayList<>(examples.nextKept());
-    cells.add(prediction.label());
-    for (float probability : prediction.probabilities()) {
-      cells.add(Float.toString(probability));
+    targets.forEach(target -> cells.add(target.label()));
+    if (targets.size() == 1) {
+      for (float probability : prediction.probabilities()) {
+        cells.add(Float.toString(probability));
+      }
     }
     if (files.hasNext()) {
       cells.add(files.next());

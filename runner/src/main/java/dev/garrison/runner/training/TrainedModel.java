@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
 import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
@@ -17,16 +18,21 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.internal.vote.Ballots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /**
@@ -43,6 +49,9 @@ public final class TrainedModel implements AutoCloseable {
   private final InferenceSession session;
   private final ExampleEncoder encoder;
   private final Optional<Path> mapping;
+  private final SchemaAnnotations annotations;
+  private final Set<ProbabilityNote> notes = ConcurrentHashMap.newKeySet();
+  private final Optional<UnpackedExport> unpacked;
 
   /** Set until the first prediction of a model with balanced probabilities. A vote shows none. */
   private final AtomicBoolean warnsOfBalance;
@@ -53,11 +62,17 @@ public final class TrainedModel implements AutoCloseable {
     this.session = new InferenceSession(graph, values, schema.shape());
     this.encoder = new ExampleEncoder(schema, annotations);
     this.mapping = Optional.empty();
+    this.annotations = annotations;
+    this.unpacked = Optional.empty();
     this.warnsOfBalance = new AtomicBoolean();
   }
 
   /** Takes a loaded model over, with the mapping that a site has saved beside it. */
-  private TrainedModel(TrainedModel loaded, Path dir) {
+  TrainedModel(TrainedModel loaded, Path dir, Optional<UnpackedExport> unpacked) {
+    this.unpacked = unpacked;
+    annotations = loaded.annotations;
+    notes.addAll(loaded.notes);
+    Stream.of(ProbabilityNote.values()).filter(note -> note.isIn(dir)).forEach(notes::add);
     schema = loaded.schema;
     width = loaded.width;
     session = loaded.session;
@@ -67,17 +82,69 @@ public final class TrainedModel implements AutoCloseable {
   }
 
   /**
-   * Loads an export, or the latest checkpoint of a run's folder.
+   * Loads an export, or the latest checkpoint of a run's folder. An export may also lie in a zip
+   * file system.
    *
    * @throws UserException if it is neither, or if the model may do more than compute
    */
   public static TrainedModel load(Path runOrExport) {
-    return new TrainedModel(ModelFiles.load(runOrExport, false), runOrExport);
+    return open(runOrExport, false);
   }
 
   /** Like {@link #load}, but the model may do more than compute, such as use files. */
   public static TrainedModel loadTrusted(Path runOrExport) {
-    return new TrainedModel(ModelFiles.load(runOrExport, true), runOrExport);
+    return open(runOrExport, true);
+  }
+
+  /**
+   * Loads an export from the class path, such as the application's own jar.
+   *
+   * @param folder as {@link Class#getResource} of the owner takes it, like {@code /models/churn}
+   */
+  public static TrainedModel loadResource(Class<?> owner, String folder) {
+    String prefix = folder.isEmpty() || folder.endsWith("/") ? folder : folder + "/";
+    return UnpackedExport.load(
+        "resource " + folder, file -> owner.getResourceAsStream(prefix + file), false);
+  }
+
+  private static TrainedModel open(Path dir, boolean trusted) {
+    return dir.getFileSystem().equals(FileSystems.getDefault())
+        ? new TrainedModel(ModelFiles.load(dir, trusted), dir, Optional.empty())
+        : UnpackedExport.load(
+            dir.toString(),
+            file ->
+                Files.exists(dir.resolve(file)) ? Files.newInputStream(dir.resolve(file)) : null,
+            trusted);
+  }
+
+  /**
+   * Writes an export, which appears complete or not at all. A model that was loaded from a run's
+   * folder lacks the signature {@code raw}.
+   *
+   * @param dir a new folder in the default file system
+   * @throws UserException if it exists, or cannot be written
+   */
+  public void save(Path dir) {
+    if (!dir.getFileSystem().equals(FileSystems.getDefault())) {
+      throw new UserException(
+          dir + ": TensorFlow writes only ordinary folders; save to one, and pack that");
+    }
+    try {
+      ModelExport.publish(dir, this::writeTo);
+    } catch (UserException e) {
+      throw new UserException(e.getMessage().replaceFirst("^--export-dir ", ""), e);
+    }
+  }
+
+  private void writeTo(Path draft) throws IOException {
+    session.writeTo(draft);
+    ModelExport.writeSchema(draft, schema, annotations);
+    for (ProbabilityNote note : notes) {
+      note.write(draft);
+    }
+    if (mapping.isPresent()) {
+      Files.copy(mapping.get(), draft.resolve(SiteData.MAPPING));
+    }
   }
 
   /**
@@ -85,6 +152,9 @@ public final class TrainedModel implements AutoCloseable {
    */
   TrainedModel markBalanced(boolean balanced) {
     warnsOfBalance.set(balanced);
+    if (balanced) {
+      notes.add(ProbabilityNote.BALANCED);
+    }
     return this;
   }
 
@@ -99,6 +169,15 @@ public final class TrainedModel implements AutoCloseable {
    */
   public Prediction predict(float... example) {
     return prediction(session.run(encoder.encode(example, List.of(example.length)), 1), 1);
+  }
+
+  /** Predicts many examples in batches, and returns the answers in their order. */
+  public List<Prediction> predict(float[][] rows) {
+    List<Prediction> answers = new ArrayList<>(rows.length);
+    try (Examples examples = encoder.open(rows)) {
+      stream(examples, answers::add);
+    }
+    return answers;
   }
 
   /**
@@ -151,7 +230,10 @@ public final class TrainedModel implements AutoCloseable {
   public long write(Path input, String tableFormat, List<String> keep, TableWriter out)
       throws IOException {
     try (Examples examples = encoder.open(input, tableFormat, mapping)) {
-      return stream(examples, new PredictionRows(schema.label(), examples, keep, out));
+      PredictionRows rows = new PredictionRows(schema.label(), examples, keep, out);
+      long count = stream(examples, rows);
+      rows.finish();
+      return count;
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -171,7 +253,15 @@ public final class TrainedModel implements AutoCloseable {
   @Internal
   public void votes(Path input, String tableFormat, DoubleConsumer each) {
     try (Examples examples = encoder.open(input, tableFormat)) {
-      outputs(examples, (outputs, number) -> each.accept(Ballots.vote(schema.label(), outputs, 0)));
+      outputs(
+          examples,
+          (outputs, number) -> {
+            if (outputs.length != width) {
+              throw new UserException(
+                  "the model has several outputs per example, so it cannot vote; give it alone to garrison predict");
+            }
+            each.accept(Ballots.vote(schema.label(), outputs, 0));
+          });
     }
   }
 
@@ -192,12 +282,13 @@ public final class TrainedModel implements AutoCloseable {
         break;
       }
       float[] outputs = session.run(inputs, rows);
-      if (outputs.length != rows * width) {
+      if (outputs.length == 0 || outputs.length % (rows * width) != 0) {
         throw new UserException(
             "the model's outputs are not those of schema.json; restore that file");
       }
+      int length = outputs.length / rows;
       for (int row = 0; row < rows; row++) {
-        each.accept(Arrays.copyOfRange(outputs, row * width, (row + 1) * width), ++count);
+        each.accept(Arrays.copyOfRange(outputs, row * length, (row + 1) * length), ++count);
       }
     }
     return count;
@@ -207,20 +298,20 @@ public final class TrainedModel implements AutoCloseable {
     if (warnsOfBalance.compareAndSet(true, false)) {
       LogManager.getLogger().warn(ProbabilityNote.BALANCED.text());
     }
-    float[] own = Arrays.copyOf(outputs, width);
-    for (float output : own) {
+    for (float output : outputs) {
       if (!Float.isFinite(output)) {
         throw new UserException(
             "example %d: the model answers %s; check that its values are like the training data's, and that the run did not diverge"
                 .formatted(number, output));
       }
     }
-    return new Prediction(schema.label(), own);
+    return new Prediction(schema.label(), outputs);
   }
 
   @Override
   public void close() {
     session.close();
     encoder.close();
+    unpacked.ifPresent(UnpackedExport::close);
   }
 }

@@ -49,7 +49,7 @@ public final class TrainedRun implements AutoCloseable {
   /**
    * The model after the last step; closed with this.
    *
-   * @throws UserException if it does not give one answer per example, like a model of text
+   * @throws UserException if it has no outputs, or is an ensemble
    */
   public TrainedModel model() {
     return model.orElseThrow(() -> new UserException(obstacle.orElseThrow()));

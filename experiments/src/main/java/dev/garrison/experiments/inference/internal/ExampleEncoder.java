@@ -85,6 +85,11 @@ public final class ExampleEncoder implements AutoCloseable {
     return new Rows(TableReader.open(rows, schema, annotations));
   }
 
+  /** Opens the rows of an array, each a flat example. */
+  public Examples open(float[][] rows) {
+    return new RowExamples(rows, this);
+  }
+
   private String wanted() {
     if (schema.inputs() instanceof TableInputs) {
       return "give a table with the columns that it was trained on";

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
@@ -49,9 +50,15 @@ import org.tensorflow.types.TFloat32;
  * @param variables the parameters, then the running averages, in the order of the flat vectors
  * @param input the tensor of prepared examples
  * @param output the tensor of probabilities or values
+ * @param savedModel gives the whole file {@code saved_model.pb}, for another export
  */
 public record InferenceGraph(
-    GraphDef graph, ImmutableList<Variable> variables, TensorInfo input, TensorInfo output) {
+    GraphDef graph,
+    ImmutableList<Variable> variables,
+    TensorInfo input,
+    TensorInfo output,
+    boolean isRegression,
+    Supplier<byte[]> savedModel) {
   /** A weight tensor. Its name is that of its node, and its key in an export's files. */
   public record Variable(String name, ImmutableList<Integer> shape) {
     /** Number of values. */
@@ -94,7 +101,9 @@ public record InferenceGraph(
           ReachedGraph.of(withPlaceholders(meta.getGraphDef(), variables.keySet()), needed),
           ImmutableList.copyOf(variables.values()),
           input,
-          output);
+          output,
+          signature.containsOutputs(ModelExport.PREDICTIONS),
+          () -> savedModel);
     } catch (IOException e) {
       throw new UserException("the graph is damaged; copy or export it again", e);
     }
@@ -148,6 +157,11 @@ public record InferenceGraph(
       }
     }
     return changed.build();
+  }
+
+  /** Returns the same function with another file for exports, which has the same variables. */
+  public InferenceGraph exportedAs(Supplier<byte[]> file) {
+    return new InferenceGraph(graph, variables, input, output, isRegression, file);
   }
 
   /** Number of values of all variables. */

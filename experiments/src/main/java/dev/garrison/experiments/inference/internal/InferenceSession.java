@@ -1,5 +1,7 @@
 package dev.garrison.experiments.inference.internal;
 
+import com.google.common.base.Preconditions;
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
@@ -8,23 +10,27 @@ import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.internal.tuning.Fallbacks;
 import dev.garrison.experiments.internal.tuning.ForwardSession;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.tensorflow.Graph;
+import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.ndarray.Shape;
+import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** A graph with its weights, ready to compute. Any thread. */
 public final class InferenceSession implements AutoCloseable {
-  /** Why a model of text is refused. */
-  public static final String SEVERAL_TARGETS =
-      "the model answers at every position of a text or an array, not once per example; call the signature serving_default of its export";
 
   private final InferenceGraph function;
   private final DataShape data;
@@ -66,11 +72,14 @@ public final class InferenceSession implements AutoCloseable {
     List<Integer> input =
         InferenceGraph.sizes(function.input().getTensorShape()).stream().skip(1).toList();
     List<Integer> output = InferenceGraph.sizes(function.output().getTensorShape());
-    if (output.size() > 2) {
-      throw new UserException(SEVERAL_TARGETS);
-    }
+
     int width = Math.max(1, data.classes());
-    int given = output.size() == 2 && output.get(1) > 0 ? output.get(1) : width;
+    // A regression may have any number of targets, which the schema does not record
+    boolean open =
+        output.size() < 2
+            || Iterables.getLast(output) <= 0
+            || (function.isRegression() && !data.isClassification());
+    int given = open ? width : Iterables.getLast(output);
     if (!input.equals(data.input()) || given != width) {
       throw new UserException(
           "schema.json describes %s inputs and %d outputs, but the model has %s and %d; restore that file"
@@ -98,8 +107,37 @@ public final class InferenceSession implements AutoCloseable {
     }
   }
 
+  /** Writes the graph and the weights into an empty folder, as a SavedModel. */
+  public synchronized void writeTo(Path dir) throws IOException {
+    Preconditions.checkState(!weights.isEmpty(), "the model is closed");
+    Files.write(dir.resolve("saved_model.pb"), function.savedModel().get());
+    Path prefix = Files.createDirectory(dir.resolve("variables")).resolve("variables");
+    String[] names =
+        function.variables().stream().map(InferenceGraph.Variable::name).toArray(String[]::new);
+    try (Graph writing = Graphs.empty();
+        Session writer = new Session(writing, ReplicaOptions.defaults().sessionConfig())) {
+      Ops tf = Ops.create(writing);
+      Session.Runner runner = writer.runner();
+      List<Operand<?>> values = new ArrayList<>();
+      for (String name : names) {
+        Operand<TFloat32> value = tf.placeholder(TFloat32.class);
+        runner.feed(value, weights.get(name));
+        values.add(value);
+      }
+      String[] whole = Collections.nCopies(names.length, "").toArray(String[]::new);
+      runner
+          .addTarget(
+              tf.train.save(
+                  tf.constant(prefix.toString()), tf.array(names), tf.array(whole), values))
+          .run()
+          .close();
+    } catch (TensorFlowException | TFInvalidArgumentException e) {
+      throw new IOException(Reason.of(e).lines().findFirst().orElse(""), e);
+    }
+  }
+
   @Override
-  public void close() {
+  public synchronized void close() {
     session.close();
     graph.close();
     weights.values().forEach(TFloat32::close);

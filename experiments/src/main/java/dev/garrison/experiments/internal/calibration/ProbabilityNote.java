@@ -25,6 +25,11 @@ public enum ProbabilityNote {
     this.text = text;
   }
 
+  /** Returns the name of its file in an export. */
+  public String fileName() {
+    return file;
+  }
+
   /** Returns the note as one line. */
   public String text() {
     return text;
