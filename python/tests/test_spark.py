@@ -98,6 +98,14 @@ def test_a_pipeline_learns_despite_a_liar_and_names_it(pipeline, new):
     assert sum("in a part of the table, missing cells" in one for one in model.warnings) == 1
 
 
+def test_the_defence_is_that_of_the_command_line(saved):
+    """The counterpart of SameDefenceTest, which cannot start Spark."""
+    options = json.loads(next(saved.rglob("run.json")).read_text())["options"]
+    names = "class-weights", "aggregator", "worker-momentum"
+    assert [str(options[name]) for name in names] == ["balanced-training", "caf", "0.9"]
+    assert "winsorize" in options["pre-aggregators"]
+
+
 def test_a_loaded_pipeline_gives_the_answers_of_predict(saved, new, tmp_path):
     new.coalesce(1).write.parquet(str(tmp_path / "new"))
     (stage,) = saved.glob("stages/1_*")

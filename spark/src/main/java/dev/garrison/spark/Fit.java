@@ -167,10 +167,7 @@ final class Fit {
     options.put("nb-workers", estimator.getNumWorkers());
     options.put("nb-decl-byz-workers", estimator.getF());
     options.put("seed", estimator.getSeed());
-    // A hash deals the rows, so the workers' classes are alike, and weights would only skew them
-    if (estimator.isClassifier() && !options.has("class-weights")) {
-      options.put("class-weights", "none");
-    }
+
     return options;
   }
 
