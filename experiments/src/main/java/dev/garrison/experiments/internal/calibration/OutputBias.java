@@ -33,8 +33,11 @@ public record OutputBias(int start, int size) {
   /** The number of weights of a fitting size that are tried, from the last one backwards. */
   private static final int MAX_CANDIDATES = 32;
 
-  /** The trial shift is large, so that an activation after the bias cannot pass as linear. */
-  private static final double TRIAL_SHIFT = 8;
+  /** The trial shift reveals an activation after the bias, but leaves a sigmoid invertible. */
+  private static final double TRIAL_SHIFT = 4;
+
+  /** The trial's batch has several examples, since some models squeeze a batch of one away. */
+  private static final int BATCH_SIZE = 3;
 
   private static final double TOLERANCE = 0.02;
 
@@ -55,8 +58,8 @@ public record OutputBias(int start, int size) {
     // Python's inputs are references to its own examples, so none can be invented
     Dataset example =
         model instanceof ComputedInPython
-            ? experiment.test().subset(new int[] {0})
-            : new ZeroExample(shape);
+            ? experiment.test().subset(new int[BATCH_SIZE])
+            : new ZeroExamples(shape);
     float[] values = replica.initialParameters(new Seed(0));
     for (int i = 0; i < values.length; i++) {
       // Move every weight, or a learnt scale after the bias would still be neutral
@@ -109,7 +112,7 @@ public record OutputBias(int start, int size) {
       replica.evaluate(
           model,
           example,
-          1,
+          BATCH_SIZE,
           (batch, outputs) -> System.arraycopy(outputs, 0, logits, 0, logits.length));
     }
     return logits;
@@ -122,10 +125,10 @@ public record OutputBias(int start, int size) {
         .allMatch(k -> Math.abs(after[k] - before[k] - shift[k] - constant) < TOLERANCE);
   }
 
-  private record ZeroExample(DataShape shape) implements Dataset {
+  private record ZeroExamples(DataShape shape) implements Dataset {
     @Override
     public int size() {
-      return 1;
+      return BATCH_SIZE;
     }
 
     @Override

@@ -1,0 +1,86 @@
+"""Simulations get the command line's defence, and its class balancing is undone."""
+
+import re
+import subprocess
+
+import numpy as np
+import pytest
+import torch
+from conftest import HOME
+from torch import nn
+from torch.nn import functional
+from torch.utils.data import TensorDataset
+
+from garrison import simulate
+from garrison.torch import logit_offset
+
+long = pytest.mark.long
+pytestmark = pytest.mark.usefixtures("simulations")
+
+Y = (torch.arange(600) % 10 == 0).long()
+X = torch.randn(600, 2, generator=torch.Generator().manual_seed(0)) + Y[:, None] / 2
+OPTIONS = {"nb_workers": 5, "f": 1, "partition": "dirichlet,alpha:20", "checkpoint_dir": "-"}
+
+
+def train(model, loss=functional.cross_entropy, targets=Y, **options):
+    data = TensorDataset(X, targets)
+    return simulate(model, data, loss, test=data, **OPTIONS, **options)
+
+
+@pytest.fixture(autouse=True)
+def seeded():
+    torch.manual_seed(0)
+
+
+def test_the_model_predicts_the_share_of_a_rare_class():
+    run = train(nn.Linear(2, 2), max_step=60)
+    # The run is short, and a balanced model predicts over 0.4
+    assert run.model(X).softmax(1)[:, 1].mean().item() == pytest.approx(0.1, abs=0.02)
+    loss = functional.cross_entropy(run.model(X), Y).item()
+    assert run.outcome.scores["loss"] == pytest.approx(loss, abs=1e-4)
+
+
+@long
+def test_a_single_sigmoid_is_corrected_too():
+    model = nn.Sequential(nn.Linear(2, 1), nn.Sigmoid())
+    run = train(model, nn.BCELoss(), Y.float()[:, None], max_step=60)
+    assert run.model(X).mean().item() == pytest.approx(0.1, abs=0.02)
+
+
+@long
+def test_logit_offset_undoes_the_users_own_balancing():
+    logits = train(nn.Linear(2, 2), max_step=60, class_weights="balanced").model(X)
+    assert logits.softmax(1)[:, 1].mean() > 0.35
+    assert logit_offset(Y, 2)(logits).softmax(1)[:, 1].mean().item() == pytest.approx(0.1, abs=0.02)
+
+
+@long
+def test_a_hidden_bias_is_not_taken_for_the_output_bias(capfd, caplog):
+    train(nn.Sequential(nn.Linear(2, 2), nn.Linear(2, 2, bias=False)), max_step=1)
+    assert "the probabilities stay balanced" in capfd.readouterr().err + caplog.text
+
+
+def defence(printed):
+    """The chosen options and their notes, without the numbers that are measured on the model."""
+    lines = re.search(r"chosen: .*\n(note: .*\n)*", printed).group()
+    return re.sub(r"\d[\d.Ee-]*", "N", lines)
+
+
+@pytest.mark.parametrize(
+    "options",
+    [
+        {},
+        pytest.param({"codec": "sign"}, marks=long),
+        pytest.param({"weights": "examples"}, marks=long),
+        pytest.param({"privacy": "rate:0.2,noise:1"}, marks=long),
+    ],
+    ids=str,
+)
+def test_the_defence_is_that_of_the_command_line(options, capfd):
+    """The counterpart of SameDefenceTest, which cannot start Python."""
+    np.savez("data.npz", x_train=X, y_train=Y, x_test=X, y_test=Y)
+    given = {**OPTIONS, **options, "max_step": 2, "dataset": "npz,file:data.npz"}
+    words = [f"--{name.replace('_', '-')}={value}" for name, value in given.items()]
+    expected = subprocess.check_output([HOME / "bin/garrison", "train", *words], text=True)
+    train(nn.Linear(2, 2), max_step=2, **options)
+    assert defence(capfd.readouterr().out) == defence(expected)
