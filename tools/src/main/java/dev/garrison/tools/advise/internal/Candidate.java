@@ -31,12 +31,12 @@ record Candidate(DefenceSpec spec, boolean recommended) {
    */
   static List<Candidate> shortList(int f, Set<String> prefixes) {
     return Stream.of(
-            "balanced winsorize caf",
-            "balanced offset winsorize caf",
+            "balanced-training winsorize caf",
+            "balanced-training offset winsorize caf",
             "offset winsorize caf",
             "winsorize caf",
-            "balanced caf",
-            "balanced trimmed-mean",
+            "balanced-training caf",
+            "balanced-training trimmed-mean",
             "caf",
             "nnm trimmed-mean",
             "trimmed-mean",

@@ -259,7 +259,7 @@ final class Preset {
     }
     for (Map.Entry<String, RunOption<?>> prefix :
         ImmutableMap.<String, RunOption<?>>of(
-                "balanced", Flags.CLASS_WEIGHTS, "offset", Flags.LOGIT_OFFSET)
+                Flags.BALANCED_TRAINING, Flags.CLASS_WEIGHTS, "offset", Flags.LOGIT_OFFSET)
             .entrySet()) {
       if (classes && !prefix.getValue().isGiven(shared)) {
         try {

@@ -15,7 +15,7 @@ class CandidateTest {
   private static final int LENGTH = 20;
 
   static List<Candidate> shortList() {
-    return Candidate.shortList(1, Set.of("weighted", "balanced", "offset"));
+    return Candidate.shortList(1, Set.of("weighted", "balanced-training", "offset"));
   }
 
   /** A race may run out of time before the attack nan, so the list itself must withstand it. */
@@ -34,7 +34,10 @@ class CandidateTest {
       rows[0][3] = hostile;
 
       float[] update =
-          Rules.of(defence.toString().replaceAll("(weighted|balanced|offset) ", ""), WORKERS, 1)
+          Rules.of(
+                  defence.toString().replaceAll("(weighted|balanced-training|offset) ", ""),
+                  WORKERS,
+                  1)
               .aggregate(rows);
 
       // The honest values lie in [-1, 1], and so must the update
