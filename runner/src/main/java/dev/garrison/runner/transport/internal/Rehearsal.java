@@ -3,10 +3,13 @@ package dev.garrison.runner.transport.internal;
 import com.google.common.collect.Streams;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.InProcess;
@@ -19,6 +22,7 @@ import dev.garrison.runner.transport.TransportRun;
 public final class Rehearsal implements Transport {
   private final InProcess workers;
   private final RunConfig config;
+  private RunNotes notes = new RunNotes();
 
   /** Refuses a run that has a cluster. */
   public Rehearsal(RunConfig config) {
@@ -32,7 +36,19 @@ public final class Rehearsal implements Transport {
       throw HostFlags.SITES.refusal(
           "missing; name the federation's folder, or rehearse with --schema and --site-data");
     }
+    if (!Flags.PRIVACY.isGiven(config.options())) {
+      SiteSizes.note(
+          sites.rehearsed().stream().mapToLong(site -> site.train().size()),
+          SiteSizes.overruled(run.registry(), config),
+          notes);
+    }
     return workers.open(run);
+  }
+
+  @Internal
+  @Override
+  public void reportTo(RunNotes notes) {
+    this.notes = notes;
   }
 
   @Override

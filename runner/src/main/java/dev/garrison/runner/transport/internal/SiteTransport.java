@@ -19,6 +19,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Parameters;
@@ -75,7 +76,8 @@ public final class SiteTransport implements Transport {
   private SitePool pool;
   private RunNotes notes = new RunNotes();
   private Optional<Heartbeat> heartbeat = Optional.empty();
-  private String written = "";
+  private volatile String written = "";
+  private int overruled;
 
   /** The named scores of the latest evaluation, under its step. */
   private volatile Map<Long, Map<String, Double>> reported = Map.of();
@@ -183,6 +185,7 @@ public final class SiteTransport implements Transport {
                           some ->
                               new ArrivalWindow(
                                   some.buffer(), some.beforeTheRule(config)::weight))));
+      overruled = SiteSizes.overruled(run.registry(), config);
       pool.remarksTo(this::noteRemark);
       pool.offerSettings(settings);
       if (sitesValidate) {
@@ -240,6 +243,14 @@ public final class SiteTransport implements Transport {
   @Override
   public void deliver(long step, Parameters model) {
     pool.deliver(step, model);
+    if (!written.isEmpty()) {
+      SiteSizes.note(
+          Tenure.all(UserJson.parse(Tenure.FILE, written)).stream()
+              .filter(tenure -> tenure.until().isEmpty())
+              .mapToLong(Tenure::examples),
+          overruled,
+          notes);
+    }
   }
 
   /**

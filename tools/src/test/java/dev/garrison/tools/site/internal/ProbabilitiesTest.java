@@ -142,6 +142,22 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
+  @Tag("gate")
+  void aRunAndItsRehearsalNoteThatSmallSitesOutvoteALargeOne() throws Exception {
+    write("c", 4, 2, 2);
+    String options = "--model jvm-logistic --f 1 --until-step 2";
+    List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
+    train(options + served());
+    assertComplete(sites);
+    assertRehearsalIsTheSame(options, TABLE);
+
+    assertEquals(
+        2,
+        printed.out().lines().filter(line -> line.startsWith("sizes: one site claims 80%")).count(),
+        printed::out);
+  }
+
+  @Test
   void aHingeLossIsNotShifted() throws Exception {
     run(
         SKEWED
