@@ -179,6 +179,18 @@ class GraphsTest {
     assertRefused(file, "[]", "expected {\"nodes\"", 3);
   }
 
+  @Test
+  void aFileMayListTheNeighbours(@TempDir Path folder) throws IOException {
+    String text = "{nodes: {a: {edges: [c, b]}, b: {edges: [a]}, c: {edges: [a]}}}";
+    Path file = Files.writeString(folder.resolve("node_list.json"), text);
+    assertEquals(new PeerGraph(graph("star", 3, 1).neighbours()), graph("file,path:" + file, 3, 1));
+
+    assertRefused(file, text.replace("c, b", "c"), "b has the neighbour a, which does not", 3);
+    assertRefused(file, text.replace("c, b", "c, d"), "got \"d\"", 3);
+    assertRefused(file, text.replace("c, b", "c, b, c"), "each neighbour only once", 3);
+    assertRefused(file, text.replace("[a]", "{a: 0}"), "expected a list, as a has", 3);
+  }
+
   private static void assertRefused(Path file, String text, String expected, int nodes)
       throws IOException {
     Files.writeString(file, text);

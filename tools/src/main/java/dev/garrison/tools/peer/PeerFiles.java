@@ -59,8 +59,7 @@ record PeerFiles(ClusterSpec cluster, int node, int round, int degree) {
         nodes
             .get(name)
             .find("edges")
-            .filter(UserJson::isObject)
-            .map(edges -> edges.members().size())
+            .map(edges -> edges.isList() ? edges.items().size() : edges.members().size())
             .orElse(0));
   }
 

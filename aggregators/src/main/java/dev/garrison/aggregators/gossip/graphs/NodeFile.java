@@ -11,6 +11,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +19,8 @@ import java.util.Map;
  * A graph from a file as the ECL programs have it: {@code {"nodes": {"node0": {"round": 8, "edges":
  * {"node1": 4}}, …}}}. Nodes are numbered in the order of the file. The number of an edge is its
  * slot: the local step, below {@code round}, after which the node exchanges with its neighbour;
- * where all exchange at once it is checked and has no effect. Immutable, any thread.
+ * where all exchange at once it is checked and has no effect. If all nodes list their neighbours'
+ * names instead, the trainer chooses the slots. Immutable, any thread.
  */
 @Plugin(name = "file", summary = "a graph of your own, or ECL's node_list.json")
 public final class NodeFile implements Topology {
@@ -44,6 +46,21 @@ public final class NodeFile implements Topology {
     }
   }
 
+  /** Returns a node's entries in {@code edges}, by the neighbour's name. */
+  private static Map<String, UserJson> neighbours(UserJson node) {
+    UserJson edges = node.get("edges");
+    if (!edges.isList()) {
+      return edges.members();
+    }
+    Map<String, UserJson> byName = new LinkedHashMap<>();
+    for (UserJson item : edges.items()) {
+      if (byName.put(item.word(), item) != null) {
+        throw item.expected("each neighbour only once");
+      }
+    }
+    return byName;
+  }
+
   private static PeerGraph connect(int nodes, UserJson listed) {
     Map<String, UserJson> all = listed.members();
     if (all.size() != nodes) {
@@ -52,11 +69,15 @@ public final class NodeFile implements Topology {
     }
     List<String> names = List.copyOf(all.keySet());
     List<int[]> edges = new ArrayList<>();
+    boolean lists = all.get(names.get(0)).get("edges").isList();
     for (String name : names) {
       UserJson node = all.get(name);
       int slots = node.find("round").map(UserJson::integer).orElse(Integer.MAX_VALUE);
-      node.get("edges")
-          .members()
+      if (node.get("edges").isList() != lists) {
+        throw node.get("edges")
+            .expected((lists ? "a list" : "an object") + ", as " + names.get(0) + " has");
+      }
+      neighbours(node)
           .forEach(
               (other, edge) -> {
                 if (!all.containsKey(other) || other.equals(name)) {
@@ -65,11 +86,15 @@ public final class NodeFile implements Topology {
                           "%s: expected neighbours among the other nodes, got \"%s\""
                               .formatted(name, other)));
                 }
-                if (!all.get(other).get("edges").members().containsKey(name)) {
+                if (!neighbours(all.get(other)).containsKey(name)) {
                   throw new IllegalArgumentException(
                       edge.located(
                           "%s has the neighbour %s, which does not have it"
                               .formatted(name, other)));
+                }
+                edges.add(new int[] {names.indexOf(name), names.indexOf(other)});
+                if (lists) {
+                  return;
                 }
                 if (edge.real() != Math.rint(edge.real())) {
                   throw edge.expected("an integer")
@@ -82,10 +107,12 @@ public final class NodeFile implements Topology {
                           "%s: edge to %s: expected a slot below round, %d, got %d"
                               .formatted(name, other, slots, slot)));
                 }
-                edges.add(new int[] {names.indexOf(name), names.indexOf(other)});
               });
     }
     PeerGraph graph = PeerGraph.of(nodes, edges);
+    if (lists) {
+      return graph;
+    }
     ImmutableList.Builder<Indices> slots = ImmutableList.builder();
     for (int node = 0; node < nodes; node++) {
       UserJson own = all.get(names.get(node)).get("edges");
