@@ -113,7 +113,7 @@ class PagesTest {
       assertTrue(help.contains("--" + option), option);
     }
     assertTrue(help.lines().allMatch(line -> line.length() <= 80), help);
-    assertFalse(help.contains("tpu "));
+    assertTrue(help.contains("--use-tpu "));
     assertTrue(Runs.run("--help").out().lines().count() < 60);
   }
 

@@ -331,11 +331,13 @@ class RunTest {
             RunFiles.words(
                 "--experiment logreg --aggregator average --nb-workers 3 --max-step 2"
                     + " --l1-regularize 0.01 --l2-regularize 0.01 --checkpoint-dir - --trace"
-                    + " --no-progress --use-gpu"));
+                    + " --no-progress --use-gpu --use-tpu --reuse-tpu"));
 
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
         outcome.err().contains("--use-gpu: this build of TensorFlow sees no GPU"), outcome.err());
+    assertTrue(outcome.err().contains("--use-tpu: ignored"), outcome.err());
+    assertTrue(outcome.err().contains("--reuse-tpu: ignored"), outcome.err());
     assertTrue(
         outcome
             .err()

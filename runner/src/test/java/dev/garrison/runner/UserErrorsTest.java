@@ -146,7 +146,6 @@ class UserErrorsTest {
         "--aggregator average --nb-workers 4 --step-timeout 0"
             + " | --step-timeout: expected seconds above 0, adaptive or none, got \"0\"",
         "--aggregator average --nb-workers 4 --MPI | --MPI: mpirun did not start this",
-        "--aggregator average --nb-workers 4 --use-tpu | --use-tpu, --reuse-tpu: TensorFlow's Java",
         "--aggregator average --nb-workers 4 --server @/nowhere/at/all"
             + " | --server: cluster specification: @/nowhere/at/all: no such file",
         "--aggregator average --nb-workers 4 --server {"

@@ -33,9 +33,7 @@ public final class CommandLineOptions {
       set.group(group.heading());
       group.options().forEach(option -> add(option, set));
     }
-    set.unlisted();
-    set.flag("use-tpu", "not supported");
-    set.flag("reuse-tpu", "not supported");
+
     return set.options();
   }
 

@@ -115,10 +115,5 @@ final class Topology {
     if (HostFlags.MPI.isGiven(options) && HostFlags.TRANSPORT.isGiven(options)) {
       throw HostFlags.MPI.refusal("is short for --transport mpi; give one of the two");
     }
-    if (options.has("use-tpu") || options.has("reuse-tpu")) {
-      throw new UserException(
-          "--use-tpu, --reuse-tpu: TensorFlow's Java build has no TPU devices; leave it out, or use"
-              + " --use-gpu with a GPU build");
-    }
   }
 }

@@ -93,6 +93,9 @@ final class RunPlugins {
                     name,
                     config.trainer().name()));
     OtherReadings.of(config).forEach(LOG::warn);
+    Stream.of(HostFlags.USE_TPU, HostFlags.REUSE_TPU)
+        .filter(flag -> flag.isGiven(config.options()))
+        .forEach(flag -> LOG.warn("{}: ignored; TensorFlow's Java build has no TPU devices", flag));
     if (config.behaviour().gpu() && Devices.gpuCount(config.numerics().workerThreads()) == 0) {
       LOG.warn("--use-gpu: this build of TensorFlow sees no GPU; computing on the CPU");
     }

@@ -160,8 +160,8 @@ class RunnerOptionsTest {
             --stderr-to elsewhere
             --use-gpu
             --reuse-gpu
-            --use-tpu | refused
-            --reuse-tpu | refused
+            --use-tpu
+            --reuse-tpu
             --no-wait | CLUSTER | so
             --no-progress
             --end-with-stdin
@@ -192,6 +192,8 @@ class RunnerOptionsTest {
             + Flags.MEASURE_ATTACK.find(run.config().options())
             + Flags.SITE_TRAINING.find(run.config().options())
             + HostFlags.NO_SEND_DATA.find(run.config().options())
+            + HostFlags.USE_TPU.find(run.config().options())
+            + HostFlags.REUSE_TPU.find(run.config().options())
             + HostFlags.MAX_UNUSED_SHARE.find(run.config().options())
             + HostFlags.SITE_METRICS.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())

@@ -112,8 +112,8 @@ class RedTeamOptionsTest {
                 --use-gpu
                 --reuse-gpu
                 --label y | refused
-                --use-tpu | refused
-                --reuse-tpu | refused
+                --use-tpu
+                --reuse-tpu
                 --no-progress
                 --no-wait
                 """);
