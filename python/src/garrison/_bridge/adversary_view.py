@@ -205,7 +205,8 @@ def forge(jvm: Connection, callbacks: Callbacks, answer: _Answer, model: KnownMo
     view = AdversaryView(part.name, jvm, answer, model)
 
     def use(attack: Any) -> _Floats:
-        return view._forged(getattr(attack, "forge", attack)(view))
+        call = getattr(attack, "forge", attack)
+        return part.unwritten.around(lambda: view._forged(call(view)), view._length, view.honest)
 
     try:
         rows, memory = callbacks.call(part, use, view._memory, view.seed, None)

@@ -70,7 +70,11 @@ class Callbacks:
                 return rows[:0]
             return (_row if is_rule else _matrix)(part.name, result, rows).copy()
 
-        result, memory = self.call(part, use, memory, seed, step)
+        def checked(function: Any) -> NDArray[np.float32]:
+            values = length if is_rule else rows.size
+            return part.unwritten.around(lambda: use(function), values, rows)
+
+        result, memory = self.call(part, checked, memory, seed, step)
         if not len(result):
             write_with_memory(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
         elif is_rule:

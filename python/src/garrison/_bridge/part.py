@@ -13,6 +13,7 @@ from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.hidden_state import HiddenStateCheck, Result
 from garrison._bridge.records import leave_records, set_reuse_warning, warn_of_reuse
 from garrison._bridge.snapshots import Snapshots, owner
+from garrison._bridge.unwritten import UnwrittenCheck
 from garrison._errors import GarrisonError
 
 Use = Callable[[Any], NDArray[np.float32]]
@@ -28,6 +29,7 @@ class Part:
         self.name, self.given = name, given
         self.has_changed = False
         """Whether a call in the user's own loop has changed the object."""
+        self.unwritten = UnwrittenCheck(name)
         self._check = HiddenStateCheck(name, given)
         self._step = -1
         self._is_shared = False
