@@ -98,7 +98,7 @@ public final class Gas implements Aggregator {
     Aggregator rule = rules.get(rules.size() - 1 - rows.f());
     int length = Math.max(0, order.length - 1) / pieces + 1;
     if (rule instanceof SortingRule && pieces <= PieceDistances.MAXIMUM_PIECES) {
-      rule.aggregate(finite, centre);
+      RuleCalls.aggregate(rule, finite, centre);
       return SPARES.lend(scratch -> scratch.inPieces.sums(finite.rows(), centre, order, length));
     }
     return SPARES.lend(scratch -> scoresOfGathered(finite, rule, length, scratch));
@@ -170,7 +170,7 @@ public final class Gas implements Aggregator {
           }
         });
     for (float[][] piece : some) {
-      rule.aggregate(finite.withRows(piece), centre);
+      RuleCalls.aggregate(rule, finite.withRows(piece), centre);
       distances.compute(piece, centre);
       for (int i = 0; i < scores.length; i++) {
         scores[i] += Math.sqrt(distances.squared(i));

@@ -57,7 +57,7 @@ final class InnerRule {
   /** Runs a rule over some rows, by rising number, and passes on whom it excludes. */
   static void aggregate(Proposals proposals, int[] group, Aggregator rule, float[] result) {
     Proposals part = proposals.only(group);
-    rule.aggregate(part, result);
+    RuleCalls.aggregate(rule, part, result);
     int[] excluded = part.excludedWorkers();
     for (int row : group) {
       if (Arrays.binarySearch(excluded, proposals.worker(row)) >= 0) {

@@ -123,7 +123,7 @@ public final class Pipeline implements Aggregator {
     proposals.checkOutput(out);
     Proposals seen = proposals;
     for (PreAggregator step : before.subList(0, Math.max(0, before.size() - 1))) {
-      seen = step.apply(seen);
+      seen = RuleCalls.apply(step, seen);
     }
     PreAggregator last = Iterables.getLast(before, rows -> rows);
     if (isFused()) {
@@ -136,11 +136,11 @@ public final class Pipeline implements Aggregator {
         sorting.step.weigh(seen, groups);
       }
     } else {
-      seen = last.apply(seen);
+      seen = RuleCalls.apply(last, seen);
       if (wanted) {
-        rule.aggregate(seen, out);
+        RuleCalls.aggregate(rule, seen, out);
       } else {
-        rule.select(seen, out);
+        RuleCalls.select(rule, seen, out);
       }
     }
     proposals.weighThrough(seen, rule);

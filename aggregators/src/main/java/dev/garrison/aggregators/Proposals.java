@@ -170,6 +170,22 @@ public final class Proposals {
     return new Proposals(step, workers, others);
   }
 
+  /**
+   * Returns these proposals with copies of their rows, for a checked plugin. Packed signs are kept.
+   */
+  @Internal
+  public Proposals withCopies(long atStep, float[][] copies) {
+    return new Proposals(atStep, workers, copies.clone(), signs, unpack, lengths(copies));
+  }
+
+  /** Takes over what a plugin noted on {@link #withCopies}. */
+  void adoptNotes(Proposals copy) {
+    excluded.or(copy.excluded);
+    outvoted.addAll(copy.outvoted);
+    ofBundledRule = copy.ofBundledRule;
+    ofOtherRule = copy.ofOtherRule;
+  }
+
   /** Id of the worker whose row this is. */
   public int worker(int i) {
     return workers[i];

@@ -76,7 +76,7 @@ public final class RobustLearningRate implements Aggregator {
     proposals.checkOutput(out);
     Proposals voters = finite(proposals);
     // The median ignores non-finite values itself, and needs their rows to count toward 2f + 1
-    base.aggregate(base instanceof Median ? proposals : voters, out);
+    RuleCalls.aggregate(base, base instanceof Median ? proposals : voters, out);
     if (votes.length != out.length) {
       votes = new int[out.length];
     }

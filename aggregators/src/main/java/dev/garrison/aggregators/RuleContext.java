@@ -11,6 +11,7 @@ import dev.garrison.core.Provided;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.OptionalMemory;
+import dev.garrison.core.internal.check.PluginChecks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -152,7 +153,9 @@ public final class RuleContext {
                     : "that is not available here, so take another " + kind.name());
       }
     }
-    T made = registry.create(kind, spec, with(PluginRegistry.class, registry).bindings);
+    T made =
+        PluginChecks.create(registry, kind, spec, with(PluginRegistry.class, registry).bindings);
+    RuleCalls.require(made, cohort());
     return made instanceof OptionalMemory part ? kind.type().cast(part.withMemoryIfNeeded()) : made;
   }
 }

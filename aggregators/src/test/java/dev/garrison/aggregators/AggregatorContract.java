@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.garrison.core.internal.check.PluginChecks;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** What every rule keeps to, whatever it computes. Each rule's test inherits it. */
@@ -199,6 +201,19 @@ public abstract class AggregatorContract {
         assertArrayEquals(out, shuffled, "seed " + seed);
       } else {
         assertArrayEquals(out, shuffled, (float) tolerance(n()), "seed " + seed);
+      }
+    }
+  }
+
+  @Test
+  final void passesTheChecksOfARun() {
+    try (PluginChecks checks = new PluginChecks(type -> true, Assertions::fail)) {
+      Aggregator checked = checks.build(() -> build(new Cohort(n(), F)));
+      for (int step = 0; step < 6; step++) {
+        RuleCalls.aggregate(
+            checked,
+            new Proposals(step, IntStream.range(0, n()).toArray(), Rows.random(step, n(), 40)),
+            new float[40]);
       }
     }
   }

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.check.PluginChecks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** What every pre-aggregator keeps to, whatever it computes. Each one's test inherits it. */
@@ -81,6 +83,18 @@ public abstract class PreAggregatorContract {
     float[][] rows = Rows.random(1, N - 3, 300);
     Proposals out = build().apply(proposals(STEP, rows));
     assertClose(oracle(Rows.wide(rows), F, STEP), out, N, "seed 1");
+  }
+
+  @Test
+  final void passesTheChecksOfARun() {
+    try (PluginChecks checks = new PluginChecks(type -> true, Assertions::fail)) {
+      PreAggregator checked = checks.build(this::build);
+      for (int step = 0; step < 6; step++) {
+        RuleCalls.apply(
+            checked,
+            new Proposals(step, IntStream.range(0, N).toArray(), Rows.random(step, N, 40)));
+      }
+    }
   }
 
   @Test

@@ -9,12 +9,16 @@ import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.ProjectedTrials;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RotationEquivariant;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.check.PluginCopies;
+import dev.garrison.core.internal.check.PluginGuard;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -78,6 +82,14 @@ public final class KnownDefence implements Aggregator {
    */
   public boolean mayBeRun() {
     return copies.isPresent() || Pipeline.statefulParts(defence).isEmpty();
+  }
+
+  /** Runs a trial, and closes the copy that it ran on. */
+  private void trial(Consumer<Aggregator> use) {
+    try (PluginCopies owner = new PluginCopies()) {
+      Aggregator tried = owner.build(this::forTrial);
+      PluginGuard.trial(() -> use.accept(tried));
+    }
   }
 
   /** A new object each time, since {@link Stateful#restore} is only defined before a first step. */
@@ -146,13 +158,13 @@ public final class KnownDefence implements Aggregator {
     // An attack may run it again and again
     LongSearch.checkInterrupt();
     runs++;
-    forTrial().aggregate(proposals, out);
+    trial(tried -> RuleCalls.aggregate(tried, proposals, out));
   }
 
   @Override
   public void select(Proposals proposals, float[] scratch) {
     LongSearch.checkInterrupt();
     runs++;
-    forTrial().select(proposals, scratch);
+    trial(tried -> RuleCalls.select(tried, proposals, scratch));
   }
 }

@@ -38,6 +38,8 @@ public record Bindings(ImmutableClassToInstanceMap<Object> values) {
     return values.isEmpty()
         ? "nothing"
         : values.keySet().stream()
+            // The checks of a run travel with its registry, but are not meant for plugins.
+            .filter(type -> !type.getPackageName().endsWith(".internal.check"))
             .map(Class::getSimpleName)
             .sorted()
             .collect(Collectors.joining(", "));

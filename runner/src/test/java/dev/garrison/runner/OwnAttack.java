@@ -1,13 +1,9 @@
 package dev.garrison.runner;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import javax.tools.ToolProvider;
+import java.util.List;
 
 /** A user's attack, compiled outside the project, that does what runs are not supposed to do. */
 public final class OwnAttack {
@@ -62,20 +58,6 @@ public final class OwnAttack {
     Path source = folder.resolve("Own.java");
     Path classes = folder.resolve("classes");
     Files.writeString(source, SOURCE);
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                said,
-                said,
-                "-d",
-                classes.toString(),
-                "-proc:none",
-                "-cp",
-                System.getProperty("java.class.path"),
-                source.toString());
-    assertEquals(0, status, said.toString(StandardCharsets.UTF_8));
-    return classes;
+    return UserSources.compile(classes, List.of(source));
   }
 }

@@ -29,10 +29,14 @@ final class Stepper implements AutoCloseable {
   final List<StepReport> reports = new ArrayList<>();
 
   Stepper(String command) {
+    this(command, REGISTRY);
+  }
+
+  Stepper(String command, PluginRegistry registry) {
     RunConfig config =
         ((Request.Run) Request.parse((command + " --checkpoint-dir -").split(" +")).action())
             .config();
-    parts = new TrainerParts(REGISTRY, config, new InProcess(config), new StopSignal());
+    parts = new TrainerParts(registry, config, new InProcess(config), new StopSignal());
     try {
       trainer =
           REGISTRY.create(

@@ -16,6 +16,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.check.PluginChecks;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
@@ -49,13 +50,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
 
 /**
  * The parts of a run that its trainer is built from. The data are read and the model is built when
  * they are first asked for, so that a trainer can refuse wrong options before that. One thread.
  */
 public final class TrainerParts implements AutoCloseable {
+  private static final Logger LOG = LogManager.getLogger(TrainerParts.class);
+
   private final PluginRegistry registry;
+  private final PluginChecks checks;
   private final Copies copies;
   private final RunConfig config;
   private final RunConfig sending;
@@ -73,7 +78,8 @@ public final class TrainerParts implements AutoCloseable {
    */
   public TrainerParts(
       PluginRegistry registry, RunConfig config, Transport transport, StopSignal stop) {
-    this.registry = registry;
+    this.checks = PluginChecks.of(registry).orElseGet(() -> new PluginChecks(this::warnOfPlugin));
+    this.registry = checks.attachTo(registry);
     this.copies = copies(registry, config);
     this.config = config.placed(copies);
     this.sending = copies.replication() == 1 ? this.config : this.config.sending(copies);
@@ -133,6 +139,17 @@ public final class TrainerParts implements AutoCloseable {
     return notes;
   }
 
+  /** Returns the checks of the user's rules and attacks. */
+  @Internal
+  public PluginChecks checks() {
+    return checks;
+  }
+
+  private void warnOfPlugin(String line) {
+    LOG.warn(line);
+    notes.warn(line);
+  }
+
   /** Connects to the workers. */
   public Transport transport() {
     return transport;
@@ -173,7 +190,7 @@ public final class TrainerParts implements AutoCloseable {
             .with(ParameterRanges.class, ranges())
             .with(KnownModel.class, colludersModel());
     try {
-      Attack attack = registry.create(Attack.KIND, spec, bindings);
+      Attack attack = PluginChecks.create(registry, Attack.KIND, spec, bindings);
       if (LocalAttacks.needsOneServer(registry.describe(Attack.KIND, spec.name()))
           && !config.hasOneServer()
           && !config.isEnsemble()
@@ -301,6 +318,7 @@ public final class TrainerParts implements AutoCloseable {
 
   @Override
   public void close() {
+    checks.close();
     if (colludersModel != null) {
       colludersModel.close();
     }

@@ -84,6 +84,9 @@ final class PreparedRun implements AutoCloseable {
     latest.ifPresent(selection::restore);
     this.restored = latest.isPresent();
     this.firstStep = latest.map(Checkpoint::step).orElse(0L);
+    if (firstStep > 0) {
+      parts.checks().markResumed();
+    }
     if (onlyDelivers() && !restored) {
       throw HostFlags.DELIVER_TO.refusal(
           "needs a complete run's checkpoint; repeat that run's command with its --checkpoint-dir, and without --overwrite");

@@ -283,6 +283,12 @@ public final class Training implements AutoCloseable {
     return finished.map(RunSession::attackRemarks).orElse(List.of());
   }
 
+  /** Returns the slips that were found in the user's rules and attacks, a line each. */
+  @Internal
+  public List<String> pluginWarnings() {
+    return run.parts.checks().warnings();
+  }
+
   /** The model of the result that {@link #run} returned. The caller closes it before this. */
   @Internal
   public ProbedModel probedModel() {

@@ -8,6 +8,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.check.PluginChecks;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.config.SchemaArgument;
@@ -72,7 +73,8 @@ public final class Replay {
       return 0;
     }
     Path dir = RunFolders.named(arguments);
-    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(arguments))) {
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(arguments));
+        PluginChecks checks = new PluginChecks(line -> System.err.println("warn: " + line))) {
       OptionValues stored = RunOptions.check(SavedRun.read(dir).options(registry));
       if (arguments.has("verify") && HostFlags.SITES.isGiven(stored)) {
         throw UserException.option(
@@ -80,7 +82,7 @@ public final class Replay {
       }
       OptionValues run = local(SchemaArgument.ofStoredRun(stored, dir));
       if (!arguments.has("verify")) {
-        return new RuleReplay(registry, dir, run, arguments).run(stop);
+        return new RuleReplay(checks.attachTo(registry), dir, run, arguments).run(stop);
       }
       Sets.difference(arguments.given(), Set.of("verify", "plugins"))
           .forEach(

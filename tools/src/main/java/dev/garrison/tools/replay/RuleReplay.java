@@ -8,6 +8,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
@@ -132,7 +133,7 @@ final class RuleReplay {
     proposals.clearExcluded();
     float[] aggregate = new float[proposals.dimension()];
     try {
-      defence.pipeline().aggregate(proposals, aggregate);
+      RuleCalls.aggregate(defence.pipeline(), proposals, aggregate);
       lines.add(
           new Line(
               name,

@@ -9,6 +9,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Requirement;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
@@ -72,7 +73,7 @@ public final class Robust implements MixingRule, Stateful {
     int[] ids = IntStream.range(0, count).toArray();
     Proposals proposals = new Proposals(seen.round(), ids, rows);
     proposals.offer(seen::sharedDistances);
-    own.aggregate(proposals, out);
+    RuleCalls.aggregate(own, proposals, out);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
+import dev.garrison.attacks.AttackCalls;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.StepRequest;
@@ -116,7 +117,7 @@ public final class Adversary implements Stateful {
           proposal instanceof Payload.Floats floats ? floats.values() : buffers.vectors().take();
       next++;
     }
-    attack.forge(new AdversaryView(honest, present, cohort, defence, computed), rows);
+    AttackCalls.forge(attack, new AdversaryView(honest, present, cohort, defence, computed), rows);
     ImmutableList<WorkerResult> forged = answers.build();
     for (int i = 0; i < rows.length; i++) {
       send(rows[i], forged.get(i).proposal(), buffers);
@@ -133,7 +134,8 @@ public final class Adversary implements Stateful {
   public void forge(long step, int[] honest, float[][] rows) {
     ImmutableSortedSet<Integer> byzantine = colluders.at(step);
     float[][] seen = Arrays.stream(honest).mapToObj(id -> rows[id]).toArray(float[][]::new);
-    attack.forge(
+    AttackCalls.forge(
+        attack,
         new AdversaryView(new Proposals(step, honest, seen), byzantine, cohort, defence),
         byzantine.stream().map(id -> rows[id]).toArray(float[][]::new));
   }

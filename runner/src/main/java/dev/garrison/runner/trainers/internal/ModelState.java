@@ -4,6 +4,7 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.cluster.WorkerResult;
@@ -162,7 +163,7 @@ public final class ModelState implements Stateful {
       return;
     }
     try {
-      rule.aggregate(reports, aggregate);
+      RuleCalls.aggregate(rule, reports, aggregate);
     } catch (NotEnoughProposalsException e) {
       return;
     }

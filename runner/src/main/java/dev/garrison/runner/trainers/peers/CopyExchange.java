@@ -41,7 +41,8 @@ final class CopyExchange implements Exchange {
     float[][] heard = IntStream.of(ids).mapToObj(id -> copies[node][id]).toArray(float[][]::new);
     double[] weights =
         IntStream.of(ids).mapToDouble(id -> network.weights().of(node, id)).toArray();
-    rule.mix(
+    MixingCalls.mix(
+        rule,
         new Neighbourhood(node, 0, stepped[node], ids, heard, weights, network.bounds()[node]),
         model);
   }

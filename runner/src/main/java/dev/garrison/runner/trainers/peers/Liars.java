@@ -9,6 +9,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.AttackCalls;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.NeighbourhoodAttack;
@@ -119,14 +120,15 @@ final class Liars {
       long round, int victim, int speaker, float[][] models, BiConsumer<float[], float[]> answer) {
     float[] message = message(victim, speaker, models[victim].length);
     if (attack instanceof NeighbourhoodAttack own) {
-      own.forge(
+      AttackCalls.forge(
+          own,
           new PeerView(
               round, victim, models, network.graph(), network.weights(), network.silent(), answer),
           speaker,
           message);
     } else if (attack instanceof ColludingAttack colluding) {
       AdversaryView view = view(round, victim, models);
-      colluding.forge(view, new float[][] {message});
+      AttackCalls.forge(colluding, view, new float[][] {message});
       remarks.addAll(view.defence().remarks());
       if (view.defence().runs() > 0) {
         remarks.add("could not search against the nodes' rule, only against a mean");

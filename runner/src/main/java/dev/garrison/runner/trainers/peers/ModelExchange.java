@@ -160,7 +160,7 @@ final class ModelExchange implements Exchange {
   /** A node's next model. It stays as it is if too few are heard for the rule. */
   private void mix(Neighbourhood seen, float[] out) {
     if (hearsEnough(seen)) {
-      rule.mix(seen, out);
+      MixingCalls.mix(rule, seen, out);
     } else {
       System.arraycopy(seen.own(), 0, out, 0, out.length);
     }
@@ -169,7 +169,7 @@ final class ModelExchange implements Exchange {
   /** The same for several nodes at once, into {@link #next}. */
   private void mixAll(List<Neighbourhood> all) {
     List<Neighbourhood> mixing = all.stream().filter(this::hearsEnough).toList();
-    rule.mixAll(mixing, mixing.stream().map(seen -> next[seen.node()]).toList());
+    MixingCalls.mixAll(rule, mixing, mixing.stream().map(seen -> next[seen.node()]).toList());
     all.stream().filter(seen -> !hearsEnough(seen)).forEach(seen -> mix(seen, next[seen.node()]));
   }
 

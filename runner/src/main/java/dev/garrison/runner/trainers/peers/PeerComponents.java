@@ -31,6 +31,7 @@ import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.check.PluginChecks;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.config.Paces;
@@ -93,7 +94,8 @@ final class PeerComponents implements AutoCloseable {
     WorkerSettings settings = plan.settings();
     experiment = parts.experiment();
     PeerAlgorithm named =
-        registry.create(
+        PluginChecks.create(
+            registry,
             PeerAlgorithm.KIND,
             options.algorithm(),
             Bindings.none()

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Requirement;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.aggregators.gossip.AgreementMethod;
@@ -126,7 +127,7 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
   public void mix(Neighbourhood seen, float[] out) {
     if (!Vectors.allFinite(seen.own())) {
       // There are no differences from a model that has diverged
-      rule.mix(seen, out);
+      MixingCalls.mix(rule, seen, out);
       return;
     }
     Cohort cohort = new Cohort(seen.count() + 1, seen.byzantine());
@@ -147,10 +148,10 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
         new Proposals(
             seen.round(), IntStream.range(0, heard.length).toArray(), space.differences());
     for (PreAggregator step : space.steps()) {
-      rows = step.apply(rows);
+      rows = RuleCalls.apply(step, rows);
       cohort = step.after(cohort);
     }
-    rule.mix(restored(seen, rows, cohort.f(), space.models()), out);
+    MixingCalls.mix(rule, restored(seen, rows, cohort.f(), space.models()), out);
     free.add(space);
   }
 

@@ -7,6 +7,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.LocalWork;
@@ -228,7 +229,7 @@ public final class ReplicatedServersTrainer implements Trainer {
   }
 
   private void median(int[] servers, float[] out) {
-    parts.median.aggregate(select(servers, models), out);
+    RuleCalls.aggregate(parts.median, select(servers, models), out);
   }
 
   private Proposals select(int[] ids, float[][] byId) {
@@ -262,7 +263,7 @@ public final class ReplicatedServersTrainer implements Trainer {
     Defence defence = parts.defences.get(server);
     computeOwnGradient(server);
     try {
-      defence.pipeline().aggregate(first, aggregate);
+      RuleCalls.aggregate(defence.pipeline(), first, aggregate);
     } catch (NotEnoughProposalsException e) {
       if (!hasSkipped) {
         LOG.warn(

@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.runner.config.Arrivals;
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
 record DampedRule(Aggregator rule, Arrivals arrivals, WorkerPool pool) implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
-    rule.aggregate(proposals, out);
+    RuleCalls.aggregate(rule, proposals, out);
     int[] excluded = proposals.excludedWorkers();
     double weight =
         IntStream.range(0, proposals.count())

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Disagreement;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.SignAggregator;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.aggregators.kernels.RowNorms;
@@ -338,7 +339,7 @@ final class ParameterServer implements AutoCloseable {
       vote.unpack(out);
       voted = Optional.of(vote);
     } else {
-      now.aggregate(proposals, out);
+      RuleCalls.aggregate(now, proposals, out);
     }
   }
 

@@ -24,6 +24,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Downloads;
+import dev.garrison.core.internal.check.PluginChecks;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.Devices;
@@ -208,10 +209,11 @@ public final class Manifests implements AutoCloseable {
    * @throws UserException for a mistake, like an unknown name
    */
   Optional<String> obstacle(OptionValues options, Path folder) {
-    try {
+    try (PluginChecks checks = new PluginChecks(line -> System.err.println("warn: " + line))) {
       RunConfig config = config(withDefence(options, folder), folder);
       if (config.hasOneServer()) {
-        Defences.of(registry, config, ParameterRanges.whole()).check(registry, config);
+        Defences.of(checks.attachTo(registry), config, ParameterRanges.whole())
+            .check(registry, config);
       }
       return Optional.empty();
     } catch (UserException e) {

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -173,7 +174,10 @@ public final class SweepWorker {
       throws IOException {
     try (Training training = Training.prepare(registry, config, current, 0)) {
       StoredRun.Result result = score(training);
-      new AttackNotes(training.attackRemarks(), List.of(), "").write(run.folder());
+      // Reports show these as footnotes. Their files separate remarks by semicolons.
+      List<String> remarks = new ArrayList<>(training.attackRemarks());
+      training.pluginWarnings().forEach(line -> remarks.add(line.replace("; ", ": ")));
+      new AttackNotes(remarks, List.of(), "").write(run.folder());
       if (!result.diverged()) {
         training.outcome().scorecard().write(run.folder());
         if (probe.isPresent()) {

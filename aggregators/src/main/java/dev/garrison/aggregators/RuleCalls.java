@@ -1,0 +1,137 @@
+package dev.garrison.aggregators;
+
+import com.google.common.collect.MapMaker;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.check.PluginCall;
+import dev.garrison.core.internal.check.PluginGuard;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Calls rules and pre-aggregators, through their {@link PluginGuard} if they have one. */
+@Internal
+public final class RuleCalls {
+  /** The f that each checked plugin with a {@link Requires} was built for, by identity. */
+  private static final Map<Object, Integer> DECLARED_F = new MapMaker().weakKeys().makeMap();
+
+  private RuleCalls() {}
+
+  /** Enforces a checked plugin's {@link Requires}, now and at each step. */
+  static void require(Object plugin, Cohort cohort) {
+    if (PluginGuard.of(plugin).isEmpty()
+        || !plugin.getClass().isAnnotationPresent(Requires.class)) {
+      return;
+    }
+    try {
+      Requirement.of(plugin.getClass()).check(cohort);
+    } catch (IllegalArgumentException e) {
+      throw new UserException(
+              "%s, by the @Requires of %s".formatted(e.getMessage(), plugin.getClass().getName()),
+              e)
+          .withRemedy("take more workers or a smaller f");
+    }
+    DECLARED_F.put(plugin, cohort.f());
+  }
+
+  /** Calls {@link Aggregator#aggregate(Proposals, float[])}. */
+  public static void aggregate(Aggregator rule, Proposals proposals, float[] out) {
+    Optional<PluginGuard> guard = PluginGuard.of(rule);
+    if (guard.isEmpty()) {
+      rule.aggregate(proposals, out);
+      return;
+    }
+    proposals.checkOutput(out);
+    guard
+        .get()
+        .call(
+            new PluginCall(proposals.step(), proposals.rows(), out) {
+              @Override
+              protected float[][] invoke(
+                  Object plugin, long step, float[][] rows, float[][] result, boolean real) {
+                Proposals given = proposals.withCopies(step, rows);
+                ((Aggregator) plugin).aggregate(given, result[0]);
+                if (real) {
+                  proposals.adoptNotes(given);
+                }
+                return result;
+              }
+            });
+    checkStep(guard.get(), rule, proposals);
+  }
+
+  /** Calls {@link Aggregator#select}. */
+  public static void select(Aggregator rule, Proposals proposals, float[] scratch) {
+    Optional<PluginGuard> guard = PluginGuard.of(rule);
+    if (guard.isEmpty()) {
+      rule.select(proposals, scratch);
+      return;
+    }
+    guard
+        .get()
+        .call(
+            new PluginCall(proposals.step(), proposals.rows()) {
+              @Override
+              protected float[][] invoke(
+                  Object plugin, long step, float[][] rows, float[][] none, boolean real) {
+                Proposals given = proposals.withCopies(step, rows);
+                ((Aggregator) plugin).select(given, scratch);
+                if (real) {
+                  proposals.adoptNotes(given);
+                }
+                return none;
+              }
+
+              @Override
+              protected boolean isRepeatable() {
+                return false;
+              }
+            });
+  }
+
+  /** Calls {@link PreAggregator#apply}. */
+  public static Proposals apply(PreAggregator stage, Proposals proposals) {
+    Optional<PluginGuard> guard = PluginGuard.of(stage);
+    if (guard.isEmpty()) {
+      return stage.apply(proposals);
+    }
+    var call =
+        new PluginCall(proposals.step(), proposals.rows()) {
+          Proposals result;
+
+          @Override
+          protected float[][] invoke(
+              Object plugin, long step, float[][] rows, float[][] none, boolean real) {
+            Proposals given =
+                proposals.withCopies(step, rows).tracedTo(proposals, UnaryOperator.identity());
+            Proposals made = ((PreAggregator) plugin).apply(given);
+            if (real) {
+              proposals.adoptNotes(given);
+              result = made;
+            }
+            return made.rows();
+          }
+        };
+    guard.get().call(call);
+    checkStep(guard.get(), stage, proposals);
+    return call.result;
+  }
+
+  /** Skips a step that the plugin should have skipped. An attack may try any rows. */
+  private static void checkStep(PluginGuard guard, Object plugin, Proposals proposals) {
+    Integer f = DECLARED_F.get(plugin);
+    Requirement requirement = Requirement.of(plugin.getClass());
+    if (f == null || PluginGuard.isInTrial() || requirement.holds(proposals.count(), f)) {
+      return;
+    }
+    int usable = (int) Arrays.stream(proposals.rows()).filter(Vectors::allFinite).count();
+    int hostile = Math.max(0, f - (proposals.count() - usable));
+    if (!requirement.holds(usable, hostile)) {
+      guard.warn(
+          "accepts fewer rows than its @Requires allows, so such steps are skipped for it; call Requirement.checkStep");
+      requirement.checkStep(usable, hostile);
+    }
+  }
+}

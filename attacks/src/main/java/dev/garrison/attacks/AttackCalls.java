@@ -1,0 +1,136 @@
+package dev.garrison.attacks;
+
+import com.google.common.collect.ObjectArrays;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.check.PluginCall;
+import dev.garrison.core.internal.check.PluginGuard;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Objects;
+
+/** Calls attacks that forge rows, through their {@link PluginGuard} if they have one. */
+@Internal
+public final class AttackCalls {
+  private AttackCalls() {}
+
+  /** Calls {@link ColludingAttack#forge}. */
+  public static void forge(ColludingAttack attack, AdversaryView view, float[][] forged) {
+    PluginGuard.of(attack)
+        .ifPresentOrElse(
+            guard -> guard.call(new ColludingCall(view, forged)), () -> attack.forge(view, forged));
+  }
+
+  /** Calls {@link NeighbourhoodAttack#forge(PeerView, int, float[])}. */
+  public static void forge(
+      NeighbourhoodAttack attack, PeerView view, int speaker, float[] message) {
+    PluginGuard.of(attack)
+        .ifPresentOrElse(
+            guard -> guard.call(new NeighbourhoodCall(view, speaker, message)),
+            () -> attack.forge(view, speaker, message));
+  }
+
+  private static final class ColludingCall extends PluginCall {
+    private final AdversaryView view;
+    private final long runsBefore;
+
+    ColludingCall(AdversaryView view, float[][] forged) {
+      super(view.honest().step(), inputs(view), forged);
+      this.view = view;
+      runsBefore = view.defence().runs();
+    }
+
+    /** Returns the honest rows, and then the computed ones if these are others. */
+    private static float[][] inputs(AdversaryView view) {
+      float[][] honest = view.honest().rows();
+      return view.computed().count() == honest.length
+          ? honest
+          : ObjectArrays.concat(honest, view.computed().rows(), float[].class);
+    }
+
+    @Override
+    protected float[][] invoke(
+        Object plugin, long step, float[][] rows, float[][] out, boolean real) {
+      Proposals honest = view.honest().withCopies(step, Arrays.copyOf(rows, view.honest().count()));
+      Proposals computed =
+          view.computed()
+              .withCopies(
+                  step,
+                  Arrays.copyOfRange(rows, rows.length - view.computed().count(), rows.length));
+      float[][] forged = out.clone();
+      ((ColludingAttack) plugin)
+          .forge(
+              new AdversaryView(honest, view.byzantine(), view.cohort(), view.defence(), computed),
+              forged);
+      // The attack may have replaced a row instead of writing to it.
+      for (int i = 0; i < out.length; i++) {
+        if (forged[i] == null || forged[i].length != out[i].length) {
+          throw new UserException(
+              "%s: replaced forged[%d] by something other than a row of %d values; write to the given row"
+                  .formatted(plugin.getClass().getName(), i, out[i].length));
+        }
+        if (forged[i] != out[i]) {
+          forged[i] = forged[i].clone();
+        }
+      }
+      for (int i = 0; i < out.length; i++) {
+        System.arraycopy(forged[i], 0, out[i], 0, out[i].length);
+      }
+      return out;
+    }
+
+    @Override
+    protected boolean searched() {
+      return view.defence().runs() > runsBefore;
+    }
+  }
+
+  private static final class NeighbourhoodCall extends PluginCall {
+    private final PeerView view;
+    private final int speaker;
+    private boolean searched;
+
+    NeighbourhoodCall(PeerView view, int speaker, float[] message) {
+      super(
+          view.round(),
+          Arrays.stream(view.models()).filter(Objects::nonNull).toArray(float[][]::new),
+          message);
+      this.view = view;
+      this.speaker = speaker;
+    }
+
+    @Override
+    protected float[][] invoke(
+        Object plugin, long step, float[][] rows, float[][] out, boolean real) {
+      Iterator<float[]> copies = Arrays.asList(rows).iterator();
+      float[][] models =
+          Arrays.stream(view.models())
+              .map(model -> model == null ? null : copies.next())
+              .toArray(float[][]::new);
+      ((NeighbourhoodAttack) plugin)
+          .forge(
+              new PeerView(
+                  step,
+                  view.victim(),
+                  models,
+                  view.graph(),
+                  view.weights(),
+                  view.byzantine(),
+                  this::answer),
+              speaker,
+              out[0]);
+      return out;
+    }
+
+    private void answer(float[] message, float[] next) {
+      searched = true;
+      view.answer().accept(message, next);
+    }
+
+    @Override
+    protected boolean searched() {
+      return searched;
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package dev.garrison.core.internal.check;
+
+import dev.garrison.core.internal.Internal;
+
+/** One call of a plugin that reads rows and produces rows, in a form that can be repeated. */
+@Internal
+public abstract class PluginCall {
+  final long step;
+  final float[][] rows;
+  final float[][] out;
+
+  /**
+   * Describes the call.
+   *
+   * @param rows what the plugin may only read
+   * @param out what it must write; empty if it returns its result
+   */
+  protected PluginCall(long step, float[][] rows, float[]... out) {
+    this.step = step;
+    this.rows = rows;
+    this.out = out;
+  }
+
+  /**
+   * Calls an instance of the plugin on the given arrays, and returns the rows of its result.
+   *
+   * @param real false for a repetition, which must leave no trace in the run
+   */
+  protected abstract float[][] invoke(
+      Object plugin, long step, float[][] rows, float[][] out, boolean real);
+
+  /** Returns whether a repetition can be compared with the call. */
+  protected boolean isRepeatable() {
+    return true;
+  }
+
+  /** Returns whether the real call ran the defence, which a repetition could disturb. */
+  protected boolean searched() {
+    return false;
+  }
+}
