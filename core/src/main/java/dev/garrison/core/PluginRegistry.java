@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.internal.KerasFiles;
 import dev.garrison.core.internal.ReservedNames;
 import dev.garrison.core.internal.Unlisted;
+import dev.garrison.core.internal.UserCode;
 import dev.garrison.core.internal.YieldsName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -202,11 +203,13 @@ public final class PluginRegistry implements AutoCloseable {
    * the same files, however and when they were packed. Reads them.
    *
    * @param types of the plugins wanted
-   * @return by kind and name, {@code experiment flowers}; without the bundled ones
+   * @return by kind and name, {@code experiment flowers}; without the bundled ones. What a plugin
+   *     uses of other places is under {@code a library of experiment flowers}
    * @throws UserException if a jar or class folder can no longer be read
    */
   public ImmutableMap<String, String> hashes(Collection<Class<?>> types) {
     Map<Path, String> places = new HashMap<>();
+    UserCode code = new UserCode();
     ImmutableMap.Builder<String, String> hashes = ImmutableMap.builder();
     for (PluginKind<?> kind : kinds) {
       byName
@@ -218,6 +221,9 @@ public final class PluginRegistry implements AutoCloseable {
                   hashes.put(
                       kind.name() + " " + name,
                       places.computeIfAbsent(PluginScanner.place(type), PluginRegistry::hash));
+                  code.librariesHash(type)
+                      .ifPresent(
+                          hash -> hashes.put("a library of " + kind.name() + " " + name, hash));
                 }
               });
     }

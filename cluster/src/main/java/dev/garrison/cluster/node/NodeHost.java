@@ -11,6 +11,7 @@ import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.CacheFolder;
 import io.grpc.ServerCall;
@@ -149,15 +150,15 @@ public final class NodeHost implements AutoCloseable {
    * when it is needed.
    */
   private void checkPlugins(Map<String, String> server) {
-    plugins.forEach(
-        (name, hash) -> {
-          if (!server.getOrDefault(name, hash).equals(hash)) {
-            throw new UserException(
-                "the jar or class folder of %s is not the one that the parameter server has; give"
-                        .formatted(name)
-                    + " both the same --plugins");
-          }
-        });
+    CodeIdentity.differences(plugins, server).stream()
+        .findFirst()
+        .ifPresent(
+            name -> {
+              throw new UserException(
+                  "the jar or class folder of %s is not the one that the parameter server has; give"
+                          .formatted(name)
+                      + " both the same --plugins");
+            });
   }
 
   /** Ends a run on this node, in the background; running gradient computations are finished. */

@@ -23,6 +23,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.ModelFile;
@@ -96,6 +97,7 @@ final class NodeRun implements AutoCloseable {
     this.buffers = new ParameterBuffers(run.dimension());
     try {
       checkDimension();
+      checkGraph();
       this.kernels = checkKernels();
       this.logical =
           LogicalWorkers.build(
@@ -151,6 +153,16 @@ final class NodeRun implements AutoCloseable {
       throw new UserException(
           "%s has %d running averages here, %d at the parameter server; are the plugins the same?"
               .formatted(run.experiment().name(), workshop.replica().stateSize(), run.stateSize()));
+    }
+  }
+
+  /** Refuses a model that differs by something that the hashes of plugins do not cover. */
+  private void checkGraph() {
+    String expected = run.setup().plugins().get(CodeIdentity.GRAPH);
+    if (expected != null
+        && !CodeIdentity.graph(workshop.experiment()).orElse(expected).equals(expected)) {
+      throw new UserException(
+          "the model's graph is not the one that the parameter server has; give both the same --plugins, and the same files and settings that the model reads");
     }
   }
 

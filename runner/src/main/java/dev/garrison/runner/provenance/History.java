@@ -8,6 +8,7 @@ import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.SavedRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The earlier parts of a resumed run, one for each range of steps that a command made; {@code
@@ -84,7 +85,7 @@ final class History {
       boolean same =
           List.of(IDENTITY, "git-revision", "machine").stream()
               .allMatch(key -> previous.get(key).equals(next.get(key)));
-      if (same) {
+      if (same && Objects.equals(previous.get(Provenance.PLUGINS), next.get(Provenance.PLUGINS))) {
         previous.add(LAST, next.get(LAST));
         return;
       }

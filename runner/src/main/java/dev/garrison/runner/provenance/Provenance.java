@@ -1,12 +1,15 @@
 package dev.garrison.runner.provenance;
 
+import com.google.common.collect.Maps;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.internal.tensors.Tensors;
@@ -26,6 +29,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -49,11 +53,12 @@ public final class Provenance {
    */
   public static final String ENDED = "ended";
 
-  private static final String PLUGINS = "plugins";
+  static final String PLUGINS = "plugins";
 
   private final PluginRegistry registry;
   private final DataFingerprint data;
   private Optional<String> initialWeights = Optional.empty();
+  private Optional<Map<String, String>> code = Optional.empty();
 
   /**
    * @param registry provides the defaults of plugins' arguments
@@ -71,8 +76,27 @@ public final class Provenance {
    */
   public Provenance startingFrom(Optional<String> hash) {
     Provenance copy = new Provenance(registry, data);
+    copy.code = code;
     copy.initialWeights = hash;
     return copy;
+  }
+
+  /** Returns a copy that records this identity of the user's code. */
+  @Internal
+  public Provenance withCode(Map<String, String> identity) {
+    Provenance copy = startingFrom(initialWeights);
+    copy.code = Optional.of(identity);
+    return copy;
+  }
+
+  /** Returns the identity of the code that made a run's latest steps, without damaged entries. */
+  @Internal
+  public static Map<String, String> codeOf(SavedRun run) {
+    return run.json().get(PLUGINS) instanceof JsonObject hashes
+        ? Maps.transformValues(
+            Maps.filterValues(hashes.asMap(), JsonElement::isJsonPrimitive),
+            JsonElement::getAsString)
+        : Map.of();
   }
 
   /**
@@ -90,7 +114,7 @@ public final class Provenance {
         before
             .flatMap(text -> SavedRun.parse(Path.of(SavedRun.FILE), text))
             .filter(SavedRun::hasIdentity);
-    History history = before.isPresent() ? history(saved, firstStep, plugins) : History.none();
+    History history = before.isPresent() ? history(saved, firstStep) : History.none();
     JsonArray inherited = new JsonArray();
     saved
         .map(new AddedArguments(registry)::inheritedBy)
@@ -154,11 +178,10 @@ public final class Provenance {
     return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  private static History history(Optional<SavedRun> before, long firstStep, JsonObject plugins) {
+  private static History history(Optional<SavedRun> before, long firstStep) {
     try {
       JsonObject run = before.orElseThrow().get(stored -> stored);
       run.addProperty(StoredFormat.KEY, before.orElseThrow().format());
-      sayChanged(run, plugins);
       return History.of(run, firstStep);
     } catch (RuntimeException e) {
       // The description is damaged, or was edited
@@ -167,28 +190,10 @@ public final class Provenance {
     }
   }
 
-  /**
-   * Warns if a plugin's code has changed: a run may resume with it, but the earlier steps used the
-   * old code.
-   */
-  private static void sayChanged(JsonObject before, JsonObject plugins) {
-    if (!before.has(PLUGINS)) {
-      return;
-    }
-    JsonObject earlier = before.getAsJsonObject(PLUGINS);
-    List<String> changed =
-        plugins.keySet().stream()
-            .filter(name -> earlier.has(name) && !earlier.get(name).equals(plugins.get(name)))
-            .toList();
-    if (!changed.isEmpty()) {
-      LOG.warn("--plugins: changed since the steps before: {}", String.join(", ", changed));
-    }
-  }
-
-  /** The hash of the jar or class folder of each of the user's own plugins. */
+  /** Returns the identity of the user's code. */
   private JsonObject plugins() {
     JsonObject hashes = new JsonObject();
-    registry.hashes(List.of(Object.class)).forEach(hashes::addProperty);
+    code.orElseGet(() -> registry.hashes(List.of(Object.class))).forEach(hashes::addProperty);
     return hashes;
   }
 

@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers;
 
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.redundancy.BatchAssignment;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.attacks.Attack;
@@ -17,6 +18,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
@@ -69,6 +71,7 @@ public final class TrainerParts implements AutoCloseable {
   private final RunNotes notes = new RunNotes();
   private Experiment experiment;
   private Replica replica;
+  private ImmutableMap<String, String> modelIdentity;
   private ColludersModel colludersModel;
   private Optional<Ensemble> ensemble = Optional.empty();
   private Optional<TemporarySchema> temporarySchema = Optional.empty();
@@ -148,6 +151,15 @@ public final class TrainerParts implements AutoCloseable {
   private void warnOfPlugin(String line) {
     LOG.warn(line);
     notes.warn(line);
+  }
+
+  /** Returns the model's parts of the {@link CodeIdentity}. */
+  @Internal
+  public ImmutableMap<String, String> modelIdentity() {
+    if (modelIdentity == null) {
+      modelIdentity = CodeIdentity.ofModel(registry, config.experiment(), experiment());
+    }
+    return modelIdentity;
   }
 
   /** Connects to the workers. */

@@ -44,7 +44,8 @@ record CompletedRun(PreparedRun run) {
     boolean scoredBySites = run.parts.experiment().test() instanceof AbsentExamples;
     Evaluation evaluation =
         recorded()
-            .filter(line -> scoredBySites || !run.selection.keepsBest())
+            .filter(
+                line -> scoredBySites || !(run.selection.keepsBest() || run.code.mayChangeScores()))
             .orElseGet(() -> evaluateHere(chosen));
     if (run.selection.keepsBest()) {
       run.further.keep(chosen);

@@ -46,6 +46,7 @@ final class PreparedRun implements AutoCloseable {
   private final Optional<CheckpointStore> store;
   private final Provenance provenance;
   final JsonObject identity;
+  final CodeChanges code;
   final long firstStep;
   final boolean restored;
   final LocalEvaluator here;
@@ -113,8 +114,11 @@ final class PreparedRun implements AutoCloseable {
         restored
             ? RunStart.recorded(latest.get(), config)
             : RunStart.initialize(trainer, parts, correction.shift());
+    this.code = CodeChanges.of(parts, restored);
     this.provenance =
-        new Provenance(registry, parts.experiment().fingerprint()).startingFrom(initialWeights);
+        new Provenance(registry, parts.experiment().fingerprint())
+            .startingFrom(initialWeights)
+            .withCode(code.now());
     this.identity = provenance.identity(config);
     if (latest.isPresent()) {
       try (Checkpoint checkpoint = latest.get()) {
@@ -125,6 +129,7 @@ final class PreparedRun implements AutoCloseable {
         }
       }
     }
+    code.report(parts, isDone());
     PrivacyClaim.of(identity).ifPresent(claim -> claim.checkLimit(config.options(), lastStep()));
     this.verdict =
         new RunVerdict(

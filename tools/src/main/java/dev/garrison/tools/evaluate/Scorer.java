@@ -4,6 +4,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Parameters;
@@ -13,6 +14,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SchemaArgument;
 import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.StoredShift;
 import dev.garrison.runner.trainers.StopSignal;
@@ -57,6 +59,14 @@ final class Scorer implements AutoCloseable {
             "model-dir",
             "the run there trains %s, which has no outputs to score; its own evaluations are in its file eval"
                 .formatted(RunConfig.experiment(options)));
+      }
+      if (CodeIdentity.differences(
+              CodeIdentity.ofModel(registry, RunConfig.experiment(options), experiment),
+              Provenance.codeOf(run.saved()))
+          .contains(CodeIdentity.GRAPH)) {
+        throw UserException.option(
+            "model-dir",
+            "the model's graph has changed since the run there; restore its code, or score the stored model with garrison predict");
       }
       int batchSize = request.batchSize().orElse(experiment.evalBatchSize());
       boolean gpu = HostFlags.USE_GPU.isGiven(options) || HostFlags.REUSE_GPU.isGiven(options);

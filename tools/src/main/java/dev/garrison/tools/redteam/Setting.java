@@ -16,6 +16,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.sites.Federated;
@@ -82,6 +83,14 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     InitialWeights.of(config).ifPresent(weights -> values.put("--init-from", weights.hash()));
     Experiment experiment =
         Experiment.create(registry, config.experiment(), config.numerics().seed());
+    CodeIdentity.ofModel(registry, config.experiment(), experiment)
+        .values()
+        .forEach(
+            hash ->
+                values.merge(
+                    PLUGINS,
+                    hash,
+                    (all, next) -> Hashing.sha256().hashString(all + next, UTF_8).toString()));
     if (experiment instanceof Federated sites && !sites.rehearsed().isEmpty()) {
       Hasher tests = Hashing.murmur3_128().newHasher();
       sites

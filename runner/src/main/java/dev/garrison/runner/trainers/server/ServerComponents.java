@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.server;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.SignAggregator;
@@ -164,7 +165,12 @@ final class ServerComponents implements AutoCloseable {
             replica.stateSize(),
             codec,
             new SharedSetup(
-                experiment.fingerprint(), SharedSetup.plugins(registry), experiment.modelFile()));
+                experiment.fingerprint(),
+                ImmutableMap.<String, String>builder()
+                    .putAll(SharedSetup.plugins(registry))
+                    .putAll(parts.modelIdentity())
+                    .buildOrThrow(),
+                experiment.modelFile()));
     run =
         new TransportRun(
             SiteTraining.provide(

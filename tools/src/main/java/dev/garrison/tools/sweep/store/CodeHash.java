@@ -1,12 +1,16 @@
 package dev.garrison.tools.sweep.store;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.common.graph.Traverser;
 import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.UserCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLClassLoader;
@@ -25,8 +29,8 @@ import org.objectweb.asm.commons.Remapper;
 
 /**
  * Hashes a class with all that it refers to, of Garrison and of the user's plugins. Line numbers
- * are left out, so a new comment changes nothing. Libraries, resources and what is found by
- * reflection are not seen. One thread.
+ * are left out, so a new comment changes nothing. A user's class also counts with all that {@link
+ * UserCode} finds. One thread.
  */
 final class CodeHash {
   private record ClassFile(HashCode hash, Set<String> uses) {}
@@ -36,9 +40,27 @@ final class CodeHash {
 
   private final Map<String, Optional<ClassFile>> files = new HashMap<>();
   private final Map<String, String> hashes = new HashMap<>();
+  private final Map<Class<?>, String> outside = new HashMap<>();
+  private final UserCode userCode = new UserCode();
 
   String of(Class<?> root) {
-    return of(root.getClassLoader(), root.getName());
+    String own = of(root.getClassLoader(), root.getName());
+    return UserCode.isOutside(root)
+        ? outside.computeIfAbsent(root, first -> withLoadedFiles(root, own))
+        : own;
+  }
+
+  /** Adds the files of the user's that no class refers to directly. */
+  private String withLoadedFiles(Class<?> root, String own) {
+    Set<String> covered =
+        Sets.filter(
+            reached(root.getClassLoader(), root.getName()), name -> files.get(name).isPresent());
+    Hasher hasher = Hashing.sha256().newHasher().putUnencodedChars(own);
+    Maps.filterKeys(
+            userCode.files(root), file -> !covered.contains(file.replaceFirst("\\.class$", "")))
+        .values()
+        .forEach(hash -> hasher.putBytes(hash.asBytes()));
+    return hasher.hash().toString();
   }
 
   /** They are found by name, and cannot be loaded in every JVM. */

@@ -25,6 +25,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Downloads;
 import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.Devices;
@@ -70,7 +71,11 @@ public final class Manifests implements AutoCloseable {
   private static final Set<String> COUNTING =
       Flags.in(Scope.LENGTH, Scope.EVALUATION, Scope.DEADLINE, Scope.RECORDING);
 
-  private record Source(DataFingerprint fingerprint, DataShape shape, Set<Class<?>> plugins) {}
+  private record Source(
+      DataFingerprint fingerprint,
+      DataShape shape,
+      Set<Class<?>> plugins,
+      Map<String, String> model) {}
 
   /** Stands in for data that is not downloaded, so that a plan can check and count its runs. */
   private static final Source ABSENT = absent();
@@ -96,7 +101,7 @@ public final class Manifests implements AutoCloseable {
     DataShape shape = new DataShape(ImmutableList.of(1), 2);
     DatasetFingerprint none =
         new DatasetFingerprint(shape.input(), shape.classes(), 0, List.of(), List.of(), "", "");
-    return new Source(new DataFingerprint(none, none), shape, Set.of());
+    return new Source(new DataFingerprint(none, none), shape, Set.of(), Map.of());
   }
 
   /** For a plan. The manifests of runs with {@link #absentData} must not be ordered. */
@@ -289,6 +294,7 @@ public final class Manifests implements AutoCloseable {
     measured.ifPresent(spec -> add(Attack.KIND, spec, plugins));
     config.rounds().localLearningRate().ifPresent(spec -> add(LearningRate.KIND, spec, plugins));
     plugins.forEach(type -> ingredients.put(type.getName(), code.of(type)));
+    ingredients.putAll(source.model());
     Sets.difference(COUNTING, Flags.names(Flags.MEASURE_ATTACK))
         .forEach(
             option -> options.text(option).ifPresent(value -> settings.addProperty(option, value)));
@@ -339,7 +345,11 @@ public final class Manifests implements AutoCloseable {
             add(Aggregator.KIND, config.stateAggregator(), plugins);
           }
           experiment.attackOn(0).ifPresent(attack -> add(Attack.KIND, attack, plugins));
-          return new Source(experiment.fingerprint(), shape, plugins);
+          return new Source(
+              experiment.fingerprint(),
+              shape,
+              plugins,
+              CodeIdentity.ofModel(registry, spec, experiment));
         });
   }
 
