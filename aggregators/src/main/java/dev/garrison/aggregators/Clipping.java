@@ -39,6 +39,10 @@ public final class Clipping implements PreAggregator {
     this.threshold = threshold;
   }
 
+  double threshold() {
+    return threshold;
+  }
+
   @Override
   public Proposals apply(Proposals proposals) {
     rows.measure(proposals);

@@ -20,24 +20,36 @@ import java.util.stream.IntStream;
 public final class ProjectedTrials {
   private final DistanceRule rule;
   private final int clamped;
+  private final Optional<ClippedTrials> clipping;
   private final TrialDistances distances = new TrialDistances();
   private long step;
   private int[] workers = {};
 
-  private ProjectedTrials(DistanceRule rule, int clamped) {
+  private ProjectedTrials(DistanceRule rule, int clamped, Optional<ClippedTrials> clipping) {
+    this.clipping = clipping;
     this.rule = rule;
     this.clamped = clamped;
   }
 
-  /** Returns empty unless the rule weighs rows by their distances, after at most a clamping. */
+  /**
+   * Returns empty unless the rule weighs rows by their distances, after at most a clamping, which
+   * may follow a clipping.
+   */
   public static Optional<ProjectedTrials> of(Aggregator defence) {
     Pipeline all = defence instanceof Pipeline given ? given : new Pipeline(List.of(), defence);
     if (all.rule() instanceof DistanceRule rule) {
       if (all.before().isEmpty()) {
-        return Optional.of(new ProjectedTrials(rule, 0));
+        return Optional.of(new ProjectedTrials(rule, 0, Optional.empty()));
       }
       if (all.before().size() == 1 && all.before().get(0) instanceof ClampingStep clamping) {
-        return Optional.of(new ProjectedTrials(rule, clamping.clamped()));
+        return Optional.of(new ProjectedTrials(rule, clamping.clamped(), Optional.empty()));
+      }
+      if (all.before().size() == 2
+          && all.before().get(0) instanceof Clipping first
+          && all.before().get(1) instanceof ClampingStep clamping) {
+        return Optional.of(
+            new ProjectedTrials(
+                rule, clamping.clamped(), Optional.of(new ClippedTrials(first.threshold()))));
       }
     }
     return Optional.empty();
@@ -51,14 +63,17 @@ public final class ProjectedTrials {
   public boolean prepare(Proposals all, float[] forged, float[] direction) {
     step = all.step();
     workers = IntStream.range(0, all.count()).map(all::worker).toArray();
-    return distances.prepare(all.rows(), forged, clamped, direction);
+    float[][] rows = clipping.map(stage -> stage.prepare(all.rows(), forged)).orElseGet(all::rows);
+    return distances.prepare(rows, forged, clamped, direction);
   }
 
   /** ⟨result, u⟩ of each trial; empty where only a run of the whole defence can tell. */
   public List<OptionalDouble> run(int trials, TrialDistances.Writer writer) {
     List<OptionalDouble> all = new ArrayList<>();
     distances.measure(
-        trials, writer, trial -> all.add(trial.isFinite() ? run(trial) : OptionalDouble.empty()));
+        trials,
+        clipping.map(stage -> stage.clip(trials, writer)).orElse(writer),
+        trial -> all.add(trial.isFinite() ? run(trial) : OptionalDouble.empty()));
     return all;
   }
 

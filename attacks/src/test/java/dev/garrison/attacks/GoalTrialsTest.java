@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Clipping;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Pipeline;
+import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.Winsorize;
@@ -49,6 +51,16 @@ class GoalTrialsTest {
     "mda,false,0"
   })
   void projectedTrialsAgreeWithRunsOfTheWholeDefence(String rule, boolean winsorized, float value) {
+    assertAgreement(winsorized ? List.of(new Winsorize(COHORT)) : List.of(), rule, value);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,0", "67.5,0", "500,0", "1,NaN"})
+  void theyAlsoAgreeAfterClipping(double threshold, float value) {
+    assertAgreement(List.of(new Clipping(threshold), new Winsorize(COHORT)), "caf", value);
+  }
+
+  private static void assertAgreement(List<PreAggregator> before, String rule, float value) {
     SplittableRandom random = new SplittableRandom(1);
     float[][] honest = new float[5][D];
     for (float[] row : honest) {
@@ -57,8 +69,7 @@ class GoalTrialsTest {
       }
     }
     honest[4][9] = value;
-    Aggregator defence =
-        new Pipeline(winsorized ? List.of(new Winsorize(COHORT)) : List.of(), Rules.of(rule, 7, 2));
+    Aggregator defence = new Pipeline(before, Rules.of(rule, 7, 2));
     assertTrue(new KnownDefence(defence).projected().isPresent());
     // A lambda hides which rule it is
     double[] expected = progress(honest, (rows, out) -> defence.aggregate(rows, out));
