@@ -21,6 +21,7 @@ import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.internal.DataPlaces;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.options.internal.Flags;
@@ -187,11 +188,22 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     Stream<String> named =
         Sets.union(there.values.keySet(), values.keySet()).stream()
             .filter(name -> sameBuild || !Set.of(BUILD, PLUGINS, SITE_TESTS).contains(name))
+            .filter(name -> sameBuild || !isRefitted(name))
             .filter(name -> !text(name).equals(there.text(name)) && !hasOnlyMoved(name, there))
             .map(name -> "%s is %s there, %s here".formatted(name, there.text(name), text(name)));
     return Stream.concat(
             named, data.difference(there.data, "here", "there").filter(text -> sameBuild).stream())
         .collect(Collectors.joining("; "));
+  }
+
+  /**
+   * Returns whether an option goes with a recommended rule, so that a new release may change it.
+   */
+  private boolean isRefitted(String name) {
+    return text("--aggregator").matches("caf|trimmed-mean|majority-vote")
+        && DefenceSpec.OPTIONS.stream()
+            .anyMatch(
+                option -> !option.equals(Flags.AGGREGATOR) && name.equals("--" + option.name()));
   }
 
   private boolean hasOnlyMoved(String name, Setting there) {
