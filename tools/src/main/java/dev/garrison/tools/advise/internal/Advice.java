@@ -116,7 +116,7 @@ record Advice(
     }
     if (best.worstAttack().endsWith("resonance")) {
       warnings.add(
-          "A rate that falls toward the end usually defeats %s; see the recommendation in docs/defences.md."
+          "A rate that falls toward the end usually defeats %s; if this one falls already, try a lower --lr. See docs/defences.md."
               .formatted(best.worstAttack()));
     }
     ranking.forEach(one -> useless(one, Heat.NONE).ifPresent(warnings::add));
