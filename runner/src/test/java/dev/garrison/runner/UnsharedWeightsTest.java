@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.attacks.AdversaryView;
+import dev.garrison.attacks.ColludingAttack;
+import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Experiment;
@@ -11,6 +15,7 @@ import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +90,29 @@ class UnsharedWeightsTest {
     assertTrue(outcome.err().contains("may miss what only a few workers know"), outcome.err());
     // Guessing has a loss of 0.69
     assertTrue(outcome.result("loss") > 0.5, outcome.out());
+  }
+
+  /** Sends the sum of the honest updates, so that each seems to be shared. */
+  @Plugin(name = "echo-all", summary = "the sum of the honest proposals")
+  public static final class Echo implements ColludingAttack {
+    @Override
+    public void forge(AdversaryView view, float[][] forged) {
+      Arrays.fill(forged[0], 0);
+      for (float[] row : view.honest().rows()) {
+        Vectors.axpy(1, row, forged[0]);
+      }
+    }
+  }
+
+  @Test
+  void aLiarWhoKeepsTheClampingOnCausesAWarning() {
+    federation = federation.replace("--nb-workers 4", "--nb-workers 5");
+
+    Outcome outcome =
+        train(
+            DELTAS + "--max-step 1 --nb-real-byz-workers 1 --attack " + Echo.class.getName(), "-");
+
+    assertTrue(outcome.err().contains("a liar may have kept the clamping on"), outcome.err());
   }
 
   @Test

@@ -20,6 +20,9 @@ final class ClampingWarnings {
    */
   private static final int GRADIENT_STEP = 20;
 
+  /** Clamping 2f values also removes more of mere noise, so its limit is higher than usual. */
+  private static final double MAX_HIDDEN_LOSS = 0.7;
+
   private final TrainerParts run;
   private final ServerComponents parts;
   private final Set<String> reported = new HashSet<>();
@@ -34,6 +37,9 @@ final class ClampingWarnings {
   void check(Proposals proposals) {
     for (AdaptiveStage stage : parts.inUse.stages(AdaptiveStage.class)) {
       stage.warning().ifPresent(this::warn);
+      if (proposals.step() == 0 && stage.warning().isEmpty()) {
+        checkMargin(proposals);
+      }
     }
     if (!measured && (sendsDeltas() || proposals.step() + 1 >= GRADIENT_STEP)) {
       measured = true;
@@ -43,6 +49,17 @@ final class ClampingWarnings {
             .needingDenseRows()
             .ifPresent(stage -> measure(stage, proposals));
       }
+    }
+  }
+
+  /**
+   * Liars widen a column's range by at most f places, so clamping 2f values undoes what they hide.
+   */
+  private void checkMargin(Proposals proposals) {
+    if (ClampingLoss.of(proposals.rows(), 2 * parts.defence.cohort().f()).removed()
+        > MAX_HIDDEN_LOSS) {
+      warn(
+          "auto-winsorize: the workers' first updates differ widely, and a liar may have kept the clamping on, which erases what only a few workers know; if they have their own classes or users, give --aggregator caf --lr 1");
     }
   }
 
