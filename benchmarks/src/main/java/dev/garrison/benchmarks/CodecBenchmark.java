@@ -32,6 +32,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -47,6 +48,10 @@ import org.apache.commons.cli.Options;
  * user's.
  */
 public final class CodecBenchmark {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int WARM_UP = 3;
   private static final float MOVE = 1e-6f;

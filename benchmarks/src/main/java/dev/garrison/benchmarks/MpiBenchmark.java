@@ -15,6 +15,7 @@ import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,10 @@ import org.apache.commons.cli.Options;
  * proposals come in.
  */
 public final class MpiBenchmark {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final int WARM_UP = 5;
 
   private MpiBenchmark() {}

@@ -13,6 +13,7 @@ import dev.garrison.cluster.peers.PeerNode;
 import dev.garrison.cluster.peers.PeerSetup;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +26,10 @@ import org.apache.commons.cli.Options;
  * TLS on this machine. Exit status 2 for a mistake of the user's.
  */
 public final class PeerBenchmark {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final int WARM_UP = 5;
   private static final Duration PATIENCE = Duration.ofSeconds(120);
 

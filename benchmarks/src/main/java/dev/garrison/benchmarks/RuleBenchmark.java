@@ -13,6 +13,7 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.pages.Html;
 import java.io.IOException;
@@ -30,6 +31,10 @@ import org.apache.commons.cli.Options;
  * the time this machine needs to read the rows once. Exit status 2 for a mistake of the user's.
  */
 public final class RuleBenchmark {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final List<PluginKind<?>> KINDS = List.of(Aggregator.KIND, PreAggregator.KIND);
   private static final int[] WORKERS = {10, 20, 50, 100, 200, 500, 1000};
 

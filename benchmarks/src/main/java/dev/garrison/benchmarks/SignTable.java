@@ -4,6 +4,7 @@ import static dev.garrison.benchmarks.BenchmarkProgram.flag;
 import static dev.garrison.benchmarks.BenchmarkProgram.one;
 
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.io.PrintStream;
 import org.apache.commons.cli.Options;
 
@@ -12,6 +13,10 @@ import org.apache.commons.cli.Options;
  * take in one thread, as a Markdown table. Exit status 2 for a mistake of the user's.
  */
 public final class SignTable {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final int[] WORKERS = {1, 2, 4, 8, 16, 32};
 
   private final PrintStream out = System.out;

@@ -26,6 +26,7 @@ import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Machine;
 import io.grpc.netty.shaded.io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
@@ -56,6 +57,10 @@ import org.apache.commons.cli.Options;
  * differences.
  */
 final class SiteBenchmark {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int FEATURES = 97;
 

@@ -6,6 +6,7 @@ import dev.garrison.cluster.internal.site.SitePolicy;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,10 @@ import java.util.Optional;
 
 /** Sites in a process of their own, each with its own key, model and connection. */
 final class SiteProcess {
+  static {
+    ConsoleLog.select();
+  }
+
   private SiteProcess() {}
 
   /**

@@ -1,6 +1,7 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.net.HostAndPort;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +20,10 @@ import java.util.concurrent.locks.LockSupport;
  * runs until it is ended.
  */
 public final class ThrottledLine {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final int PIECE = 16 << 10;
 
   private final double bytesPerNano;

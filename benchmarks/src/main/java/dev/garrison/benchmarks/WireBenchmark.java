@@ -30,6 +30,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.objectives.Objective;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -45,6 +46,10 @@ import org.apache.commons.cli.Options;
  * processes on this machine. Exit status 2 for a mistake of the user's.
  */
 public final class WireBenchmark {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int MLP_DIMENSION = 79_510;
   private static final int WARM_UP = 5;

@@ -3,6 +3,7 @@ package dev.garrison.cloud;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import java.time.Duration;
 import java.util.Arrays;
@@ -13,6 +14,10 @@ import java.util.List;
  * said no, 2 for a user error.
  */
 public final class Main {
+  static {
+    ConsoleLog.select();
+  }
+
   /** Amazon's checks of a new machine take minutes. */
   private static final Watch WATCH = new Watch(Duration.ofSeconds(5), Duration.ofMinutes(15));
 

@@ -3,6 +3,7 @@ package dev.garrison.deploy;
 import com.google.common.io.Closer;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import java.nio.file.Path;
 
@@ -12,6 +13,9 @@ import java.nio.file.Path;
  * and 2 for a user error; with {@code --runner}, the runner's status.
  */
 public final class Main {
+  static {
+    ConsoleLog.select();
+  }
 
   private Main() {}
 

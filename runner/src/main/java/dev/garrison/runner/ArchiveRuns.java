@@ -1,6 +1,7 @@
 package dev.garrison.runner;
 
 import com.google.common.base.Splitter;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.TrainedModel;
@@ -13,6 +14,10 @@ import java.util.List;
 
 /** Does the usual short tasks once, so that bin/share-classes can archive the classes they load. */
 final class ArchiveRuns {
+  static {
+    ConsoleLog.select();
+  }
+
   private ArchiveRuns() {}
 
   /** Takes a folder for the runs. */

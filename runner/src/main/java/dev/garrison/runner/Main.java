@@ -16,6 +16,7 @@ import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.internal.ShortForm;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.client.RemoteRun;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.LogTimes;
 import dev.garrison.runner.internal.NamedFileStream;
@@ -44,6 +45,10 @@ import java.util.stream.Stream;
  * diverged, 130 if the client disconnected from a remote run, which continues.
  */
 public final class Main {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final int USER_ERROR = 2;
   private static final int DIVERGED = 3;
 

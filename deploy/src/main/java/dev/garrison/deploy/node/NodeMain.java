@@ -7,6 +7,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.core.Failure;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndSignals;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -21,6 +22,10 @@ import java.util.Optional;
  * ended, 1 if the node could not start.
  */
 public final class NodeMain {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration WORKERS_LAST_WORDS = Duration.ofSeconds(8);
   private static final Duration SERVERS_LAST_WORDS = RunServer.LONGEST_CLOSE.plusSeconds(5);

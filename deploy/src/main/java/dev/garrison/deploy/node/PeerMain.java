@@ -8,6 +8,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndSignals;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -29,6 +30,10 @@ import java.util.stream.Collectors;
  * ends when its run does, or when it no longer hears from its deployer, which it tells how it went.
  */
 public final class PeerMain {
+  static {
+    ConsoleLog.select();
+  }
+
   /** The longest time that a node continues after its deployer has ended. */
   public static final Duration LAST_WORDS = Duration.ofSeconds(25);
 

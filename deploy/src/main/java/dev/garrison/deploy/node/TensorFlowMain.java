@@ -5,11 +5,16 @@ import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.TensorFlowServer;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndSignals;
 import java.time.Duration;
 
 /** The program of a deployed TensorFlow server. It runs as long as it hears from its deployer. */
 public final class TensorFlowMain {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private TensorFlowMain() {}

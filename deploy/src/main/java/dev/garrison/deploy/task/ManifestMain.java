@@ -8,6 +8,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.shards.Manifest;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.experiments.internal.votes.Vote;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
@@ -17,6 +18,10 @@ import java.util.stream.Stream;
 /** Makes manifests for a Spark job, whose archive does not have {@code garrison data}. */
 @Internal
 public final class ManifestMain {
+  static {
+    ConsoleLog.select();
+  }
+
   private ManifestMain() {}
 
   /**

@@ -6,6 +6,7 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.deploy.PluginNames;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.internal.ConsoleLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -14,6 +15,10 @@ import java.util.Map;
 /** Checks a run's options for Spark's estimators, before these spend a pass over their table. */
 @Internal
 public final class OptionsMain {
+  static {
+    ConsoleLog.select();
+  }
+
   private OptionsMain() {}
 
   /**

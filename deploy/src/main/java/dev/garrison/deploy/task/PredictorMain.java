@@ -6,6 +6,7 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.parquet.ColumnType;
 import dev.garrison.experiments.internal.tables.TypedRows;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.training.Prediction;
 import dev.garrison.runner.training.TrainedModel;
@@ -31,6 +32,10 @@ import java.util.List;
  */
 @Internal
 public final class PredictorMain {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final byte MISSING = 0;
   private static final byte NUMBER = 1;
   private static final byte TEXT = 2;

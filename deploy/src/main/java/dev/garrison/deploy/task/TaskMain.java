@@ -7,6 +7,7 @@ import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.Program;
 import dev.garrison.deploy.PluginNames;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.EndSignals;
 import dev.garrison.runner.internal.Terminal;
@@ -19,6 +20,10 @@ import java.io.IOException;
  * it was stopped.
  */
 public final class TaskMain {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final String HEADER =
       "Runs as one process of srun, mpirun or Kubernetes. Rank 0 is the parameter server,"
           + " every other rank a node. Takes the options of garrison train except --server."

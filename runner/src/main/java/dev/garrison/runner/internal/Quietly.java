@@ -7,7 +7,7 @@ import org.apache.logging.log4j.ThreadContext;
 /** Keeps the remarks on data out of the log, where they would be repeated. */
 @Internal
 public final class Quietly {
-  /** While a thread has this key, log4j2.xml drops its messages. */
+  /** While a thread has this key, garrison-log4j2.xml drops its messages. */
   private static final String QUIET = "garrison.quiet";
 
   private Quietly() {}

@@ -17,6 +17,7 @@ import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.cells.DurationUnit;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.training.Kinds;
@@ -36,6 +37,10 @@ import java.util.function.Supplier;
  * cannot be read.
  */
 public final class Data {
+  static {
+    ConsoleLog.select();
+  }
+
   /** The runner's, unless it is given another. */
   private static final Seed SEED = new Seed(0);
 

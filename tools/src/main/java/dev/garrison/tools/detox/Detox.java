@@ -2,6 +2,7 @@ package dev.garrison.tools.detox;
 
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
@@ -15,6 +16,10 @@ import org.apache.logging.log4j.Logger;
  * failed, 2 for a user error, 3 if the model diverged.
  */
 public final class Detox {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final Logger LOG = LogManager.getLogger();
 
   private Detox() {}

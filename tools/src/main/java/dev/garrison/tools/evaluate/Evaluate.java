@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
@@ -18,6 +19,10 @@ import java.util.Optional;
  * failed, 2 for a user error.
  */
 public final class Evaluate {
+  static {
+    ConsoleLog.select();
+  }
+
   private Evaluate() {}
 
   /**

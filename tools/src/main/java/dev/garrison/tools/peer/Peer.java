@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
@@ -16,6 +17,10 @@ import org.apache.logging.log4j.Logger;
  * failed, 2 for a user error, 3 if the model diverged.
  */
 public final class Peer {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final Logger LOG = LogManager.getLogger();
 
   private Peer() {}

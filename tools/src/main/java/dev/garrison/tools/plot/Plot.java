@@ -3,6 +3,7 @@ package dev.garrison.tools.plot;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.FigureFile;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.tools.redteam.Comparison;
 import dev.garrison.tools.signsgd.Method;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
  * run.
  */
 public final class Plot {
+  static {
+    ConsoleLog.select();
+  }
 
   private Plot() {}
 

@@ -2,6 +2,7 @@ package dev.garrison.tools.redteam;
 
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.cli.internal.TypedNames;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.Criterion;
@@ -17,6 +18,10 @@ import java.util.stream.IntStream;
 /** Writes the tables of Python's {@code garrison.compare}, once its red teams are done. */
 @Internal
 public final class CompareDefences {
+  static {
+    ConsoleLog.select();
+  }
+
   private CompareDefences() {}
 
   /**

@@ -3,6 +3,7 @@ package dev.garrison.tools.redteam;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.ShellWords;
 import dev.garrison.runner.cli.internal.TypedNames;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -15,6 +16,9 @@ import java.util.Optional;
  * 2 for a user error; 130 if a signal arrived before all runs were done.
  */
 public final class RedTeam {
+  static {
+    ConsoleLog.select();
+  }
 
   private RedTeam() {}
 

@@ -2,6 +2,7 @@ package dev.garrison.tools.redteam;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.EndSignals;
 import dev.garrison.runner.trainers.StopSignal;
@@ -11,6 +12,10 @@ import java.nio.file.Path;
 
 /** The program of a red team's processes on its own machine. They have nothing to save. */
 public final class TrialProcess {
+  static {
+    ConsoleLog.select();
+  }
+
   private TrialProcess() {}
 
   /**

@@ -12,6 +12,7 @@ import dev.garrison.core.internal.check.PluginChecks;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.config.SchemaArgument;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.options.internal.Flags;
@@ -27,6 +28,10 @@ import java.util.Set;
 
 /** Looks at a run again. Exit status 1 if it does not verify. */
 public final class Replay {
+  static {
+    ConsoleLog.select();
+  }
+
   private Replay() {}
 
   /**

@@ -2,6 +2,7 @@ package dev.garrison.tools.signsgd;
 
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -13,6 +14,9 @@ import java.util.Optional;
  * failed, 2 for a user error, 3 if the model diverged.
  */
 public final class SignSgd {
+  static {
+    ConsoleLog.select();
+  }
 
   private SignSgd() {}
 

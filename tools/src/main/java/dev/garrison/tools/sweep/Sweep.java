@@ -9,6 +9,7 @@ import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
@@ -29,6 +30,10 @@ import java.util.Set;
 
 /** The program {@code bin/sweep}. */
 public final class Sweep {
+  static {
+    ConsoleLog.select();
+  }
+
   private Sweep() {}
 
   /**

@@ -5,6 +5,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.options.internal.Parsers;
@@ -21,6 +22,10 @@ import java.util.Optional;
 
 /** Serves the page of a run until a signal comes. */
 public final class Watch {
+  static {
+    ConsoleLog.select();
+  }
+
   private Watch() {}
 
   /**

@@ -5,6 +5,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -17,6 +18,10 @@ import java.util.function.DoubleSupplier;
  * {@code garrison advise}: ranks defences on the user's data, and prints a command for the best.
  */
 public final class Advise {
+  static {
+    ConsoleLog.select();
+  }
+
   private Advise() {}
 
   /** Runs the program and ends the process with its status. */

@@ -22,6 +22,7 @@ import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.Terminal;
@@ -45,6 +46,10 @@ import org.apache.logging.log4j.LogManager;
 
 /** {@code garrison predict}. Exit status 0, 1 if the machine failed, 2 for a user error. */
 public final class Predict {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final String MODEL = "RUN_OR_EXPORT";
   private static final String OUTPUT = "output";
   private static final String HEADER =

@@ -5,6 +5,7 @@ import dev.garrison.cluster.internal.site.HomeModels;
 import dev.garrison.core.Failure;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.training.TrainedModel;
 import java.io.IOException;
@@ -14,6 +15,10 @@ import java.nio.file.Path;
 /** The process in which one untrusted model is read and votes. {@link VoterProcess} starts it. */
 @Internal
 public final class Voter {
+  static {
+    ConsoleLog.select();
+  }
+
   static final String VOTES = "votes";
   static final String CLAIMS = "claims.json";
 

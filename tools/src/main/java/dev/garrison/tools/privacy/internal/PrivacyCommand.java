@@ -14,6 +14,7 @@ import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +29,10 @@ import org.apache.commons.cli.Options;
 
 /** The command {@code garrison privacy}. Its exit status is 0, or 2 for a user error. */
 public final class PrivacyCommand {
+  static {
+    ConsoleLog.select();
+  }
+
   private static final String HEADER =
       "Plans differentially private training, or shows what a site has spent. To plan, give --rate and two of --noise, --steps and --epsilon; the third is printed first.\n\nOptions:";
   private static final String FOOTER =

@@ -2,6 +2,7 @@ package dev.garrison.tools.site.internal;
 
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.LogTimes;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
@@ -10,6 +11,10 @@ import java.util.concurrent.CancellationException;
 
 /** {@code garrison site}. Its help lists the exit statuses. */
 public final class Site {
+  static {
+    ConsoleLog.select();
+  }
+
   private Site() {}
 
   /** Runs the program and ends the process with its status. */
