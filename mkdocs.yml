@@ -42,6 +42,8 @@ nav:
           - docs/simulation.md
           - docs/certified.md
           - docs/plugins.md
+          - docs/graphs.md
+          - docs/embedding.md
       - Federations:
           - docs/sites.md
           - docs/members.md

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Compiles a rule in my-src, and runs its tests in my-tests. See docs/plugins.md. -->
+<!-- Compiles the plugins in my-src, and runs their tests in my-tests. See docs/plugins.md. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.example</groupId>
@@ -26,10 +26,10 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- Attacks, models and training need garrison-runner in its place -->
+    <!-- Rules without TensorFlow need only garrison-aggregators in its place -->
     <dependency>
       <groupId>dev.garrison</groupId>
-      <artifactId>garrison-aggregators</artifactId>
+      <artifactId>garrison-runner</artifactId>
       <version>${garrison.version}</version>
     </dependency>
     <dependency>

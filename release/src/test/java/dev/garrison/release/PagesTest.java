@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -68,6 +69,20 @@ class PagesTest {
         assertDoesNotThrow(() -> parse(arguments), page + ": " + arguments);
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "plugins, plugin, my-src/org/example/ClippedMean.java",
+    "graphs, plugin, my-src/org/example/Echoes.java",
+    "graphs, plugin, my-src/org/example/DilatedNet.java",
+    "graphs, plugin, my-src/org/example/GraphMedian.java",
+    "embedding, application, src/main/java/org/example/App.java"
+  })
+  void aGuideShowsItsExampleAsItIs(String page, String project, String file) throws IOException {
+    assertEquals(
+        Desk.read("examples/" + project + "/" + file),
+        PageCommands.read(Desk.ROOT.resolve("docs/" + page + ".md")).sources().get(file));
   }
 
   @Test
