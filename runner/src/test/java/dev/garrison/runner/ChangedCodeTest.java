@@ -18,6 +18,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.Outcome;

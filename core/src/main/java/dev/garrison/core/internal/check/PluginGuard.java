@@ -84,7 +84,7 @@ public final class PluginGuard {
     findings.warn(problem);
   }
 
-  /** Makes a call, and throws {@link UserException} if the run's result would be wrong. */
+  /** Makes a call, and throws a UserException if the run's result would be wrong. */
   public void call(PluginCall call) {
     if (isInTrial()) {
       findings.isTried = true;
