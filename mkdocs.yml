@@ -42,6 +42,7 @@ nav:
           - docs/simulation.md
           - docs/certified.md
           - docs/plugins.md
+          - docs/plugin-checks.md
           - docs/graphs.md
           - docs/embedding.md
       - Federations:
