@@ -257,8 +257,7 @@ public final class TrainedModel implements AutoCloseable {
           examples,
           (outputs, number) -> {
             if (outputs.length != width) {
-              throw new UserException(
-                  "the model has several outputs per example, so it cannot vote; give it alone to garrison predict");
+              throw new UserException(InferenceSession.SEVERAL_TARGETS);
             }
             each.accept(Ballots.vote(schema.label(), outputs, 0));
           });

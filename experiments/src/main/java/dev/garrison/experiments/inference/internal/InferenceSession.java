@@ -32,6 +32,10 @@ import org.tensorflow.types.TFloat32;
 /** A graph with its weights, ready to compute. Any thread. */
 public final class InferenceSession implements AutoCloseable {
 
+  /** Why a model with several targets is refused in a vote. */
+  public static final String SEVERAL_TARGETS =
+      "the model has several outputs per example, so it cannot vote; give it alone to garrison predict";
+
   private final InferenceGraph function;
   private final DataShape data;
   private final Graph graph;
