@@ -37,9 +37,14 @@ class OwnDataTest {
     float[] prices = Floats.toArray(Stream.of(rows.x).map(row -> 500_000 + 2 * row[3]).toList());
     try (TrainedRun run =
         Training.fit(
-            settings().steps(150).data(Dataset.of(rows.x, prices)).model(new Linregnet()))) {
-      // A twentieth of the prices' deviation
-      assertEquals(520_000, run.model().predict(0, 0, 6, 10_000).value(), 2_000);
+            settings()
+                .steps(150)
+                .aggregator("average")
+                .learningRate("fixed,initial-rate:0.2")
+                .data(Dataset.of(rows.x, prices))
+                .model(new Linregnet()))) {
+      // A four-hundredth of the prices' deviation
+      assertEquals(520_000, run.model().predict(0, 0, 6, 10_000).value(), 100);
     }
   }
 
