@@ -21,8 +21,10 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.internal.vote.PackedModels;
 import dev.garrison.runner.internal.vote.VoteScores;
+import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.ObservedRun;
 import dev.garrison.runner.training.RunObserver;
@@ -164,6 +166,30 @@ class EnsembleTrainerTest {
     assertTrue(clean.honest().stream().allMatch(Optional::isPresent));
     assertEquals(clean.honest(), absurd.honest());
     assertNotEquals(clean.models, absurd.models);
+  }
+
+  /** Trains with the recommended options, and returns the hash of each exported model. */
+  private List<String> exported(String run, String name) {
+    Path export = folder.resolve(name);
+    Training.run(
+        RunConfig.of(
+            options(USUAL.replace("--lr fixed,initial-rate:0.2", run) + "--export-dir " + export)));
+    return IntStream.range(0, 5)
+        .mapToObj(id -> StoredModel.read(EnsembleFile.exportOf(export, id), 1).hash())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ill", "dose"})
+  void neitherTheRecommendedStepsNorTheClassCorrectionLetALiarChangeAnHonestExport(String label)
+      throws IOException {
+    List<String> clean = exported(rehearsal(label, 60, 1), "clean");
+    String run = rehearsal(label, 900, 1e9);
+    Path liar = folder.resolve("0.csv");
+    Files.writeString(liar, Files.readString(liar).replace("true", "false"));
+    List<String> attacked = exported(run, "attacked");
+    assertEquals(clean.subList(1, 5), attacked.subList(1, 5));
+    assertNotEquals(clean.get(0), attacked.get(0));
   }
 
   @Test
