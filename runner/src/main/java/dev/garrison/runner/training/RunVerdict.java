@@ -8,6 +8,7 @@ import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.RunNotes;
@@ -45,6 +46,7 @@ final class RunVerdict {
   private final List<String> doubts;
   private final boolean ofTable;
   private final boolean constantRate;
+  private final boolean localSteps;
   private Map<String, Double> importance = Map.of();
   private final LossTrend trend = new LossTrend();
   private Optional<String> note = Optional.empty();
@@ -69,6 +71,10 @@ final class RunVerdict {
             : TableFindings.of(parts.experiment().train());
     doubts = findings.map(found -> doubts(found, parts)).orElse(List.of());
     ofTable = parts.experiment().schema().inputs() instanceof TableInputs;
+    localSteps =
+        parts.config().isServed()
+            && parts.config().rounds().localSteps() > 0
+            && !(parts.experiment() instanceof Tensors);
     constantRate = parts.config().learningRate().name().equals("fixed");
     mayBeCount =
         findings.isPresent()
@@ -111,8 +117,13 @@ final class RunVerdict {
 
   /** Takes the final scores. A run that stopped early gets no advice to train longer. */
   void conclude(Scorecard scores, boolean complete) {
-    note = complete ? trend.note(constantRate) : Optional.empty();
+    note = complete ? trend.note(constantRate).map(this::withLocalRate) : Optional.empty();
     card = scores;
+  }
+
+  /** The server applies deltas in full, so only the workers' rate can usefully rise. */
+  private String withLocalRate(String advice) {
+    return localSteps ? advice.replace("--lr", "--local-learning-rate") : advice;
   }
 
   /** Checks how the final model fits. A finding replaces the advice to train longer. */
