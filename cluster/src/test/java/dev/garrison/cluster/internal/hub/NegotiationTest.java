@@ -3,6 +3,7 @@ package dev.garrison.cluster.internal.hub;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.proto.HeldTensor;
 import dev.garrison.cluster.internal.proto.Hello;
 import dev.garrison.cluster.internal.proto.Task;
@@ -22,6 +23,17 @@ class NegotiationTest {
   private static void assertNeeds(String what, Task.Builder task) {
     String refusal = new Negotiation(FIRST, task.build()).refusal().orElseThrow();
     assertTrue(refusal.startsWith("the run needs " + what), refusal);
+  }
+
+  @Test
+  void aSiteThatFitsNoBiasStillJoinsAndIsNamed() {
+    Task task = task().addFeatures(SiteFeatures.OWN_BIAS).build();
+    Hello earlier = Hello.newBuilder().addProtocols(2).addCodecs("top-k").build();
+    Negotiation negotiation = new Negotiation(earlier, task);
+
+    assertTrue(negotiation.refusal().isEmpty());
+    assertEquals(0, negotiation.agreed().getFeaturesCount());
+    assertTrue(negotiation.missingBias().isPresent());
   }
 
   @Test
