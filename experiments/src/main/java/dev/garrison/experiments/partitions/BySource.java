@@ -9,9 +9,13 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourcePacking;
 
-/** Keeps each source's rows with one worker, so that f counts sources. Immutable. */
+/**
+ * Keeps each source's rows with one worker, so that f counts sources. Unless the packing is hashed,
+ * the sources that look faulty share one worker. Immutable.
+ */
 @Plugin(name = BySource.NAME, summary = "each source's rows stay with one worker; see --source")
 @Internal
 public final class BySource implements Partition {
@@ -46,7 +50,7 @@ public final class BySource implements Partition {
     int[] packing =
         hashed
             ? SourcePacking.byName(sources.names(), workers)
-            : SourcePacking.bySize(sources.sizes(), workers);
+            : SourcePacking.bySize(sources.sizes(), SourceAudit.of(data)::isSuspect, workers);
     int[][] shards = sources.rowsByGroup(packing, workers);
     for (int worker = 0; worker < workers; worker++) {
       if (shards[worker].length == 0) {

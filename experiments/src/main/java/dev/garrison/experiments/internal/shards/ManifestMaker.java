@@ -163,7 +163,9 @@ public final class ManifestMaker {
         "mapping",
         "reading",
         "revision",
-        "sheet");
+        "sheet",
+        "source",
+        "exclude-sources");
   }
 
   private static void refuse(String option, PluginSpec data, String why, String... arguments) {

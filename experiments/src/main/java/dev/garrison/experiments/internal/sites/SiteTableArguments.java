@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.sites;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
+import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
@@ -24,6 +25,14 @@ public record SiteTableArguments(
             help =
                 "under a privacy budget, whether a quoted cell may hold lines that look like rows")
         boolean lineBreaks) {
+  /** Refuses a column of sources, which would protect nothing within one site. */
+  public SiteTableArguments {
+    if (further.source().isPresent()) {
+      throw new UserException(
+          "csv: source: a site is one source, whatever its rows say; leave it out, and give the column to drop");
+    }
+  }
+
   /**
    * Without such line breaks.
    *

@@ -2,14 +2,18 @@ package dev.garrison.experiments.internal.splits;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.Draws;
+import dev.garrison.experiments.internal.sources.SourcePacking;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -72,6 +76,25 @@ public final class HeldOut {
     Draws.shuffle(order, seed.random());
     int count = Ints.constrainToRange((int) Math.round(share * size), 1, size - 1);
     return new HeldOut(size, Arrays.stream(order, 0, count));
+  }
+
+  /** Draws a share of each source's rows, whatever the other sources hold. Each keeps a row. */
+  @Internal
+  public static HeldOut perSource(RowSources sources, double share, Seed seed) {
+    int[][] rows = sources.rows();
+    IntStream.Builder held = IntStream.builder();
+    int size = 0;
+    for (int source = 0; source < rows.length; source++) {
+      int[] own = rows[source];
+      SplittableRandom random =
+          seed.derive("source", SourcePacking.hash(sources.names().get(source))).random();
+      Draws.shuffle(own, random);
+      // Rounding at random gives tiny sources the right share on average
+      int count = Math.min(own.length - 1, (int) (share * own.length + Draws.uniform(random)));
+      Arrays.stream(own, 0, Math.max(0, count)).forEach(held);
+      size += own.length;
+    }
+    return new HeldOut(size, held.build());
   }
 
   /**

@@ -113,7 +113,17 @@ final class ColumnSurvey {
 
   /** Whether it looks as if each value were a class. */
   boolean holdsClasses() {
-    return kind() != Kind.NUMBER || (!fractions && distinctCount <= MOST_NUMBERED_CLASSES);
+    return kind() != Kind.NUMBER || holdsFewIntegers();
+  }
+
+  /** Returns whether its numbers could be classes. */
+  boolean holdsFewIntegers() {
+    return !fractions && distinctCount <= MOST_NUMBERED_CLASSES;
+  }
+
+  /** Returns the kind of most cells that are not words. */
+  Kind valueKind() {
+    return numbers >= dates ? Kind.NUMBER : Kind.DATE;
   }
 
   /** Whether the literal reading makes categories of it. */

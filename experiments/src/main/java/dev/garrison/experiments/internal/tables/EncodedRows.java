@@ -6,6 +6,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -27,6 +28,7 @@ final class EncodedRows implements Dataset {
   private final List<double[]> rows;
   private final DataShape shape;
   private final Label label;
+  private final Schema schema;
   private final SchemaAnnotations annotations;
   private final RowEncoder encoder;
   private final TableFindings findings;
@@ -42,6 +44,7 @@ final class EncodedRows implements Dataset {
     rows = examples.values();
     shape = schema.shape();
     label = schema.label();
+    this.schema = schema;
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, notes));
     long inputs = (long) rows.size() * encoder.width();
     stored = new float[inputs <= MOST_STORED_INPUTS ? (int) inputs : 0];
@@ -63,6 +66,12 @@ final class EncodedRows implements Dataset {
   @Override
   public DataShape shape() {
     return shape;
+  }
+
+  /** Findings about sources name columns and classes. Other tables keep the released answer. */
+  @Override
+  public Schema schema() {
+    return examples.sources().isPresent() ? schema : Dataset.super.schema();
   }
 
   @Override
@@ -117,6 +126,11 @@ final class EncodedRows implements Dataset {
         : OptionalDouble.of(examples.times().get(index));
   }
 
+  @Override
+  public Optional<RowSources> rowSources() {
+    return examples.sources();
+  }
+
   private double rawTarget(int index) {
     double[] row = rows.get(index);
     return row[row.length - 1];
@@ -134,6 +148,7 @@ final class EncodedRows implements Dataset {
       bytes.clear().asFloatBuffer().put(inputs);
       contents.putBytes(bytes);
     }
+    examples.sources().ifPresent(sources -> sources.addTo(contents));
     return DatasetFingerprint.of(
         this,
         label instanceof Label.Classes classes ? classes.names() : List.of(),

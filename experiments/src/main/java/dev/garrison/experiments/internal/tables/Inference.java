@@ -49,6 +49,9 @@ final class Inference {
   /** Columns whose cells are all taken as they are written. */
   private final Set<String> asWords;
 
+  private final Optional<SourceColumn> source;
+  private Optional<SourceVote> vote = Optional.empty();
+  private Optional<Predicate<Row>> strayLabels = Optional.empty();
   private long rows;
   private boolean summarizes;
   private boolean sharded;
@@ -60,6 +63,7 @@ final class Inference {
     this.request = request;
     names = file.names();
     notes = file.notes();
+    source = SourceColumn.of(file, options, row -> false);
     missing =
         new MissingValues(
             request.missingValues(), file.format().literal(), options.followsMetadata());
@@ -95,10 +99,13 @@ final class Inference {
             file,
             likelyLabel,
             IntStream.range(0, names.size())
+                .filter(k -> source.isEmpty() || source.get().position() != k)
                 .filter(k -> declared.getOrDefault(k, Kind.DROP) == Kind.DROP));
+    vote = source.map(column -> new SourceVote(column.position(), likelyLabel));
     survey(search);
     int label = resolve(IntStream.range(0, names.size()).filter(k -> !isSpare(k)).max().orElse(0));
     checkRepeats(label);
+    vote.ifPresent(votes -> follow(votes, label));
     treatKeys(search, label);
     List<Field> all = new ArrayList<>();
     ImmutableList.Builder<String> ignored = ImmutableList.builder();
@@ -122,6 +129,26 @@ final class Inference {
     Fields fields = new Fields(all, ignored.build());
     ValueParser.confer(fields.parsers(), Notation.USUAL);
     return fields;
+  }
+
+  private void follow(SourceVote votes, int label) {
+    notes.findings().leaveOut(names.get(source.orElseThrow().position()), "the rows' source");
+    for (int k = 0; k < names.size(); k++) {
+      int column = k;
+      if (!declared.containsKey(k) && (k != label || request.classes().isEmpty())) {
+        votes.overrule(k, surveys.get(k)).ifPresent(kind -> declared.put(column, kind));
+      }
+    }
+    if (!declared.containsKey(label)
+        && request.classes().isEmpty()
+        && !surveys.get(label).holdsClasses()) {
+      strayLabels = votes.strayLabels();
+    }
+  }
+
+  /** Returns whether most sources have outvoted a row's kind of label. */
+  boolean hasStrayLabel(Row row) {
+    return strayLabels.isPresent() && strayLabels.get().test(row);
   }
 
   /** What was seen of a column; empty if an argument gives its kind. */
@@ -167,7 +194,18 @@ final class Inference {
               "the key by which the rows are split");
     } else if (request.testFile().isEmpty()) {
       keys.filter(KeyColumn::repeats).findFirst().ifPresent(key -> search.warn(key, options));
+    } else if (source.isPresent() && options.identifiers() == TableOptions.Identifiers.DROP) {
+      keys.filter(key -> key.name() != KeyName.NONE && !declared.containsKey(key.position()))
+          .forEach(key -> leaveOutItem(key.position()));
     }
+  }
+
+  /**
+   * Several sources often label one item, whose key would only let a model memorize their answers.
+   */
+  private void leaveOutItem(int k) {
+    tellOfIdentifier(k);
+    declared.put(k, Kind.DROP);
   }
 
   /**
@@ -269,6 +307,10 @@ final class Inference {
         .map(name -> names.resolve("split-by", name, last))
         .filter(group -> group != label)
         .ifPresent(group -> declared.putIfAbsent(group, Kind.DROP));
+    source
+        .map(SourceColumn::position)
+        .filter(k -> k != label)
+        .ifPresent(k -> declared.putIfAbsent(k, Kind.DROP));
     return label;
   }
 
@@ -280,10 +322,17 @@ final class Inference {
     int width = names.size() - Collections.frequency(declared.values(), Kind.DROP);
 
     for (Row row = file.next(); row != null; row = file.next()) {
+      if (source.isPresent() && source.get().excludes(row)) {
+        continue;
+      }
       if (row.width() == names.size()) {
         search.add(row);
         for (int k : kept) {
+          long present = surveys.get(k).present();
           boolean word = surveys.get(k).add(row, k);
+          if (vote.isPresent() && surveys.get(k).present() > present) {
+            vote.get().add(row, k, word);
+          }
           if (word
               && options.identifiers() == TableOptions.Identifiers.DROP
               && words.get(k).size() <= TableLimits.CATEGORIES) {
@@ -453,7 +502,9 @@ final class Inference {
         declared.getOrDefault(
             label,
             task.orElse(
-                surveys.get(label).holdsClasses() || asWords.contains(names.get(label))
+                surveys.get(label).holdsClasses()
+                        || strayLabels.isPresent()
+                        || asWords.contains(names.get(label))
                     ? Kind.CATEGORY
                     : Kind.NUMBER));
     if (kind == Kind.DROP || kind == Kind.DATE || kind != task.orElse(kind)) {

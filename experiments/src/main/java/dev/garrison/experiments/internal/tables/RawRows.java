@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.TableLimits;
@@ -30,6 +31,7 @@ final class RawRows {
   private final ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
   private final ImmutableLongArray.Builder keys = ImmutableLongArray.builder();
   private final List<String> named = new ArrayList<>();
+  private Optional<SourceColumn> source = Optional.empty();
   private long mistakes;
   private long dropped;
   private long unlabelled;
@@ -51,7 +53,7 @@ final class RawRows {
    */
   static Rows read(
       TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
-    return read(file, fields, missing, hashes, row -> {});
+    return read(file, fields, missing, hashes, Optional.empty(), row -> {});
   }
 
   /** The same, and shows each row that becomes an example to a listener. */
@@ -60,8 +62,12 @@ final class RawRows {
       Fields fields,
       TableInputs.Missing missing,
       Optional<SplitKeys> hashes,
+      Optional<SourceColumn> source,
       Consumer<Row> examples) {
-    return new RawRows(file, fields, missing, hashes).all(examples);
+    source.ifPresent(column -> column.checkUnused(fields));
+    RawRows reader = new RawRows(file, fields, missing, hashes);
+    reader.source = source;
+    return reader.all(examples);
   }
 
   /** Refuses a table before it fills the heap. */
@@ -115,7 +121,12 @@ final class RawRows {
     new Fields(fields.inputs(), fields.ignored()).tell(notes, missing == TableInputs.Missing.MEAN);
     fields.label().tellUnknown(notes);
     Placeholders.check(fields, rows, notes);
-    return new Rows(rows, lines.build(), keys.build());
+    return new Rows(
+        rows,
+        lines.build(),
+        keys.build(),
+        ImmutableDoubleArray.of(),
+        source.map(SourceColumn::finish));
   }
 
   private UserException refusal() {
@@ -132,6 +143,9 @@ final class RawRows {
   }
 
   private void add(Row row, Consumer<Row> examples) throws Mistake {
+    if (source.isPresent() && !source.get().admits(row)) {
+      return;
+    }
     Optional<double[]> values = values(row);
     if (values.isEmpty()) {
       return;
@@ -142,6 +156,7 @@ final class RawRows {
     if (mistakes == 0) {
       rows.add(values.get());
       lines.add(row.line());
+      source.ifPresent(column -> column.add(row));
       examples.accept(row);
       checkRoom(rows.size(), lacking.length, notes);
     }

@@ -2,7 +2,9 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.experiments.RowSources;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -12,14 +14,21 @@ import java.util.stream.IntStream;
  * @param lines each row's line in its file
  * @param keys each row's split key; empty if the split is random
  * @param times each row's time; empty unless the latest rows are held out
+ * @param sources who supplied each row, if a column says so
  */
 record Rows(
     List<double[]> values,
     ImmutableLongArray lines,
     ImmutableLongArray keys,
-    ImmutableDoubleArray times) {
+    ImmutableDoubleArray times,
+    Optional<RowSources> sources) {
   Rows(List<double[]> values, ImmutableLongArray lines, ImmutableLongArray keys) {
-    this(values, lines, keys, ImmutableDoubleArray.of());
+    this(values, lines, keys, ImmutableDoubleArray.of(), Optional.empty());
+  }
+
+  /** Returns the same rows with what a split goes by. */
+  Rows splitBy(ImmutableLongArray newKeys, ImmutableDoubleArray newTimes) {
+    return new Rows(values, lines, newKeys, newTimes, sources);
   }
 
   int size() {
@@ -44,6 +53,7 @@ record Rows(
             : ImmutableLongArray.copyOf(IntStream.of(indices).mapToLong(keys::get)),
         times.isEmpty()
             ? times
-            : ImmutableDoubleArray.copyOf(IntStream.of(indices).mapToDouble(times::get)));
+            : ImmutableDoubleArray.copyOf(IntStream.of(indices).mapToDouble(times::get)),
+        sources.map(all -> all.only(indices)));
   }
 }

@@ -4,6 +4,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
@@ -18,7 +19,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -37,6 +40,7 @@ final class SchemaFit {
   private final boolean dropsConstants;
   private final List<String> constants = new ArrayList<>();
   private final Set<String> constantWords = new HashSet<>();
+  private Optional<SourceScaling> sources = Optional.empty();
 
   /**
    * @param all the file's rows, the training rows among them
@@ -55,6 +59,11 @@ final class SchemaFit {
     this.train = train;
     this.all = all;
     notes = file.notes();
+  }
+
+  /** Keeps a few sources of the training rows from deciding a scaling or the categories' order. */
+  void bySource(RowSources ofTrain) {
+    sources = Optional.of(new SourceScaling(ofTrain));
   }
 
   Schema schema() {
@@ -107,8 +116,7 @@ final class SchemaFit {
           return ConstantColumns.of(field, values.length == 0 ? 0 : values[0]);
         }
       }
-      return new Column.Numeric(
-          field.name(), field.kind() == Kind.DATE, scaling(field, values), mean(values));
+      return numeric(k, values);
     }
     List<String> words = field.vocabulary().words();
     ImmutableList<String> categories =
@@ -116,6 +124,9 @@ final class SchemaFit {
             .mapToObj(word -> words.get((int) word))
             .distinct()
             .collect(toImmutableList());
+    if (sources.isPresent()) {
+      categories = ImmutableList.sortedCopyOf(categories);
+    }
     if (categories.size() > TableLimits.CATEGORIES) {
       throw ColumnAdvice.tooMany(field, Integer.toString(categories.size()), notes);
     }
@@ -136,6 +147,17 @@ final class SchemaFit {
     return new Column.Categorical(field.name(), categories);
   }
 
+  private Column.Numeric numeric(int k, double[] values) {
+    Field field = fields.all().get(k);
+    Function<double[], Column.Numeric> fit =
+        cells ->
+            new Column.Numeric(
+                field.name(), field.kind() == Kind.DATE, scaling(field, cells), mean(cells));
+    return sources
+        .map(vote -> vote.confirm(row -> train.get(row)[k], fit))
+        .orElseGet(() -> fit.apply(values));
+  }
+
   /** What is stored with the {@link #schema}, which must have been made. */
   SchemaAnnotations annotations() {
     return SchemaAnnotations.NONE
@@ -147,7 +169,7 @@ final class SchemaFit {
   private Label label(int k) {
     Field field = fields.label();
     if (field.kind() == Kind.NUMBER) {
-      return new Label.Value(field.name(), scaling(field, values(k)));
+      return new Label.Value(field.name(), numeric(k, values(k)).scaling());
     }
     List<String> words = field.vocabulary().words();
     if (words.size() < 2) {

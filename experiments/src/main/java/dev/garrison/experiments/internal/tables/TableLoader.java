@@ -38,6 +38,7 @@ final class TableLoader {
   private final List<Runnable> heldBack = new ArrayList<>();
   private final List<Field> used = new ArrayList<>();
   private Optional<OtherReadings> guesses = Optional.empty();
+  private Optional<SourceColumn> source = Optional.empty();
 
   /** The test rows are empty where they have their own file. */
   private record Parts(Rows train, Rows test) {}
@@ -148,7 +149,8 @@ final class TableLoader {
       Fields fields = new Matching(file, schema, annotations).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
-      Rows rows = read(file, fields, Matching.table(schema, notes).missing(), split::add);
+      source = SourceColumn.of(file, options, row -> false);
+      Rows rows = read(file, fields, Matching.table(schema, notes).missing(), source, split::add);
       fields.compareUnits(annotations);
       file.warnOfUnusedValues();
       Outliers.check(fields, rows, notes);
@@ -173,7 +175,8 @@ final class TableLoader {
     }
     try (TableFile file = open()) {
       TableSplit split = new TableSplit(request, options, file, fields);
-      Rows rows = read(file, fields, request.missing(), split::add);
+      source = SourceColumn.of(file, options, guesses.orElseThrow().inference()::hasStrayLabel);
+      Rows rows = read(file, fields, request.missing(), source, split::add);
       guesses.orElseThrow().warnOfTask(rows);
       if (file.isText() && Fallbacks.isOfFirstVersion(request, options)) {
         guesses.orElseThrow().warnOfLiteral();
@@ -191,6 +194,7 @@ final class TableLoader {
       SchemaFit fit =
           new SchemaFit(
               file, fields, request, parts.train().values(), rows.values(), dropsConstants);
+      parts.train().sources().ifPresent(fit::bySource);
       Schema schema = fit.schema();
       return table(schema, fit.annotations(), parts);
     }
@@ -200,7 +204,10 @@ final class TableLoader {
     return new TableReview(options, fields, guesses.map(OtherReadings::inference), notes);
   }
 
-  /** Test rows all stay, since new rows will have such cells too. */
+  /**
+   * Test rows all stay, since new rows will have such cells too. So do rows with sources: they are
+   * evidence, and no source may decide about another's rows.
+   */
   private Parts withoutOutliers(Fields fields, Parts parts) {
     Inference inference = guesses.orElseThrow().inference();
     Rows train =
@@ -209,6 +216,7 @@ final class TableLoader {
             parts.train(),
             field ->
                 (field.kind() == Kind.DATE ? options.followsMetadata() : options.isThorough())
+                    && source.isEmpty()
                     && inference.guessed(field.position()).isPresent(),
             notes);
     Outliers.check(fields, parts.test(), notes);
@@ -234,11 +242,15 @@ final class TableLoader {
   }
 
   private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
-    return read(file, fields, missing, row -> {});
+    return read(file, fields, missing, source.flatMap(column -> column.in(file)), row -> {});
   }
 
   private Rows read(
-      TableFile file, Fields fields, TableInputs.Missing missing, Consumer<Row> examples) {
+      TableFile file,
+      Fields fields,
+      TableInputs.Missing missing,
+      Optional<SourceColumn> sources,
+      Consumer<Row> examples) {
     file.checkConversions(fields);
     used.addAll(fields.all());
     Optional<SplitKeys> keys =
@@ -248,7 +260,7 @@ final class TableLoader {
     if (options.isThorough()) {
       keys.ifPresent(SplitKeys::allowBlanks);
     }
-    return RawRows.read(file, fields, missing, keys, examples);
+    return RawRows.read(file, fields, missing, keys, sources, examples);
   }
 
   /** Takes the test rows out; both parts keep the file's order. */

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.sources.SourceList;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param mapping file that renames columns, replaces cells and converts units
  * @param revision of the reader, which stored runs keep
  * @param sheet of a workbook
+ * @param source the column that says who supplied each row
+ * @param excludeSources the sources whose rows are left out
  */
 public record TableOptions(
     @Arg(
@@ -57,7 +60,19 @@ public record TableOptions(
             name = "sheet",
             help =
                 "of a workbook, by name or by position from 0 on; unset: the first that has the table")
-        Optional<String> sheet) {
+        Optional<String> sheet,
+    @Internal
+        @Arg(
+            name = "source",
+            help =
+                "column that says who supplied each row, and is no input; see --source; unset: none")
+        Optional<String> source,
+    @Internal
+        @Arg(
+            name = SourceList.ARGUMENT,
+            help =
+                "sources whose rows are left out, as a+b, with %2B for a plus sign and %2C for a comma; unset: none")
+        Optional<String> excludeSources) {
   /** Every argument's default. */
   public static final TableOptions DEFAULTS =
       new TableOptions(
@@ -67,6 +82,8 @@ public record TableOptions(
           Identifiers.KEEP,
           Optional.empty(),
           2,
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty());
 
   /** How test rows are chosen. */
@@ -88,6 +105,37 @@ public record TableOptions(
     if (splitBy.isPresent() && split.equals(Optional.of(Method.RANDOM))) {
       throw new UserException("csv: split-by splits by a hash; leave split:random out");
     }
+    if (excludeSources.isPresent() && source.isEmpty()) {
+      throw new UserException(
+          "csv: exclude-sources needs the sources' column; name it with --source");
+    }
+  }
+
+  /**
+   * Creates the options of a table without sources.
+   *
+   * @deprecated use the constructor that takes them
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public TableOptions(
+      Optional<Method> split,
+      Optional<String> splitBy,
+      boolean calendar,
+      Identifiers identifiers,
+      Optional<Path> mapping,
+      int revision,
+      Optional<String> sheet) {
+    this(
+        split,
+        splitBy,
+        calendar,
+        identifiers,
+        mapping,
+        revision,
+        sheet,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -120,7 +168,8 @@ public record TableOptions(
   }
 
   TableOptions withCalendar() {
-    return new TableOptions(split, splitBy, true, identifiers, mapping, revision, sheet);
+    return new TableOptions(
+        split, splitBy, true, identifiers, mapping, revision, sheet, source, excludeSources);
   }
 
   boolean is(Method method) {

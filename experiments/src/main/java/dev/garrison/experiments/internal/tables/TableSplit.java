@@ -46,7 +46,7 @@ final class TableSplit {
   /** The rows with what this split and later ones, such as that for validation, go by. */
   Rows keyed(Rows rows) {
     if (options.is(TableOptions.Method.LATEST)) {
-      return new Rows(rows.values(), rows.lines(), ImmutableLongArray.of(), order(rows));
+      return rows.splitBy(ImmutableLongArray.of(), order(rows));
     } else if (!options.is(TableOptions.Method.INPUTS)) {
       return rows;
     }
@@ -57,7 +57,7 @@ final class TableSplit {
         keys.add(input.name(), k, input.vocabulary().words());
       }
     }
-    return new Rows(rows.values(), rows.lines(), keys.within(rows.keys()));
+    return rows.splitBy(keys.within(rows.keys()), ImmutableDoubleArray.of());
   }
 
   private ImmutableDoubleArray order(Rows rows) {
@@ -104,7 +104,9 @@ final class TableSplit {
     HeldOut division =
         options.hashes() || options.is(TableOptions.Method.INPUTS)
             ? HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed)
-            : HeldOut.atRandom(size, request.testShare(), seed);
+            : rows.sources()
+                .map(sources -> HeldOut.perSource(sources, request.testShare(), seed))
+                .orElseGet(() -> HeldOut.atRandom(size, request.testShare(), seed));
     if (memory.isPresent()) {
       return memory.get().divide(rows.keys(), division, seed, notes);
     }

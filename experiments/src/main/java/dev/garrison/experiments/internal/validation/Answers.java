@@ -72,6 +72,13 @@ public final class Answers {
     return value * value;
   }
 
+  /** Returns the answers at some positions. */
+  public Answers only(int[] positions) {
+    Answers selected = new Answers();
+    IntStream.of(positions).mapToObj(all::get).forEach(selected.all::add);
+    return selected;
+  }
+
   /** In the order in which they were added. */
   public List<Answer> all() {
     return Collections.unmodifiableList(all);

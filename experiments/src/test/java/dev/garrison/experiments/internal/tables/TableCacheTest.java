@@ -25,6 +25,8 @@ class TableCacheTest {
           TableOptions.Identifiers.DROP,
           Optional.empty(),
           3,
+          Optional.empty(),
+          Optional.empty(),
           Optional.empty());
 
   @TempDir private Path folder;

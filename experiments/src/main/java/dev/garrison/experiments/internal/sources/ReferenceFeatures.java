@@ -1,0 +1,95 @@
+package dev.garrison.experiments.internal.sources;
+
+import dev.garrison.core.Batch;
+import dev.garrison.core.Seed;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.Draws;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+
+/**
+ * Turns a row into the features of the {@link ReferenceModel}: a constant, the inputs, and random
+ * hinges of one or two inputs, which let it see curves and interactions. All are bounded, so that
+ * no cell outweighs the others. Not thread-safe.
+ */
+final class ReferenceFeatures {
+  /** More inputs are added up in this many features. */
+  private static final int MAX_INPUTS = 256;
+
+  private static final int MAX_HINGES = 80;
+  private static final double MAX_INPUT = 4;
+  private static final double MAX_LABEL = 8;
+
+  private record Hinge(int first, int second, double weight, double bias) {}
+
+  private final Dataset data;
+  private final Batch batch;
+  private final int inputs;
+  private final Hinge[] hinges;
+  private final double[] features;
+
+  ReferenceFeatures(Dataset data) {
+    this.data = data;
+    batch = new Batch(data.shape(), 1);
+    inputs = Math.min(MAX_INPUTS, data.shape().features());
+    hinges = new Hinge[Math.min(MAX_HINGES, 12 * inputs)];
+    SplittableRandom random = new Seed(0).derive("hinges").random();
+    for (int k = 0; k < hinges.length; k++) {
+      hinges[k] =
+          new Hinge(
+              1 + k % inputs,
+              1 + (int) (inputs * Draws.uniform(random)),
+              k < inputs ? 0 : Math.signum(Draws.uniform(random) - 0.5),
+              2 * Draws.uniform(random) - 1.2);
+    }
+    features = new double[1 + inputs + hinges.length];
+  }
+
+  int count() {
+    return features.length;
+  }
+
+  boolean isHinge(int feature) {
+    return feature > inputs;
+  }
+
+  /** Returns a row's features, which are valid until the next call. */
+  double[] of(int row) {
+    data.read(row, batch, 0);
+    Arrays.fill(features, 0);
+    features[0] = 1;
+    float[] values = batch.inputs();
+    for (int k = 0; k < values.length; k++) {
+      features[1 + k % inputs] += bounded(values[k], MAX_INPUT);
+    }
+    for (int k = 0; k < hinges.length; k++) {
+      Hinge hinge = hinges[k];
+      double sum =
+          features[hinge.first()] + hinge.weight() * features[hinge.second()] + hinge.bias();
+      features[1 + inputs + k] = sum > 0 ? sum : 0;
+    }
+    return features;
+  }
+
+  /** Returns a row's class, or its value on a scale that is logarithmic far from the centre. */
+  double label(int row) {
+    double value = data.target(row);
+    return data.shape().isClassification() || Math.abs(value) <= 2
+        ? value
+        : Math.copySign(1 + StrictMath.log(Math.E * (Math.abs(value) - 1)), value);
+  }
+
+  /** Returns what to train on: a one-hot class, or a bounded value. */
+  double[] targets(int row) {
+    if (!data.shape().isClassification()) {
+      return new double[] {bounded(label(row), MAX_LABEL)};
+    }
+    double[] targets = new double[data.shape().classes()];
+    targets[(int) data.target(row)] = 1;
+    return targets;
+  }
+
+  private static double bounded(double value, double limit) {
+    return Double.isNaN(value) ? 0 : value > limit ? limit : value < -limit ? -limit : value;
+  }
+}

@@ -1,0 +1,137 @@
+package dev.garrison.experiments.internal.sources;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.schema.Label;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Judges the sources of training rows in memory. It alternates between predicting each source's
+ * labels from the trusted others, and choosing whom to trust. Immutable.
+ */
+@Internal
+public final class SourceAudit {
+  /** In the first fit, every source with this many rows has the same weight. */
+  private static final int EQUAL_WEIGHT = 30;
+
+  private static final int MAX_ROUNDS = 3;
+
+  /** The packing, the short form and the report all ask about the same rows. */
+  private static final LoadingCache<Dataset, SourceAudit> CACHE =
+      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(SourceAudit::new));
+
+  private final List<SourceFinding> findings;
+
+  private SourceAudit(Dataset data) {
+    RowSources sources = data.rowSources().orElseThrow();
+    int[][] rows = sources.rows();
+    NumericColumns numbers = new NumericColumns(data, rows);
+    List<String> classes =
+        data.schema().label() instanceof Label.Classes label ? label.names() : List.of();
+    ReferenceModel model = new ReferenceModel(data, rows);
+    BitSet distrusted = numbers.inOtherUnits();
+    distrusted.or(
+        contrary(model.predict(source -> !distrusted.get(source), EQUAL_WEIGHT), distrusted));
+    double maxWeight =
+        Math.max(
+            EQUAL_WEIGHT,
+            2
+                * Spread.median(
+                    Stream.of(rows)
+                        .mapToDouble(own -> own.length)
+                        .filter(size -> size >= AgreementCheck.MIN_ROWS)));
+    List<SourceFinding> latest = List.of();
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      IntPredicate trusted = source -> !distrusted.get(source);
+      List<LabelStatistics> labels = model.predict(trusted, maxWeight);
+      List<SourceStatistics> statistics =
+          IntStream.range(0, rows.length)
+              .mapToObj(
+                  source ->
+                      new SourceStatistics(
+                          sources.names().get(source),
+                          sources.rejectedRows(source),
+                          labels.get(source),
+                          numbers.of(source)))
+              .toList();
+      latest = new SourceJudge(statistics, trusted, numbers.names(), classes).findings();
+      boolean changed = false;
+      for (int source = 0; source < rows.length; source++) {
+        changed |= distrusted.get(source) != latest.get(source).isFaulty();
+        distrusted.set(source, latest.get(source).isFaulty());
+      }
+      if (!changed) {
+        break;
+      }
+    }
+    findings = List.copyOf(latest);
+  }
+
+  /** Returns the audit of training rows that have sources. A subset gets that of the whole. */
+  public static SourceAudit of(Dataset train) {
+    return CACHE.getUnchecked(train.rowSources().orElseThrow().origin().orElse(train));
+  }
+
+  /**
+   * Returns the minority that follows a first fit least. It goes by covariance, because where bad
+   * and good sources cancel out, the correlation with what is left can have any value.
+   */
+  private static BitSet contrary(List<LabelStatistics> labels, BitSet known) {
+    List<Integer> ranked =
+        IntStream.range(0, labels.size())
+            .filter(
+                source ->
+                    !known.get(source) && labels.get(source).rows() >= AgreementCheck.MIN_ROWS)
+            .boxed()
+            .sorted(Comparator.comparingDouble(source -> labels.get(source).covariance()))
+            .toList();
+    double typical =
+        Spread.median(ranked.stream().mapToDouble(source -> labels.get(source).covariance()));
+    BitSet contrary = new BitSet();
+    ranked.stream()
+        .limit(Math.max(0, ranked.size() - 1) / 2)
+        .filter(source -> labels.get(source).covariance() < typical / 2)
+        .forEach(contrary::set);
+    return contrary;
+  }
+
+  /** Returns whether the source with this number looks faulty. */
+  public boolean isSuspect(int source) {
+    return findings.get(source).isFaulty();
+  }
+
+  /** Returns a finding for each source, by its number. */
+  public List<SourceFinding> findings() {
+    return findings;
+  }
+
+  /** Returns the names of the sources that look faulty. */
+  public List<String> suspects() {
+    return findings.stream().filter(SourceFinding::isFaulty).map(SourceFinding::name).toList();
+  }
+
+  /**
+   * Returns the positions of the rows that no suspect supplied, in the training or the test set.
+   */
+  public int[] unsuspected(Dataset rows) {
+    Set<String> suspects = Set.copyOf(suspects());
+    Optional<RowSources> sources = rows.rowSources();
+    return IntStream.range(0, rows.size())
+        .filter(
+            row ->
+                sources.isEmpty()
+                    || !suspects.contains(sources.get().names().get(sources.get().sourceOf(row))))
+        .toArray();
+  }
+}

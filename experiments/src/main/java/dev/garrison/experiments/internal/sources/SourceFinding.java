@@ -1,0 +1,32 @@
+package dev.garrison.experiments.internal.sources;
+
+import dev.garrison.core.internal.Internal;
+import java.util.Comparator;
+
+/**
+ * Says what is known about one source.
+ *
+ * @param rows its training rows
+ * @param strength of the evidence against it, in standard errors
+ * @param agreement the correlation of its labels with predictions from other sources
+ * @param evidence a clause with the figures
+ */
+@Internal
+public record SourceFinding(
+    String name,
+    long rows,
+    Diagnosis diagnosis,
+    double strength,
+    double agreement,
+    String evidence) {
+  /** Puts the faulty sources first, then those that differ, and each group by its evidence. */
+  public static final Comparator<SourceFinding> RANKING =
+      Comparator.<SourceFinding, Boolean>comparing(source -> !source.isFaulty())
+          .thenComparing(source -> source.diagnosis() != Diagnosis.DIFFERS)
+          .thenComparingDouble(source -> -source.strength());
+
+  /** Returns whether the source is a suspect. */
+  public boolean isFaulty() {
+    return diagnosis.isFault();
+  }
+}
