@@ -39,7 +39,7 @@ class Outcome:
     notes: dict[str, str]
     """Further lines, by topic."""
     suspects: list[str] | None
-    """The names of the workers with a finding. None without a folder, since nobody is examined."""
+    """The names of the faulty sources and of the workers with a finding. None without a folder."""
     workers: list[dict[str, Any]] = field(repr=False)
     """A row for each worker or site, with its `name`, `finding`, `influence` and `scores`."""
     privacy: dict[str, Any] | None
@@ -48,6 +48,8 @@ class Outcome:
     """The `kind` of failure and `why`, if the run did not do its work."""
     unused_share: float = field(default=0.0, repr=False)
     """The share of the training rows that a cluster's absent workers kept from the model."""
+    sources: dict[str, Any] | None = field(default=None, repr=False)
+    """With `--source`, the sources' `ranking`, and the `scores` beside pooled training."""
 
     @staticmethod
     def read(folder: str | os.PathLike[str]) -> "Outcome":
@@ -76,6 +78,7 @@ def read_outcome(file: Path) -> Outcome:
                 f" {_FORMAT}; upgrade Garrison"
             )
         stored.setdefault("unused-share", 0.0)
+        stored.setdefault("sources", None)
         stored["baselines"] = _scores(stored["baselines"])
         for scored in stored, *stored["workers"]:
             scored["scores"] = _scores(scored["scores"])

@@ -100,6 +100,8 @@ class OptionsByTrainerTest {
   private static final Set<RunOption<?>> UNSEEN =
       Set.of(
           Flags.TRAINER,
+          // It needs a table, which SourceRunsTest has
+          Flags.SOURCE,
           Flags.WORKER_THREADS,
           Flags.ONEDNN,
           HostFlags.USE_GPU,

@@ -3,13 +3,15 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Translates {@code --validation-share} and {@code --class-weights} into partitions around the
- * experiment's own. That way they reach every trainer and node as part of the experiment.
+ * experiment's own, which is by-source if a table has sources. That way they reach every trainer
+ * and node as part of the experiment.
  */
 final class PartitionOptions {
   private static final String INNER = "of";
@@ -19,6 +21,14 @@ final class PartitionOptions {
   /** Applying this twice changes nothing, since programs write the result back into options. */
   static PluginSpec apply(OptionValues options, PluginSpec experiment) {
     PluginSpec spec = experiment;
+    if (spec.name().equals("csv")
+        && spec.args().containsKey(Flags.SOURCE.name())
+        && !spec.args().containsKey(Flags.PARTITION.name())) {
+      spec =
+          spec.set(
+              Flags.PARTITION.name(),
+              BySource.NAME + (RunConfig.isEnsemble(options) ? ",hashed:true" : ""));
+    }
     Optional<Double> share = Flags.VALIDATION_SHARE.unusual(options);
     if (share.isPresent() && spec.name().equals("sites")) {
       spec = spec.set("validation", share.get().toString());

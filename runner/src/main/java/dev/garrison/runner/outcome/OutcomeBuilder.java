@@ -11,6 +11,7 @@ import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.sources.SourceReport;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
@@ -45,6 +46,8 @@ public final class OutcomeBuilder {
   Map<String, Double> scores = Map.of();
   Scorecard card = Scorecard.empty(-1);
   AttackNotes attack = AttackNotes.NONE;
+  Optional<SourceReport> sources = Optional.empty();
+  private Map<Integer, String> holdings = Map.of();
   Optional<Degradation> degradation = Optional.empty();
 
   private interface Reading {
@@ -157,6 +160,16 @@ public final class OutcomeBuilder {
     card = details;
   }
 
+  /** Sets the findings about the sources of the rows. */
+  public void sources(SourceReport report) {
+    sources = Optional.of(report);
+  }
+
+  /** Names the files or sources of each worker that has any. */
+  public void holdings(Map<Integer, String> byWorker) {
+    holdings = byWorker;
+  }
+
   /** Sets the remarks on the attack. */
   public void attack(AttackNotes remarks) {
     attack = remarks;
@@ -191,6 +204,7 @@ public final class OutcomeBuilder {
       OutcomeBuilder earlier = stored(dir.orElseThrow(), run.get());
       if (earlier.step == step) {
         attack = earlier.attack;
+        earlier.sources.ifPresent(this::sources);
         unusedShare = earlier.unusedShare;
         earlier.notes.forEach(notes::putIfAbsent);
         card =
@@ -212,7 +226,9 @@ public final class OutcomeBuilder {
     }
     return new RunOutcome(
         this,
-        dir.isPresent() ? Suspects.read(dir.get(), identity, card.sites()) : Optional.empty());
+        dir.isPresent()
+            ? Suspects.read(dir.get(), identity, card.sites(), sources.isPresent(), holdings)
+            : Optional.empty());
   }
 
   private void takeLatestScores(Path folder) throws IOException {

@@ -18,13 +18,17 @@ import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.sources.SourceReport;
+import dev.garrison.runner.suspects.Suspects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** The format of {@code outcome.json}, which docs/outputs.md describes. */
 final class OutcomeFile {
@@ -65,9 +69,19 @@ final class OutcomeFile {
         "suspects",
         outcome.workers().isEmpty()
             ? JsonNull.INSTANCE
-            : GSON.toJsonTree(outcome.suspects().stream().map(WorkerOutcome::name).toList()));
+            : GSON.toJsonTree(
+                Stream.concat(
+                        outcome.suspectedSources().stream(),
+                        outcome.suspects().stream().map(WorkerOutcome::name))
+                    .toList()));
     json.add(
         "workers", GSON.toJsonTree(outcome.workers().stream().map(OutcomeFile::worker).toList()));
+    outcome
+        .findings()
+        .map(Suspects::holdings)
+        .filter(holdings -> !holdings.isEmpty())
+        .ifPresent(holdings -> json.add("holdings", GSON.toJsonTree(holdings)));
+    outcome.sources().ifPresent(report -> json.add("sources", GSON.toJsonTree(report)));
     return GSON.toJson(json) + "\n";
   }
 
@@ -133,6 +147,8 @@ final class OutcomeFile {
       facts.skipped = stored.skipped();
       facts.unusedShare(stored.unusedShare());
       stored.notes().forEach(facts::note);
+      Optional.ofNullable(stored.sources()).ifPresent(facts::sources);
+      Optional.ofNullable(stored.holdings()).ifPresent(facts::holdings);
       if (stored.scoredStep() != null) {
         facts.scores(stored.scoredStep(), stored.scores());
       }
@@ -148,7 +164,9 @@ final class OutcomeFile {
       @SerializedName(RunOutcome.UNUSED_SHARE) double unusedShare,
       @SerializedName("scored-step") Long scoredStep,
       Map<String, Double> scores,
-      Map<String, String> notes) {
+      Map<String, String> notes,
+      Map<Integer, String> holdings,
+      SourceReport sources) {
     Stored {
       Preconditions.checkArgument(format == StoredFormat.OUTCOME.current() && ended != null);
       scores =

@@ -13,6 +13,7 @@ import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.sources.SourceReport;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.suspects.Suspects;
 import java.io.IOException;
@@ -55,6 +56,7 @@ public final class RunOutcome {
   private final ImmutableMap<String, Double> scores;
   private final Scorecard card;
   private final AttackNotes attack;
+  private final Optional<SourceReport> sources;
   private final ImmutableMap<String, String> notes;
   private final Optional<PrivacyClaim> privacy;
   private final Optional<Degradation> degradation;
@@ -71,6 +73,7 @@ public final class RunOutcome {
     scores = ImmutableMap.copyOf(facts.scores);
     card = facts.card;
     attack = facts.attack;
+    sources = facts.sources;
     notes = ImmutableMap.copyOf(facts.notes);
     privacy = PrivacyClaim.of(facts.identity);
     degradation = facts.degradation;
@@ -193,6 +196,19 @@ public final class RunOutcome {
     return workers.stream().filter(one -> one.finding().isPresent()).toList();
   }
 
+  /** Returns the names of the rows' sources that look faulty, the clearest case first. */
+  public List<String> suspectedSources() {
+    return sources.map(SourceReport::suspects).orElse(List.of());
+  }
+
+  /**
+   * Returns the findings about all sources; empty if the rows have none, or the run has not ended.
+   */
+  @Internal
+  public Optional<SourceReport> sources() {
+    return sources;
+  }
+
   /** The ε of a private run's steps, rounded up. */
   public OptionalDouble epsilon() {
     return privacy.stream().mapToDouble(claim -> claim.epsilon(answeredSteps())).findFirst();
@@ -239,6 +255,9 @@ public final class RunOutcome {
   /** Writes {@link #FILE} for the run that this text of {@code run.json} describes. */
   @Internal
   public void write(Path dir, String description) throws IOException {
+    if (sources.isPresent()) {
+      sources.get().writeCsv(dir);
+    }
     DurableFiles.write(
         dir.resolve(FILE),
         OutcomeFile.text(this, JsonParser.parseString(description).getAsJsonObject()));

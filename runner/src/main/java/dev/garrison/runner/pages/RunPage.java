@@ -108,6 +108,7 @@ public final class RunPage {
             : Optional.of(new VerdictSection(outcome, identity));
     verdict.ifPresent(section -> section.addTo(page));
     remarks(page);
+    outcome.sources().ifPresent(report -> SourcesSection.summary(page, report));
     Optional<SuspectsSection> workers =
         outcome.findings().map(found -> new SuspectsSection(found, dir, identity));
     workers.ifPresent(section -> section.findings(page));
@@ -118,6 +119,7 @@ public final class RunPage {
     page.heading("Training");
     figures(page, curves);
     verdict.ifPresent(section -> section.classes(page));
+    outcome.sources().ifPresent(report -> SourcesSection.table(page, report));
     workers.ifPresent(section -> section.tables(page));
     SettingsSection.add(page, identity);
     page.heading("To repeat this run");

@@ -49,6 +49,10 @@ final class SuspectsSection {
               + workers.simulated());
       return;
     }
+    if (!suspects.areJudged()) {
+      page.note(suspects.headline());
+      return;
+    }
     page.lead(suspects.headline());
     lines().forEach(line -> page.paragraph(Html.text(line)));
     suspects.all().stream()
@@ -88,6 +92,7 @@ final class SuspectsSection {
   /** Adds the figure of workers against steps, if it has anything to show. */
   void figure(Html page) {
     if (roster.steps() > 0
+        && suspects.areJudged()
         && (measured || roster.participants().stream().anyMatch(one -> !one.missing().isEmpty()))) {
       page.heading("Each %s over time".formatted(roster.noun()));
       page.figure(roster.noun() + "s against steps", new WorkersFigure(roster, suspects).draw());
@@ -105,7 +110,7 @@ final class SuspectsSection {
 
   /** Adds the tables with a row for everyone. */
   void tables(Html page) {
-    if (measured || !suspects.all().isEmpty()) {
+    if ((measured && suspects.areJudged()) || !suspects.all().isEmpty()) {
       proposals(page);
     }
     if (roster.hasRealSites()) {

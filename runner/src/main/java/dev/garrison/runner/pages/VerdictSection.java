@@ -46,6 +46,12 @@ final class VerdictSection {
 
   private Optional<String> headline() {
     List<String> parts = new ArrayList<>();
+    plain(
+            "Accuracy %.4f without the suspects' test rows.",
+            Scorecard.UNSUSPECTED + Metric.ACCURACY.label())
+        .ifPresent(parts::add);
+    plain("RMSE %.6g without the suspects' test rows.", Scorecard.UNSUSPECTED + Metric.RMSE.label())
+        .ifPresent(parts::add);
     if (ofMedians) {
       compared("Pooled test accuracy", Scorecard.POOLED_ACCURACY, Metric.ACCURACY)
           .ifPresent(parts::add);

@@ -46,6 +46,10 @@ final class ClassChoice {
       run.notes.add(noteOnPythonSites(run));
       return;
     }
+    if (experiment.train().rowSources().isPresent()) {
+      // Balancing within each worker would erase what the sources' base rates say about the inputs
+      return;
+    }
     Optional<PluginSpec> partition = partition(run);
     boolean even =
         partition.map(ClassChoice::isEven).orElseGet(() -> experiment.partition() instanceof Iid);

@@ -1,9 +1,11 @@
 package dev.garrison.runner.suspects;
 
 import dev.garrison.cluster.internal.federation.Tenure;
+import dev.garrison.runner.internal.scores.SiteComparison;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** Finds the sites that the model serves much worse than the median site. */
 final class ScoreEvidence {
@@ -11,19 +13,18 @@ final class ScoreEvidence {
   private static final double ACCURACY_GAP = 0.2;
 
   private static final double STANDARD_ERRORS = 3;
-  private static final double TIMES_THE_LOSS = 10;
 
   private final List<Participant> current;
   private final double accuracy;
   private final double loss;
 
   /** Scores of an earlier model than the latest are not compared. */
-  ScoreEvidence(List<Participant> sites) {
+  ScoreEvidence(List<Participant> sites, ToLongFunction<Participant> examples) {
     long latest = latestStep(sites);
     current =
         sites.stream().filter(site -> site.scores().isPresent() && step(site) == latest).toList();
-    accuracy = MedianWorker.median(current, ScoreEvidence::accuracy);
-    loss = MedianWorker.median(current, ScoreEvidence::loss);
+    accuracy = SiteComparison.median(current, ScoreEvidence::accuracy, examples);
+    loss = SiteComparison.median(current, ScoreEvidence::loss, examples);
   }
 
   /** The step of the latest scores that a real site has reported. */
@@ -38,10 +39,12 @@ final class ScoreEvidence {
     }
     double between = (accuracy + accuracy(site)) / 2;
     double error = examples > 0 ? Math.sqrt(between * (1 - between) / (double) examples) : 0;
-    if (accuracy(site) <= accuracy - Math.max(ACCURACY_GAP, STANDARD_ERRORS * error)) {
+    // Among many sites, one is far off by chance
+    double errors = Math.max(STANDARD_ERRORS, Math.sqrt(2 * StrictMath.log(10.0 * current.size())));
+    if (accuracy(site) <= accuracy - Math.max(ACCURACY_GAP, errors * error)) {
       return finding("accuracy", accuracy(site), accuracy);
     }
-    return loss(site) > TIMES_THE_LOSS * loss
+    return SiteComparison.isFarAbove(loss(site), loss, examples)
         ? finding("loss", loss(site), loss)
         : Optional.empty();
   }

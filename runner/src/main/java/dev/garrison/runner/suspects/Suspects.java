@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -35,29 +36,47 @@ public final class Suspects {
   private static final int OFTEN = 20;
 
   private final Roster roster;
+  private final boolean judged;
+  private final Map<Integer, String> holdings;
   private final ProposalEvidence proposals;
   private final IdentityHashMap<Participant, List<Finding>> findings = new IdentityHashMap<>();
 
   /**
    * Examines a run's folder; empty if it lacks the workers' counts, as a killed run of format 1
    * does.
+   *
+   * @param holdings the files or sources of each worker that has any
    */
   public static Optional<Suspects> read(
-      Path dir, JsonObject identity, List<Scorecard.Site> rehearsed) throws IOException {
+      Path dir,
+      JsonObject identity,
+      List<Scorecard.Site> rehearsed,
+      boolean hasSources,
+      Map<Integer, String> holdings)
+      throws IOException {
     return Files.exists(dir.resolve("workers.csv")) && Files.exists(dir.resolve("metrics.csv"))
         ? Optional.of(
-            new Suspects(new Roster(dir, identity, rehearsed), dir, Inequality.of(identity)))
+            new Suspects(
+                new Roster(dir, identity, rehearsed),
+                dir,
+                Inequality.of(identity),
+                !SimulatedWorkers.areNotJudged(dir, identity, hasSources),
+                holdings))
         : Optional.empty();
   }
 
-  private Suspects(Roster roster, Path dir, Inequality inequality) throws IOException {
+  private Suspects(
+      Roster roster, Path dir, Inequality inequality, boolean judged, Map<Integer, String> holdings)
+      throws IOException {
+    this.judged = judged;
+    this.holdings = holdings;
     this.roster = roster;
     this.proposals = new ProposalEvidence(roster.stats(), inequality);
     List<Participant> all = roster.participants();
     CountEvidence counts =
         new CountEvidence(
             all.stream().map(Participant::counts).toList(), dir.resolve("disagreements.csv"));
-    ScoreEvidence scores = new ScoreEvidence(all);
+    ScoreEvidence scores = new ScoreEvidence(all, roster::testExamples);
     double heard = MedianWorker.median(all, one -> (double) one.counts().count("on_time"));
     for (Participant one : all) {
       List<Finding> found = new ArrayList<>(proposals.about(one.stats()));
@@ -74,7 +93,7 @@ public final class Suspects {
             finding -> finding.concern() == Concern.UNUSUAL && !finding.rows().isEmpty());
       }
       found.sort(Comparator.comparing(Finding::concern));
-      findings.put(one, found);
+      findings.put(one, judged ? found : List.of());
     }
   }
 
@@ -93,13 +112,28 @@ public final class Suspects {
     return unheard ? Optional.of("none of its proposals arrived") : Optional.empty();
   }
 
+  /** Returns false if the workers stand for no machine, owner or attacker. */
+  public boolean areJudged() {
+    return judged;
+  }
+
+  /** Returns the files or sources of each worker that has any. */
+  public Map<Integer, String> holdings() {
+    return holdings;
+  }
+
+  private String describe(Participant worker) {
+    String held = holdings.get(worker.counts().id());
+    return worker.name() + (held == null ? "" : " (" + held + ")");
+  }
+
   public Roster roster() {
     return roster;
   }
 
   /** Whether enough of its proposals were compared with others to judge direction and influence. */
   public boolean wasCompared(Participant one) {
-    return proposals.suffices(one.stats());
+    return judged && proposals.suffices(one.stats());
   }
 
   /** A row's distance to the aggregate, as a multiple of the median worker's. */
@@ -109,7 +143,7 @@ public final class Suspects {
 
   /** A sentence on the site with the worst score. */
   public Optional<String> worstSite() {
-    return new ScoreEvidence(roster.participants()).worst();
+    return new ScoreEvidence(roster.participants(), roster::testExamples).worst();
   }
 
   /** The findings about a participant, the gravest first. */
@@ -132,6 +166,9 @@ public final class Suspects {
 
   /** How many look faulty, unusual and absent. */
   public String headline() {
+    if (!judged) {
+      return "No worker is judged, since all run in one process and none attacks.";
+    }
     List<Concern> concerns = all().stream().flatMap(one -> concern(one).stream()).toList();
     long faulty = concerns.stream().filter(Concern::isFault).count();
     StringBuilder text =
@@ -168,7 +205,7 @@ public final class Suspects {
           names.containsKey(full) || names.keySet().size() < MOST_LINES
               ? full
               : label + "; the report's table has the evidence",
-          one.name() + (one.isRevoked() ? " (revoked)" : ""));
+          describe(one) + (one.isRevoked() ? " (revoked)" : ""));
     }
     return names.keySet().stream().map(what -> subject(names.get(what)) + what + ".").toList();
   }
@@ -179,8 +216,10 @@ public final class Suspects {
     boolean suppressed = false;
     for (Participant one : roster.participants()) {
       Optional<SizeRemark> remark = proposals.remark(one.stats());
-      if (remark.isPresent() && about(one).stream().noneMatch(found -> found.concern().isFault())) {
-        lines.add("%s %s %s".formatted(capitalNoun(), one.name(), remark.get().text()));
+      if (judged
+          && remark.isPresent()
+          && about(one).stream().noneMatch(found -> found.concern().isFault())) {
+        lines.add("%s %s %s".formatted(capitalNoun(), describe(one), remark.get().text()));
         suppressed |= remark.get().suppressed();
       }
     }

@@ -70,6 +70,8 @@ final class Conclusion {
           .ifPresent(last -> facts.scores(run.further.step(), scores(last)));
       facts.scorecard(run.verdict.card());
       facts.attack(attack);
+      facts.holdings(RowOwners.byWorker(run.parts.experiment().train(), run.trainer));
+      run.sources.ifPresent(review -> facts.sources(review.report(run.verdict.card())));
       facts.unusedShare(unusedShare);
       run.parts.notes().lines().forEach(facts::note);
       degradation.ifPresent(facts::degraded);
@@ -137,6 +139,9 @@ final class Conclusion {
     if (timing.isPresent()) {
       reached.attackNotes().forEach(text -> line.accept("attack", text));
     }
+    reached
+        .sources()
+        .ifPresent(report -> report.lines().forEach(text -> line.accept("sources", text)));
     reached.notes().forEach(line);
     reached.degradation().map(Degradation::line).ifPresent(summary::append);
     reached.privacyStatement().ifPresent(text -> line.accept("privacy", text));

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -15,6 +16,7 @@ import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.scores.SiteComparison;
 import dev.garrison.runner.internal.vote.Ballots;
 import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
@@ -41,6 +43,7 @@ final class FurtherScores {
   private final Replica replica;
   private final int batchSize;
   private final Optional<Dataset> validation;
+  private final Optional<Dataset> unsuspected;
   private final LocalEvaluator here;
   private final List<Dataset> sites;
   private final Optional<RehearsedBiases> biases;
@@ -63,6 +66,7 @@ final class FurtherScores {
     transport = parts.transport();
     Experiment experiment = parts.experiment();
     replica = parts.replica();
+    unsuspected = SourceReview.unsuspectedTest(experiment);
     batchSize = experiment.evalBatchSize();
     Optional<Federated> federation =
         Optional.of(experiment).filter(Federated.class::isInstance).map(Federated.class::cast);
@@ -137,7 +141,13 @@ final class FurtherScores {
     }
     triggered.forEach((name, data) -> scores.putAll(success(name, parameters, data)));
     Scorecard own = Scorecard.of(step, test, heldOut);
+    if (test.isPresent() && unsuspected.isPresent()) {
+      own = own.withUnsuspected(here.scoring().of(parameters, unsuspected.get()));
+    }
     card = sites.isEmpty() ? own : own.withSites(siteNames, here.scoring().ofParts(atSites, sites));
+    if (card.isPooled() && !card.useless().isEmpty()) {
+      judgeWithoutFarSites(atSites);
+    }
     Map<String, Double> validated;
     if (personal && step > 0 && step == last) {
       try (PersonalModels models = new PersonalModels(parts, siteNames, step, atSites)) {
@@ -150,6 +160,22 @@ final class FurtherScores {
     latest = scores.putAll(card.named()).putAll(validated).buildOrThrow();
     latest.forEach(this::noteBest);
     card.test().ifPresent(all -> noteBest(EvaluationLine.LOSS, all.evaluation().loss()));
+  }
+
+  /**
+   * Keeps the test examples of at most f sites, such as labels in cents, from condemning a model.
+   */
+  private void judgeWithoutFarSites(List<Parameters> atSites) {
+    List<Integer> kept = SiteComparison.unsuspected(card.sites());
+    if (!kept.isEmpty()
+        && kept.size() < sites.size()
+        && sites.size() - kept.size() <= parts.config().population().declared()) {
+      card =
+          card.withUnsuspected(
+              here.scoring()
+                  .ofParts(Lists.transform(kept, atSites::get), Lists.transform(kept, sites::get))
+                  .pooled());
+    }
   }
 
   /** An attack's success, and for an ensemble also its ceiling. */

@@ -55,6 +55,7 @@ final class PreparedRun implements AutoCloseable {
   final FurtherScores further;
   final RunVerdict verdict;
   final ModelSelection selection;
+  final Optional<SourceReview> sources;
   final ClassCorrection correction;
 
   PreparedRun(
@@ -68,6 +69,7 @@ final class PreparedRun implements AutoCloseable {
     this.folder = folder;
 
     this.attack = new AttackTracker(parts);
+    this.sources = SourceReview.of(parts, trainer);
     this.correction = ClassCorrection.of(parts, trainer);
     this.selection = new ModelSelection(config.options(), Validations.of(parts, trainer));
     this.here = new LocalEvaluator(parts.experiment(), parts.replica(), parts.ensemble());
@@ -142,6 +144,7 @@ final class PreparedRun implements AutoCloseable {
                         .flatMap(rate -> rate.warning(lastStep()))
                         .stream(),
                     selection.warning().stream(),
+                    sources.flatMap(SourceReview::warning).stream(),
                     // Federations often have few, long steps
                     selection
                         .tooShort(lastStep())
@@ -152,6 +155,7 @@ final class PreparedRun implements AutoCloseable {
     for (RunOption<?> option : Flags.all().toList()) {
       option.line(config.options()).ifPresent(line -> parts.notes().put(option.name(), line));
     }
+    RowOwners.mixedRowsNote(parts, identity).ifPresent(line -> parts.notes().put("defence", line));
     // Before the folder is written: the options for another machine may be wrong
     this.evaluator = trainer.evaluator(here);
   }

@@ -175,6 +175,10 @@ final class RunSession {
       end.ifPresent(left -> attempts.go(() -> deliver(left)));
     }
     end.ifPresent(Moment::close);
+    // A red team or a sweep has controls of its own
+    if (isComplete() && degradation.isEmpty() && run.observer.isEmpty()) {
+      run.sources.ifPresent(review -> attempts.go(() -> review.compare(run.verdict.card())));
+    }
     // Last: whoever follows the run from elsewhere takes this for its end.
     attempts.go(this::conclude);
     if (isComplete()) {

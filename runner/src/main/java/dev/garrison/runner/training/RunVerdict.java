@@ -129,7 +129,8 @@ final class RunVerdict {
   /** Checks how the final model fits. A finding replaces the advice to train longer. */
   void checkFit(TrainerParts parts, Parameters model) {
     note =
-        card.test()
+        card.unsuspected()
+            .or(card::test)
             .flatMap(test -> new FitWarning(parts).find(model, test, trend.finalLoss()))
             .or(() -> note);
   }

@@ -75,6 +75,7 @@ class RunnerOptionsTest {
             --f 1
             --batch-size 5
             --partition sorted
+            --source rater
             --class-weights balanced
             --logit-offset
             --validation-share 0.2

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -99,7 +100,9 @@ class SuspectsSectionTest {
   private SuspectsSection section() throws IOException {
     JsonObject identity = JsonParser.parseString("{\"byzantine-ids\": [1]}").getAsJsonObject();
     return new SuspectsSection(
-        Suspects.read(folder, identity, List.of()).orElseThrow(), folder, identity);
+        Suspects.read(folder, identity, List.of(), false, Map.of()).orElseThrow(),
+        folder,
+        identity);
   }
 
   @Test

@@ -115,7 +115,7 @@ class SizeEvidenceTest {
                         List.of(),
                         Optional.of(new Evaluation(1, OptionalDouble.of(accuracy)))))
             .toList();
-    assertTrue(new ScoreEvidence(sites).about(sites.get(0), 10).isEmpty());
-    assertTrue(new ScoreEvidence(sites).about(sites.get(0), 50).isPresent());
+    assertTrue(new ScoreEvidence(sites, site -> 0).about(sites.get(0), 10).isEmpty());
+    assertTrue(new ScoreEvidence(sites, site -> 0).about(sites.get(0), 50).isPresent());
   }
 }

@@ -61,6 +61,7 @@ class RedTeamOptionsTest {
                 --f 1 | only --aggregator=average --nb-workers=7 --nb-real-byz-workers=1
                 --batch-size 5
                 --partition sorted
+                --source rater
                 --class-weights balanced
                 --logit-offset
                 --validation-share 0.2

@@ -14,11 +14,13 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.DataFile;
 import dev.garrison.experiments.internal.DataFormat;
+import dev.garrison.experiments.internal.sources.SourceList;
 import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.scores.LatestScore;
+import dev.garrison.runner.internal.sources.TypedCommand;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -45,7 +47,7 @@ public final class ShortForm {
 
   private static final Pattern ARGUMENT = Pattern.compile("(?s)[a-z][a-z-]+:.*");
   private static final ImmutableSet<String> LISTS =
-      ImmutableSet.of("drop", "category", "number", "date", "missing-values");
+      ImmutableSet.of("drop", "category", "number", "date", "missing-values", SourceList.ARGUMENT);
 
   private final List<String> choices = new ArrayList<>();
   private Bindings readings = Bindings.none().with(TableCache.class, new TableCache());
@@ -107,7 +109,8 @@ public final class ShortForm {
 
   /** Reads the data, and returns the full command line. */
   public List<String> expand() {
-    OptionValues options = given.without(Set.of(LABEL, Flags.EXPERIMENT.argsName()));
+    OptionValues options =
+        given.without(Set.of(LABEL, Flags.SOURCE.name(), Flags.EXPERIMENT.argsName()));
     if (options.has("help")
         || Stream.of(HostFlags.VERSION, HostFlags.LIST, HostFlags.DESCRIBE)
             .anyMatch(page -> page.isGiven(given))) {
@@ -118,6 +121,7 @@ public final class ShortForm {
             () -> PluginRegistry.load(Kinds.ALL, Flags.plugins(given)).providing(readings))) {
       TaskChoice task = TaskChoice.of(registry, data(registry), options);
       choices.addAll(task.reasons());
+      readings = readings.with(TypedCommand.class, new TypedCommand(List.of(path), given));
       task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
       OptionValues open = ShortFormDefence.withRequiredRule(task.options());
       defence = ShortFormDefence.of(registry, options, open.words());
@@ -170,17 +174,17 @@ public final class ShortForm {
     }
     PluginSpec place = DataFile.experiment(writable(path, "rename the file"));
     DataFormat format = DataFormat.named(place.name()).orElseThrow();
-    if (given.has(LABEL)) {
+    for (String column : Stream.of(LABEL, Flags.SOURCE.name()).filter(given::has).toList()) {
       if (!format.hasColumns()) {
         throw UserException.option(
-            LABEL, "names a column, and %s is not a table; leave it out".formatted(path));
+            column, "names a column, and %s is not a table; leave it out".formatted(path));
       }
       place =
           place.set(
-              LABEL,
+              column,
               writable(
-                  given.text(LABEL).orElseThrow().strip(),
-                  "give --label the column's position, from 0"));
+                  given.text(column).orElseThrow().strip(),
+                  "give --" + column + " the column's position, from 0"));
     }
     PluginSpec spec = registry.spelled(Experiment.KIND, withArguments(place));
     Map<String, String> args = new LinkedHashMap<>(spec.args());

@@ -60,7 +60,7 @@ public enum Metric {
 
   /** The direction of any key of an evaluation, whatever its prefixes. */
   public static boolean isHigherBetter(String key) {
-    String bare = key.replaceFirst("^(validation-)?(baseline-|worst-site-)?", "");
+    String bare = key.replaceFirst("^(validation-)?(baseline-|worst-site-|unsuspected-)?", "");
     return find(bare)
         .map(Metric::higherIsBetter)
         .orElse(

@@ -36,6 +36,9 @@ public final class ScoreLines {
     }
     keys.put(VoteScores.RMSE, Metric.RMSE);
     keys.put(Scorecard.POOLED_ACCURACY, Metric.ACCURACY);
+    for (Metric metric : List.of(Metric.ACCURACY, Metric.RMSE)) {
+      keys.put(Scorecard.UNSUSPECTED + metric.label(), metric);
+    }
     keys.put(Metric.ACCURACY.baselineKey(), Metric.ACCURACY);
     for (Metric metric :
         List.of(
@@ -127,6 +130,6 @@ public final class ScoreLines {
 
   /** What the test scores might hide, a clause each. */
   public static List<String> doubts(Scorecard card) {
-    return card.test().map(Scores::doubts).orElse(List.of());
+    return card.unsuspected().or(card::test).map(Scores::doubts).orElse(List.of());
   }
 }

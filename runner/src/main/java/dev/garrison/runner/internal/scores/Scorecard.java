@@ -32,6 +32,9 @@ public final class Scorecard {
   /** The key of the accuracy on all rehearsed sites' examples, where top1-X-acc is their median. */
   public static final String POOLED_ACCURACY = "pooled-accuracy";
 
+  /** Begins the keys of the scores without the test rows of suspects. */
+  @Internal public static final String UNSUSPECTED = "unsuspected-";
+
   private static final int FORMAT = 1;
   private static final Gson GSON =
       new GsonBuilder().disableHtmlEscaping().serializeSpecialFloatingPointValues().create();
@@ -61,7 +64,8 @@ public final class Scorecard {
       List<Site> sites,
       List<String> lasting,
       List<Site> joint,
-      TableCard table) {
+      TableCard table,
+      Scores unsuspected) {
     Stored {
       lasting = lasting == null || lasting.isEmpty() ? null : List.copyOf(lasting);
       Preconditions.checkArgument(format == FORMAT, "format: %s", format);
@@ -89,6 +93,7 @@ public final class Scorecard {
             List.of(),
             List.of(),
             null,
+            null,
             null));
   }
 
@@ -110,7 +115,8 @@ public final class Scorecard {
             Streams.zip(names.stream(), parts.each().stream(), Site::new).toList(),
             lasting(),
             null,
-            stored.table()));
+            stored.table(),
+            stored.unsuspected()));
   }
 
   /**
@@ -129,7 +135,8 @@ public final class Scorecard {
             Streams.zip(sites().stream().map(Site::name), each.stream(), Site::new).toList(),
             lasting(),
             sites(),
-            stored.table()));
+            stored.table(),
+            stored.unsuspected()));
   }
 
   /** This card with other warnings. */
@@ -151,7 +158,8 @@ public final class Scorecard {
             sites(),
             lasting,
             stored.joint(),
-            stored.table()));
+            stored.table(),
+            stored.unsuspected()));
   }
 
   /** This card with findings about the run's table. */
@@ -168,7 +176,35 @@ public final class Scorecard {
             sites(),
             lasting(),
             stored.joint(),
-            table));
+            table,
+            stored.unsuspected()));
+  }
+
+  /**
+   * Returns this card with the scores on the test rows that no suspect supplied. They decide the
+   * verdict.
+   */
+  @Internal
+  public Scorecard withUnsuspected(Scores scores) {
+    return new Scorecard(
+        new Stored(
+            FORMAT,
+            step(),
+            warnings(),
+            isPooled(),
+            stored.test(),
+            stored.validation(),
+            sites(),
+            lasting(),
+            stored.joint(),
+            stored.table(),
+            scores.withoutDiagnostics()));
+  }
+
+  /** Returns those scores; empty unless suspects supplied some of the test rows. */
+  @Internal
+  public Optional<Scores> unsuspected() {
+    return Optional.ofNullable(stored.unsuspected());
   }
 
   /** Empty for other data, for sites, and for a private run. */
@@ -220,7 +256,7 @@ public final class Scorecard {
    * Why the model is useless on the test examples, a clause for each reason; empty if it is not.
    */
   public List<String> useless() {
-    return test().map(Scores::useless).orElse(List.of());
+    return unsuspected().or(this::test).map(Scores::useless).orElse(List.of());
   }
 
   /** What may have harmed the training, a line each. */
@@ -239,6 +275,16 @@ public final class Scorecard {
                     .value(Metric.ACCURACY)
                     .ifPresent(value -> named.put(POOLED_ACCURACY, value)));
     test().map(Scores::named).ifPresent(named::putAll);
+    unsuspected()
+        .ifPresent(
+            scores -> {
+              named.replace(Scores.USELESS, scores.useless().isEmpty() ? 0.0 : 1.0);
+              for (Metric metric : List.of(Metric.ACCURACY, Metric.RMSE)) {
+                scores
+                    .value(metric)
+                    .ifPresent(value -> named.put(UNSUSPECTED + metric.label(), value));
+              }
+            });
     for (Metric metric : EnumSet.complementOf(EnumSet.of(Metric.LOSS))) {
       worstSite(metric)
           .ifPresent(

@@ -44,6 +44,7 @@ public final class MedianChange implements Validation {
 
   private final Losses sites;
   private final int f;
+  private final String voters;
   private final RunNotes notes;
   private final LossHistory history = new LossHistory();
 
@@ -55,6 +56,12 @@ public final class MedianChange implements Validation {
 
   /** Withstands f sites, and adds its warnings to the notes. */
   public MedianChange(Losses sites, int f, RunNotes notes) {
+    this(sites, f, notes, "sites");
+  }
+
+  /** Takes the plural noun by which messages call those who validate. */
+  MedianChange(Losses sites, int f, RunNotes notes, String voters) {
+    this.voters = voters;
     this.sites = sites;
     this.f = f;
     this.notes = notes;
@@ -66,8 +73,8 @@ public final class MedianChange implements Validation {
     long broken = latest.stream().filter(claim -> !Double.isFinite(claim.loss())).count();
     if (broken > Math.max(f, latest.size() / 2)) {
       throw new DivergedException(
-          "step %d: the validation loss is not finite at %d of %d sites: the model diverged"
-              .formatted(step, broken, latest.size()));
+          "step %d: the validation loss is not finite at %d of %d %s: the model diverged"
+              .formatted(step, broken, latest.size(), voters));
     }
     if (best.isEmpty()) {
       history.clear();
@@ -116,8 +123,8 @@ public final class MedianChange implements Validation {
     if (!warned) {
       warned = true;
       String line =
-          "step %d: validation losses came from %d of the sites, and %d must agree, so --keep-best and --early-stopping pass over this step and any like it; have at least %d sites validate"
-              .formatted(step, answers, f + 1, 2 * f + 1);
+          "step %d: validation losses came from %d of the %s, and %d must agree, so --keep-best and --early-stopping pass over this step and any like it; have at least %d %s validate"
+              .formatted(step, answers, voters, f + 1, 2 * f + 1, voters);
       LogManager.getLogger().warn(line);
       notes.warn(line);
     }
@@ -145,7 +152,7 @@ public final class MedianChange implements Validation {
 
   @Override
   public String description() {
-    return "the sites' validation loss, by the median of its changes,";
+    return "the " + voters + "' validation loss, by the median of its changes,";
   }
 
   @Override

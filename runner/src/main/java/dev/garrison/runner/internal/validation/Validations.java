@@ -4,9 +4,11 @@ import com.google.common.collect.Streams;
 import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.validation.ValidationSet;
+import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.ValidationOptions;
 import dev.garrison.runner.trainers.Trainer;
@@ -15,6 +17,7 @@ import dev.garrison.runner.trainers.internal.ClassBalance;
 import dev.garrison.runner.transport.internal.SiteTransport;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds where a run validates. */
 @Internal
@@ -29,9 +32,17 @@ public final class Validations {
           new MedianChange(
               parts.transport() instanceof SiteTransport real
                   ? real::validationLosses
-                  : rehearsed(parts),
+                  : losses(parts, ((Federated) parts.experiment()).heldOut()),
               parts.config().population().declared(),
               parts.notes()));
+    }
+    if (ValidationOptions.choosing(options).isPresent()
+        && parts.experiment().partition().holdsOut()
+        && parts.experiment().train().rowSources().isPresent()) {
+      Optional<Dataset> held = trainer.assignments().unused(parts.experiment().train());
+      if (held.isPresent()) {
+        return Optional.of(bySource(parts, held.get()));
+      }
     }
     return ValidationOptions.choosing(options)
         .map(
@@ -43,10 +54,24 @@ public final class Validations {
         .map(loss -> new LowestLoss(loss, loss.description(), loss.warning()));
   }
 
-  private static MedianChange.Losses rehearsed(TrainerParts parts) {
-    Federated sites = (Federated) parts.experiment();
+  /** Packs the validation rows like the training rows, so that f sources have at most f votes. */
+  private static Validation bySource(TrainerParts parts, Dataset held) {
+    int groups =
+        Math.min(parts.config().population().workers(), held.rowSources().orElseThrow().count());
+    List<Dataset> sets =
+        Stream.of(new BySource(false).assign(held, groups, parts.config().numerics().seed()))
+            .map(held::subset)
+            .toList();
+    return new MedianChange(
+        losses(parts, sets),
+        parts.config().population().declared(),
+        parts.notes(),
+        "groups of sources");
+  }
+
+  private static MedianChange.Losses losses(TrainerParts parts, List<Dataset> heldOut) {
     List<ValidationSet> sets =
-        sites.heldOut().stream()
+        heldOut.stream()
             .map(examples -> new ValidationSet(examples, ClassBalance.inModel(parts)))
             .toList();
     return (step, model) ->
@@ -54,7 +79,9 @@ public final class Validations {
                 sets.stream(),
                 (set, seat) ->
                     new SiteLoss(
-                        (int) seat, set, set.loss(parts.replica(), model, sites.evalBatchSize())))
+                        (int) seat,
+                        set,
+                        set.loss(parts.replica(), model, parts.experiment().evalBatchSize())))
             .toList();
   }
 

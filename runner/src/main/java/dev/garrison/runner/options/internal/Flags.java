@@ -73,6 +73,14 @@ public final class Flags {
   /** The value of {@link #CLASS_WEIGHTS} whose balancing is undone in the model's probabilities. */
   @Internal public static final String BALANCED_TRAINING = "balanced-training";
 
+  public static final RunOption<String> SOURCE =
+      METHOD
+          .text(
+              "source",
+              "COLUMN",
+              "a table's column that says who supplied each row, like a rater or branch; each source stays with one worker, --f counts sources, and bad ones are named")
+          .in(Scope.RESOLVED)
+          .refusedWith(Circumstance.SCHEMA, "each site is one source; leave it out");
   public static final RunOption<String> CLASS_WEIGHTS =
       METHOD
           .choice(
@@ -628,7 +636,7 @@ public final class Flags {
 
   /** Options that stand for the experiment's arguments of the same names. */
   public static final ImmutableSet<String> SHORTHANDS =
-      ImmutableSet.of(MODEL.name(), BATCH_SIZE.name(), PARTITION.name());
+      ImmutableSet.of(MODEL.name(), BATCH_SIZE.name(), PARTITION.name(), SOURCE.name());
 
   private Flags() {}
 

@@ -8,6 +8,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Model;
+import dev.garrison.experiments.internal.sources.SourceWorkers;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Feature;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -69,8 +71,12 @@ final class ChosenOptions {
     String model = arguments.getOrDefault(Flags.MODEL.name(), model());
     choose(Flags.MODEL, model);
     choose(Flags.BATCH_SIZE, batchSize());
-    choose(Flags.PARTITION, trainer.declares(Feature.ENSEMBLE) ? "iid" : "all-examples");
-    chooseWorkers();
+    if (data.hasSources()) {
+      chooseWorkersForSources();
+    } else {
+      choose(Flags.PARTITION, trainer.declares(Feature.ENSEMBLE) ? "iid" : "all-examples");
+      chooseWorkers();
+    }
     // With local steps the server applies model deltas, which its defaults suit. An ensemble gets
     // the recommended rate
     if (!Flags.LOCAL_STEPS.isGiven(given) && !trainer.declares(Feature.ENSEMBLE)) {
@@ -134,6 +140,11 @@ final class ChosenOptions {
       return settled.get();
     } else if (shape.targets() > 1) {
       return "char-gru";
+    } else if (!shape.isClassification()
+        && data.hasSources()
+        && trainer.declares(Feature.ENSEMBLE)) {
+      // No source's size may change another worker's model
+      return "linear-regression";
     } else if (!shape.isClassification()) {
       // With fewer rows, a hidden layer does worse than none where the truth is linear
       return data.examples() >= 1000L * Math.max(10, shape.features())
@@ -155,9 +166,35 @@ final class ChosenOptions {
       // No worker's labels may affect another's batches
       return 32;
     }
-    int least = data.isFlat() ? 128 : 16;
+    int least = data.hasSources() ? 64 : data.isFlat() ? 128 : 16;
     int wanted = Ints.constrainToRange((int) Math.ceil(2 / data.rarestShare()), least, 4 * least);
-    return Math.min(wanted, Math.max(1, data.examples() / 2));
+    return Math.min(
+        wanted, Math.max(1, data.examples() / (data.hasSources() ? sourceWorkers().workers() : 2)));
+  }
+
+  private SourceWorkers sourceWorkers() {
+    Optional<Integer> workers = Flags.NB_WORKERS.find(given);
+    Function<Optional<Integer>, SourceWorkers> choice =
+        f ->
+            trainer.declares(Feature.ENSEMBLE)
+                ? SourceWorkers.byName(
+                    data.train().rowSources().orElseThrow().names().size(), workers, f)
+                : SourceWorkers.of(data.allRows(), workers, f);
+    SourceWorkers usual = choice.apply(Flags.NB_DECL_BYZ_WORKERS.find(given));
+    int attackers = Flags.NB_REAL_BYZ_WORKERS.get(given) + Flags.NB_LOCAL_BYZ_WORKERS.get(given);
+    return attackers > usual.f() && !Flags.NB_DECL_BYZ_WORKERS.isGiven(given)
+        ? choice.apply(Optional.of(attackers))
+        : usual;
+  }
+
+  private void chooseWorkersForSources() {
+    SourceWorkers choice = sourceWorkers();
+    if (!HostFlags.PEERS.isGiven(given)) {
+      choose(Flags.NB_WORKERS, choice.workers());
+    }
+    if (trainer.allows(Feature.SERVER_RULE) || trainer.declares(Feature.ENSEMBLE)) {
+      choose(Flags.NB_DECL_BYZ_WORKERS, choice.f());
+    }
   }
 
   /** Every rule works with n = 4f + 3. */

@@ -7,12 +7,15 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.leaks.LeakReview;
+import dev.garrison.experiments.internal.sources.TrialRows;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
@@ -22,7 +25,7 @@ import org.apache.logging.log4j.LogManager;
  *
  * @param experiment reads the data
  * @param schema of the examples
- * @param train the training examples
+ * @param train the training examples; of a table with sources, only the {@link TrialRows}
  * @param test the test examples, on which no choice may depend
  * @param classes how many classes occur among the training examples; 0 for a regression
  * @param rarestShare the share of the rarest of those; 1 for a regression
@@ -38,7 +41,8 @@ record DataSummary(
   /** Logs nothing, since the run reads the data again and has the same notes. */
   static DataSummary read(PluginRegistry registry, PluginSpec spec) {
     Experiment read = Quietly.get(() -> Experiment.create(registry, spec, new Seed(0)));
-    Dataset train = read.train();
+    Dataset train =
+        read.train().rowSources().isPresent() ? TrialRows.of(read.train()) : read.train();
 
     int[] sizes = new int[train.shape().classes()];
     for (int index = 0; sizes.length > 0 && index < train.size(); index++) {
@@ -86,7 +90,16 @@ record DataSummary(
   }
 
   Optional<TableFindings> findings() {
-    return TableFindings.of(train);
+    return TableFindings.of(allRows());
+  }
+
+  /** Returns all training examples, including those that have no say in the choices. */
+  Dataset allRows() {
+    return train.rowSources().flatMap(RowSources::origin).orElse(train);
+  }
+
+  boolean hasSources() {
+    return experiment.args().containsKey(Flags.SOURCE.name());
   }
 
   Optional<LeakReview> review() {

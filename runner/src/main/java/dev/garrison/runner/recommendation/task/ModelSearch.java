@@ -58,20 +58,22 @@ final class ModelSearch {
   /** The data as they are to be read, and what to train on them. */
   record Choice(DataSummary data, Recipe recipe) {}
 
-  private record Contest(DataSummary data, Trial linear, Trial net) {
+  private record Contest(DataSummary data, Trial linear, Trial net, TrialVote vote) {
     Trial winner() {
-      return clearlyBeats(net, linear) ? net : linear;
+      return clearlyBeats(net, linear, vote) ? net : linear;
     }
   }
 
   private final PluginRegistry registry;
   private final OptionValues given;
+  private final TrialVote vote;
   private final Consumer<String> notes;
 
   ModelSearch(PluginRegistry registry, OptionValues given, Consumer<String> notes) {
     this.registry = registry;
     this.given = given;
     this.notes = notes;
+    vote = new TrialVote(Flags.NB_DECL_BYZ_WORKERS.find(given));
   }
 
   /** Empty if the data or the user's options leave nothing to try. */
@@ -92,11 +94,12 @@ final class ModelSearch {
     Contest plain = contest(read);
     Contest contest = withCodes(plain).orElse(plain);
     DataSummary data = contest.data();
-    return asCount(data, contest.winner())
+    return asCount(data, vote.trimmed(contest.winner()))
         .or(
             () -> {
               tell(contest);
-              return Optional.of(new Choice(data, forRareClass(data, contest.winner())));
+              return Optional.of(
+                  new Choice(data, forRareClass(data, vote.trimmed(contest.winner()))));
             });
   }
 
@@ -142,7 +145,7 @@ final class ModelSearch {
             .filter(data -> data.examples() == plain.data().examples() && width(data) <= TOO_WIDE)
             .map(this::contest)
             .filter(contest -> contest.winner().rows() == before.rows());
-    Optional<Contest> coded = tried.filter(contest -> clearlyBeats(contest.winner(), before));
+    Optional<Contest> coded = tried.filter(contest -> clearlyBeats(contest.winner(), before, vote));
     if (coded.isEmpty() && tried.isPresent()) {
       note(
           "quantities for the numbers in %s, since categories are not clearly better: the %s is %.3f, and %.3f with %s",
@@ -162,6 +165,11 @@ final class ModelSearch {
                 contest.winner().score(),
                 ReaderArgument.of("number", String.join("+", codes))));
     return coded;
+  }
+
+  private static boolean clearlyBeats(Trial complex, Trial simple, TrialVote vote) {
+    int[] rows = vote.rows(simple, row -> simple.error(row) - complex.error(row));
+    return rows.length > 1 && clearlyBeats(complex.only(rows), simple.only(rows));
   }
 
   private static boolean clearlyBeats(Trial complex, Trial simple) {
@@ -197,7 +205,11 @@ final class ModelSearch {
     return new Contest(
         data,
         trials.get(0),
-        trials.stream().skip(1).min(Comparator.comparingDouble(Trial::error)).orElseThrow());
+        trials.stream()
+            .skip(1)
+            .min(Comparator.comparingDouble(trial -> vote.trimmed(trial).error()))
+            .orElseThrow(),
+        vote);
   }
 
   private void tell(Contest contest) {
@@ -234,7 +246,7 @@ final class ModelSearch {
     }
     DataSummary counts = read.get();
     Contest contest = contest(counts);
-    Trial regression = contest.winner();
+    Trial regression = vote.trimmed(contest.winner());
     Scaling units = ((Label.Value) counts.schema().label()).scaling();
     double rounded =
         regression.accuracy(
@@ -271,7 +283,10 @@ final class ModelSearch {
                 List.of(
                     recipe.withBalance(true),
                     recipe.loosened().withBalance(true),
-                    recipe.loosened()));
+                    recipe.loosened()))
+            .stream()
+            .map(vote::trimmed)
+            .toList();
     Optional<Trial> better =
         trials.stream()
             .filter(one -> one.score() >= plain.score() - MOST_COST)

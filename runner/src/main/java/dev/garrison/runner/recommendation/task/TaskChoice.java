@@ -4,6 +4,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.scores.LatestScore;
 import dev.garrison.runner.options.internal.Flags;
@@ -52,8 +53,12 @@ public record TaskChoice(
 
   private static TaskChoice search(PluginRegistry registry, DataSummary read, OptionValues given) {
     List<String> reasons = new ArrayList<>();
-    DataSummary data = ChosenReading.splitByKey(registry, read, given, reasons::add);
-    data = ChosenReading.keepCopiesTogether(registry, data, given, reasons::add);
+    DataSummary data = read;
+    // Under a certificate, no source's rows may decide how another's are split
+    if (!(read.hasSources() && RunConfig.isEnsemble(given))) {
+      data = ChosenReading.splitByKey(registry, data, given, reasons::add);
+      data = ChosenReading.keepCopiesTogether(registry, data, given, reasons::add);
+    }
     Optional<ModelSearch.Choice> best = new ModelSearch(registry, given, reasons::add).choose(data);
     OptionValues adapted = given;
     Optional<LatestScore> latest = Optional.empty();

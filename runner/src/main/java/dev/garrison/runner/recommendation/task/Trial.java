@@ -1,14 +1,28 @@
 package dev.garrison.runner.recommendation.task;
 
 import com.google.common.math.Stats;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.validation.Answers;
 import dev.garrison.experiments.internal.validation.Answers.Answer;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 
-/** The scores of a recipe's answers for rows that it was not trained on. */
-record Trial(Recipe recipe, boolean classes, Answers answers) {
+/**
+ * The scores of a recipe's answers for rows that it was not trained on.
+ *
+ * @param sources the source of each row, if the table has sources
+ */
+record Trial(Recipe recipe, boolean classes, Answers answers, Optional<RowSources> sources) {
+  Trial only(int[] rows) {
+    return new Trial(recipe, classes, answers.only(rows), sources.map(all -> all.only(rows)));
+  }
+
+  double error(int row) {
+    return answers.all().get(row).error();
+  }
+
   int rows() {
     return answers.all().size();
   }

@@ -15,10 +15,12 @@ import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.validation.Answers;
 import dev.garrison.experiments.internal.validation.Folds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -98,7 +100,20 @@ final class Trials {
         }
       }
     }
-    return new Trial(recipe, shape.isClassification(), answers);
+    return new Trial(recipe, shape.isClassification(), answers, sources());
+  }
+
+  private Optional<RowSources> sources() {
+    List<String> names = new ArrayList<>();
+    for (Fold fold : folds) {
+      fold.held()
+          .rowSources()
+          .ifPresent(
+              sources ->
+                  IntStream.range(0, fold.held().size())
+                      .forEach(row -> names.add(sources.names().get(sources.sourceOf(row)))));
+    }
+    return names.isEmpty() ? Optional.empty() : Optional.of(RowSources.of(names));
   }
 
   private static void fit(

@@ -44,14 +44,14 @@ final class EnsembleConditions {
           "an ensemble scales each worker's rows, and shards are only streamed; train on a single table");
     } else if (experiment.train() instanceof AbsentExamples) {
       throw Flags.SITE_DATA.refusal("missing; an ensemble needs each site's examples here");
-    } else if (experiment instanceof Federated) {
+    } else if (experiment instanceof Federated || experiment.train().rowSources().isPresent()) {
       refuseEpochs(parts);
     }
   }
 
   private static void refuseEpochs(TrainerParts parts) {
     String why =
-        "an epoch's length depends on all sites, so a liar could change the others' models; count in steps";
+        "an epoch's length depends on all sites or sources, so a liar could change the others' models; count in steps";
     Flags.MAX_EPOCH.refuseIfGiven(parts.config().options(), why);
     if (parts
         .registry()

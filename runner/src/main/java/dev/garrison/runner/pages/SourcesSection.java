@@ -1,0 +1,49 @@
+package dev.garrison.runner.pages;
+
+import dev.garrison.runner.internal.sources.SourceReport;
+import dev.garrison.runner.suspects.Finding;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Adds the findings about the rows' sources to a run's page. */
+final class SourcesSection {
+  private static final int MAX_ROWS = 50;
+
+  private SourcesSection() {}
+
+  /** Adds the suspects, the picture of all sources, and the comparison with pooled training. */
+  static void summary(Html page, SourceReport report) {
+    page.lead(VerdictSection.sentence(report.headline()));
+    page.figure(
+        "each source's agreement against its rows", new SourcesFigure(report.ranking()).draw());
+    page.note(
+        "Each mark is a source. Agreement is the correlation of its labels with predictions from other sources: random labels give about 0, and swapped ones less. Small sources scatter by chance. A finding is evidence, and no proof of bad intent; a careful poisoner stays invisible.");
+    report.findingLines().forEach(line -> page.paragraph(Html.text(line + ".")));
+    Stream.concat(Stream.of(report.protection()), report.scoreLines().stream().map("test "::concat))
+        .forEach(line -> page.paragraph(Html.text(VerdictSection.sentence(line))));
+    if (report.command() != null) {
+      page.paragraph(Html.text("To train without the suspects:").and(Html.code(report.command())));
+    }
+  }
+
+  /** Adds the top of the ranking. */
+  static void table(Html page, SourceReport report) {
+    page.table(
+        "Sources",
+        List.of("source", "rows", "agreement", "strength", "finding"),
+        report.ranking().stream()
+            .limit(MAX_ROWS)
+            .map(
+                source ->
+                    List.of(
+                        Html.text(source.name()),
+                        Html.text(source.rows()),
+                        Html.text(Finding.decimals(source.agreement())),
+                        Html.text(Finding.decimals(source.strength())),
+                        Html.folded(source.diagnosis().label(), Html.code(source.evidence()))))
+            .toList());
+    page.paragraph(
+        Html.text("The strength of the evidence is in standard errors. All sources are in")
+            .and(Html.link(SourceReport.FILE, SourceReport.FILE)));
+  }
+}

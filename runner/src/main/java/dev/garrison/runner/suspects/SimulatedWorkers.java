@@ -1,0 +1,50 @@
+package dev.garrison.runner.suspects;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.partitions.BySource;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes runs whose workers stand for nobody, so that a finding about one would mean nothing.
+ */
+@Internal
+public final class SimulatedWorkers {
+  private SimulatedWorkers() {}
+
+  /** Returns whether all workers are in one process, and nobody attacks. */
+  public static boolean areUndisturbed(JsonObject identity, OptionValues options) {
+    return Stream.of(HostFlags.SERVER, HostFlags.PEERS, HostFlags.SITES, HostFlags.MPI)
+            .noneMatch(option -> option.isGiven(options))
+        && HostFlags.TRANSPORT.get(options).name().equals("in-process")
+        && !identity.has(Flags.ATTACK.key())
+        && !identity.has(Flags.LOCAL_ATTACK.key())
+        && !(identity.get("experiment") instanceof JsonObject experiment
+            && new JsonPrimitive("mnistAttack").equals(experiment.get("name")));
+  }
+
+  /** Returns the name of the partition within any layers, or an empty string if it is unknown. */
+  public static String partition(JsonObject identity) {
+    if (!(identity.get("experiment") instanceof JsonObject experiment
+        && experiment.get("args") instanceof JsonObject args
+        && args.get("partition") instanceof JsonPrimitive text)) {
+      return "";
+    }
+    return text.getAsString().replaceFirst("^.*,of:\\(?", "").replaceFirst("[,)].*", "");
+  }
+
+  /** Returns whether such workers all draw from the same rows, or only carry sources. */
+  static boolean areNotJudged(Path dir, JsonObject identity, boolean hasSources) {
+    return (hasSources || Set.of("all-examples", BySource.NAME).contains(partition(identity)))
+        && SavedRun.findIntact(dir)
+            .filter(run -> areUndisturbed(identity, run.options()))
+            .isPresent();
+  }
+}

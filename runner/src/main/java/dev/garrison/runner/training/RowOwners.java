@@ -1,0 +1,92 @@
+package dev.garrison.runner.training;
+
+import com.google.gson.JsonObject;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.sources.SourceHint;
+import dev.garrison.runner.suspects.SimulatedWorkers;
+import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Says whose rows the workers have, or that they are nobody's in particular. */
+final class RowOwners {
+  private static final int MAX_NAMES = 3;
+
+  private RowOwners() {}
+
+  /** Returns the files or the largest sources of each worker, for findings about it. */
+  static Map<Integer, String> byWorker(Dataset train, Trainer trainer) {
+    Map<Integer, String> names = new TreeMap<>();
+    if (train instanceof ShardedDataset shards) {
+      trainer
+          .assignments()
+          .byWorker()
+          .forEach((worker, own) -> names.put(worker, shards.names(own.shard())));
+    }
+    train
+        .rowSources()
+        .ifPresent(
+            sources ->
+                trainer
+                    .assignments()
+                    .byWorker()
+                    .forEach(
+                        (worker, own) -> names.put(worker, largest(sources.only(own.shard())))));
+    return names;
+  }
+
+  private static String largest(RowSources sources) {
+    long[] sizes = sources.sizes();
+    return IntStream.range(0, sizes.length)
+        .filter(source -> sizes[source] > 0)
+        .boxed()
+        .sorted(Comparator.comparingLong(source -> -sizes[source]))
+        .limit(MAX_NAMES)
+        .map(source -> Escape.excerpt(sources.names().get(source)))
+        .collect(
+            Collectors.joining(
+                ", ",
+                "",
+                sources.count() > MAX_NAMES
+                    ? " and " + (sources.count() - MAX_NAMES) + " more"
+                    : ""));
+  }
+
+  /**
+   * Returns a clause for a run that mixes the user's rows, since its defence cannot cover bad ones.
+   */
+  static Optional<String> mixedRowsNote(TrainerParts parts, JsonObject identity) {
+    RunConfig config = parts.config();
+    Dataset train = parts.experiment().train();
+    String partition = SimulatedWorkers.partition(identity);
+    boolean same = partition.equals("all-examples");
+    boolean dealt =
+        partition.equals("iid")
+            && TableFindings.of(train).isPresent()
+            && config.population().declared() > 0
+            && config.peers().isEmpty();
+    if (train.rowSources().isPresent() || !(same || dealt)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        (same
+                ? "all workers draw from the same rows, so "
+                : "the rows are dealt to the workers at random, so ")
+            + (same && SimulatedWorkers.areUndisturbed(identity, config.options())
+                ? "no worker is judged, and "
+                : "")
+            + (same ? "" : "more than f ")
+            + "bad rows are not covered"
+            + SourceHint.of(parts.experiment().schema()).map("; "::concat).orElse(""));
+  }
+}
