@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.sources.SourceTables;
 import dev.garrison.runner.internal.sources.SourceReport;
 import dev.garrison.runner.internal.vote.PackedModels;
 import dev.garrison.runner.outcome.RunOutcome;

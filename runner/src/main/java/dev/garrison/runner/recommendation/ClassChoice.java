@@ -34,6 +34,9 @@ final class ClassChoice {
   private static final String WEAKER =
       "the defence is weaker if the workers' mixes of classes differ";
 
+  /** From this many classes on, the sources' unlike mixes cost a rule more than balancing does. */
+  private static final int MIN_CLASSES_BY_SOURCE = 5;
+
   private ClassChoice() {}
 
   static void make(Choices run) {
@@ -46,7 +49,8 @@ final class ClassChoice {
       run.notes.add(noteOnPythonSites(run));
       return;
     }
-    if (experiment.train().rowSources().isPresent()) {
+    if (experiment.train().rowSources().isPresent()
+        && experiment.train().shape().classes() < MIN_CLASSES_BY_SOURCE) {
       // Balancing within each worker would erase what the sources' base rates say about the inputs
       return;
     }

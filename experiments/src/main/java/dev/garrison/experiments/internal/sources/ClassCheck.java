@@ -5,7 +5,10 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Finds two swapped classes among many, and classes that only one source uses. Immutable. */
 final class ClassCheck {
@@ -44,6 +47,38 @@ final class ClassCheck {
             "%d of its rows have classes that no other source has, like %s; compare the spelling",
             alone.size(),
             Evidence.quoted(classes.get(alone.iterator().next()))));
+  }
+
+  /**
+   * Corrects a finding of low agreement if the predicted class still tells the source's label. Its
+   * classes are then permuted, or it draws their borders elsewhere, as a strict grader does.
+   */
+  Evidence refine(LabelStatistics own, Evidence found) {
+    if (!found.diagnosis().isFault() || classes.size() < 3 || own.rows() < 8L * classes.size()) {
+      return found;
+    }
+    Map<Integer, Integer> labelByPrediction = new TreeMap<>();
+    long explained = 0;
+    for (Multiset.Entry<LabelStatistics.Pair> cell :
+        Multisets.copyHighestCountFirst(own.confusion()).entrySet()) {
+      if (5L * classes.size() * cell.getCount() >= own.rows()
+          && labelByPrediction.putIfAbsent(cell.getElement().predicted(), cell.getElement().label())
+              == null) {
+        explained += cell.getCount();
+      }
+    }
+    if (4 * (explained - own.modeRows()) < own.rows() - own.modeRows()) {
+      return found;
+    }
+    return labelByPrediction.keySet().equals(Set.copyOf(labelByPrediction.values()))
+        ? new Evidence(
+            Diagnosis.SWAPPED_LABELS,
+            found.strength(),
+            "its labels look swapped: they follow the inputs, but under other classes' names")
+        : new Evidence(
+            Diagnosis.DIFFERS,
+            found.strength(),
+            "its labels follow the inputs, but not as the others' do; it may grade otherwise, or number its classes otherwise");
   }
 
   /** Returns the clearest swap. With two classes, the agreement is the stronger test. */

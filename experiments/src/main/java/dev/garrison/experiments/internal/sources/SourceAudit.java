@@ -66,10 +66,17 @@ public final class SourceAudit {
                           numbers.of(source)))
               .toList();
       latest = new SourceJudge(statistics, trusted, numbers.names(), classes).findings();
+      double typical = Spread.median(latest.stream().mapToDouble(SourceFinding::agreement));
       boolean changed = false;
       for (int source = 0; source < rows.length; source++) {
-        changed |= distrusted.get(source) != latest.get(source).isFaulty();
-        distrusted.set(source, latest.get(source).isFaulty());
+        SourceFinding found = latest.get(source);
+        boolean misleads =
+            found.isFaulty()
+                || (rows.length > 3
+                    && found.diagnosis() == Diagnosis.DIFFERS
+                    && found.agreement() < typical / 2);
+        changed |= distrusted.get(source) != misleads;
+        distrusted.set(source, misleads);
       }
       if (!changed) {
         break;

@@ -17,8 +17,6 @@ import java.util.stream.IntStream;
 /** Turns the statistics of all sources into findings. It reads no rows. Immutable. */
 @Internal
 public final class SourceJudge {
-  /** A trusted source adds at most this many rows to the usual confusion of classes. */
-  private static final double MAX_VOTE = 500;
 
   private final List<SourceStatistics> sources;
   private final List<String> columns;
@@ -56,12 +54,13 @@ public final class SourceJudge {
     List<LabelStatistics> sound =
         IntStream.range(0, all.size()).filter(trusted).mapToObj(all::get).toList();
     Multiset<LabelStatistics.Pair> confusion = HashMultiset.create();
+    // No source counts for more rows than the median one, or than a few dozen
+    double maxVote = Math.max(50, Spread.median(sound.stream().mapToDouble(LabelStatistics::rows)));
     for (LabelStatistics own : sound) {
       own.confusion()
           .forEachEntry(
               (pair, count) ->
-                  confusion.add(
-                      pair, (int) Math.round(count * Math.min(1, MAX_VOTE / own.rows()))));
+                  confusion.add(pair, (int) Math.round(count * Math.min(1, maxVote / own.rows()))));
     }
     List<LabelStatistics> large =
         all.stream().filter(own -> own.rows() >= AgreementCheck.MIN_ROWS).toList();
@@ -136,7 +135,7 @@ public final class SourceJudge {
             () -> {
               constants.about(own).ifPresent(all::add);
               classes.swap(own).ifPresent(all::add);
-              all.add(agreement.about(own));
+              all.add(classes.refine(own, agreement.about(own)));
             });
     if (regression && isOffset(own) && Math.abs(own.offset()) > noise) {
       all.add(

@@ -40,6 +40,9 @@ final class ModelSearch {
 
   private static final int TOO_WIDE = 2000;
 
+  /** With fewer rows, a table with sources also tries a linear model with a stronger decay. */
+  private static final long FEW_ROWS_PER_WEIGHT = 10;
+
   /** A rare class has less than this part of an equal share. */
   private static final double RARE = 0.2;
 
@@ -202,9 +205,16 @@ final class ModelSearch {
                     .limit(width(data) > WIDE ? 2 : 4)
                     .map(recipe -> recipe.withBalance(balanced))
                     .toList());
+    Trial linear = trials.get(0);
+    if (data.hasSources()
+        && data.examples()
+            < FEW_ROWS_PER_WEIGHT * data.shape().features() * Math.max(1, data.classes() - 1)) {
+      Trial tight = folds(data).of(List.of(linear.recipe().tightened())).get(0);
+      linear = vote.trimmed(tight).error() < vote.trimmed(linear).error() ? tight : linear;
+    }
     return new Contest(
         data,
-        trials.get(0),
+        linear,
         trials.stream()
             .skip(1)
             .min(Comparator.comparingDouble(trial -> vote.trimmed(trial).error()))

@@ -55,6 +55,14 @@ record Recipe(
         false);
   }
 
+  /**
+   * Returns this recipe with a stronger decay, for noisy labels and items that several sources
+   * rate.
+   */
+  Recipe tightened() {
+    return new Recipe(model, 30 * weightDecay, l1, rate, steps, halvings, balanced);
+  }
+
   /** With weaker penalties, which otherwise outweigh the few examples of a rare class. */
   Recipe loosened() {
     return new Recipe(
