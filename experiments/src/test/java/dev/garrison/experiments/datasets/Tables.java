@@ -69,7 +69,9 @@ final class Tables {
             constant("identifiers", TableOptions.Identifiers.KEEP),
             text("mapping").map(Path::of),
             text("revision").map(Integer::valueOf).orElse(2),
-            text("sheet")));
+            text("sheet"),
+            text("source"),
+            text("exclude-sources")));
   }
 
   /** A new file, with a line end for each tilde. */

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Finds two swapped classes among many, and classes that only one source uses. Immutable. */
 final class ClassCheck {
-  /** Two classes that trusted sources confuse more often than this are not checked. */
+  /** Two classes that trusted sources confuse more often than this give no fault. */
   private static final double MAX_CONFUSION = 0.3;
 
   private final List<String> classes;
@@ -103,9 +103,13 @@ final class ClassCheck {
         (StrictMath.asin(Math.sqrt(share)) - StrictMath.asin(Math.sqrt(Math.max(0.1, confused))))
             / StrictMath.hypot(0.5 / Math.sqrt(rows), 0.08);
     boolean beyondRandom = (2 * share - 1) * Math.sqrt(rows) > 3.2;
+    // A source that is still trusted inflates the usual confusion, so a lesser finding comes first
+    boolean clear =
+        confused <= MAX_CONFUSION
+            && strength > Spread.threshold(sources * Spread.square(classes.size()) / 2);
     return Optional.of(
             Evidence.of(
-                Diagnosis.SWAPPED_LABELS,
+                clear ? Diagnosis.SWAPPED_LABELS : Diagnosis.DIFFERS,
                 strength,
                 "its labels %s and %s look swapped: %.0f of %.0f such rows contradict the other sources, where %.0f%% are usual",
                 Evidence.quoted(classes.get(a)),
@@ -113,11 +117,7 @@ final class ClassCheck {
                 crossed(own, a, b),
                 rows,
                 100 * confused))
-        .filter(
-            evidence ->
-                beyondRandom
-                    && confused <= MAX_CONFUSION
-                    && strength > Spread.threshold(sources * Spread.square(classes.size()) / 2));
+        .filter(evidence -> beyondRandom);
   }
 
   private static boolean prevails(double wrong, double right) {

@@ -74,7 +74,7 @@ public final class SourceAudit {
             found.isFaulty()
                 || (rows.length > 3
                     && found.diagnosis() == Diagnosis.DIFFERS
-                    && found.agreement() < typical / 2);
+                    && found.agreement() < typical);
         changed |= distrusted.get(source) != misleads;
         distrusted.set(source, misleads);
       }
