@@ -51,6 +51,10 @@ public final class ArrayDataset implements Dataset {
           "x has %d rows, but y has %d; give one entry of y for each row"
               .formatted(inputs.length, targets.length));
     }
+    if (sources.isPresent() && (!unscaledShape.isEmpty() || targets[0].length > 1)) {
+      throw new UserException(
+          "sources are judged only in scaled rows with one target; leave withSources or unscaled out");
+    }
     this.inputs = inputs;
     this.targets = targets;
     this.classes = classes;
@@ -123,6 +127,28 @@ public final class ArrayDataset implements Dataset {
     }
     return new ArrayDataset(
         inputs, targets, classes, ImmutableList.copyOf(Ints.asList(sizes)), sources);
+  }
+
+  /**
+   * Returns the same examples with the name of who supplied each row, such as a rater or a sensor.
+   * {@code RunConfigBuilder.data} then keeps each source's rows with one worker, so that f counts
+   * sources. A named experiment needs {@code --partition by-source} for that.
+   */
+  public ArrayDataset withSources(String... byRow) {
+    if (byRow.length != size()) {
+      throw new UserException(
+          "x has %d rows, but there are %d sources; name the source of each row"
+              .formatted(size(), byRow.length));
+    }
+    for (int row = 0; row < byRow.length; row++) {
+      if (byRow[row] == null || byRow[row].isBlank()) {
+        throw new UserException(
+            "sources[%d] is empty; fill it in, with one name like unknown for all such rows"
+                .formatted(row));
+      }
+    }
+    return new ArrayDataset(
+        inputs, targets, classes, unscaledShape, Optional.of(RowSources.of(List.of(byRow))));
   }
 
   /** Returns whether a run standardizes these examples. */

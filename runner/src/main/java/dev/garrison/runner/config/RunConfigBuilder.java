@@ -56,7 +56,8 @@ public final class RunConfigBuilder {
       throw new UserException(
           "a Model object needs data(…); with a named experiment, make the model a plugin and give its class name");
     }
-    return RunConfig.of(data.isPresent() ? SuppliedDataOptions.of(options, model) : options);
+    return RunConfig.of(
+        data.isPresent() ? SuppliedDataOptions.of(options, data.get(), model) : options);
   }
 
   /** Returns the data and the model that were given as objects. */

@@ -5,6 +5,8 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.bundled.JavaData;
+import dev.garrison.experiments.internal.arrays.SuppliedData;
+import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.Optional;
 
@@ -13,7 +15,7 @@ final class SuppliedDataOptions {
   private SuppliedDataOptions() {}
 
   /** Adds the experiment. Refuses options that name other data, or need other processes. */
-  static OptionValues of(OptionValues options, Optional<Model> model) {
+  static OptionValues of(OptionValues options, SuppliedData supplied, Optional<Model> model) {
     for (String option : options.given()) {
       if (option.equals(Flags.EXPERIMENT.name()) || option.equals(Flags.SITE_DATA.name())) {
         throw UserException.option(
@@ -27,8 +29,15 @@ final class SuppliedDataOptions {
       }
     }
     PluginSpec data = PluginSpec.of(JavaData.NAME);
-    return options.with(
-        Flags.EXPERIMENT.name(),
-        model.map(own -> data.set("model-class", own.getClass().getName())).orElse(data));
+    if (model.isPresent()) {
+      data = data.set("model-class", model.get().getClass().getName());
+    }
+    if (supplied.examples().rowSources().isPresent()) {
+      data =
+          data.set(
+              Flags.PARTITION.name(),
+              BySource.NAME + (RunConfig.isEnsemble(options) ? ",hashed:true" : ""));
+    }
+    return options.with(Flags.EXPERIMENT.name(), data);
   }
 }

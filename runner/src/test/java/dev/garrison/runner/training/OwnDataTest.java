@@ -10,10 +10,14 @@ import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.models.Linregnet;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.internal.SavedRun;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +86,41 @@ class OwnDataTest {
         () ->
             Training.run(
                 RunConfig.of(SavedRun.read(folder).options().with("checkpoint-dir", "-"))));
+  }
+
+  @Test
+  void badSourcesAreNamedAndSpoilNeitherTheModelNorTheScaling() {
+    OwnRows spoilt = new OwnRows(1200, 3);
+    String[] raters = new String[1200];
+    for (int row = 0; row < raters.length; row++) {
+      raters[row] = "rater " + row % 8;
+      if (row % 8 == 2) {
+        spoilt.y[row] = 4 - spoilt.y[row];
+      } else if (row % 8 == 5) {
+        spoilt.x[row][0] *= 1e6f;
+      }
+    }
+    try (TrainedRun run =
+        Training.fit(
+            settings()
+                .declaredByzantine(2)
+                .workers(7)
+                .option("validation-share", "0.1")
+                .option("keep-best")
+                .data(spoilt.data().withSources(raters)))) {
+      assertEquals(Set.of("rater 2", "rater 5"), Set.copyOf(run.outcome().suspectedSources()));
+      assertEquals(2, run.outcome().sources().orElseThrow().tolerated());
+      assertEquals(
+          "[1, 3]", run.model().predict(new float[][] {{6, 0, 0, 0}, {0, 0, 6, 0}}).toString());
+      Column first = ((TableInputs) run.model().schema().inputs()).columns().get(0);
+      // The honest rows' deviation is 3, up to sampling
+      assertEquals(3, ((Column.Numeric) first).scaling().deviation(), 0.3);
+    }
+    assertRefused("sources[0] is empty", () -> rows.data().withSources(new String[300]));
+    Arrays.fill(raters, "the same");
+    assertRefused(
+        "at least 3 sources",
+        () -> Training.fit(settings().data(spoilt.data().withSources(raters))));
   }
 
   @Test

@@ -4,9 +4,11 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ArrayDataset;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.internal.splits.HeldOut;
+import dev.garrison.experiments.internal.tables.SourceColumn;
 import dev.garrison.experiments.schema.Schema;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -27,12 +29,13 @@ public record SuppliedData(Dataset examples, Optional<Dataset> test) {
     if (test.isPresent() && !share.equals(TestShare.DEFAULTS)) {
       throw new UserException("the test examples are given; leave test-share and data-seed out");
     }
+    examples.rowSources().ifPresent(this::checkSources);
     Dataset testing = test.orElse(examples);
     Optional<HeldOut> division = test.isPresent() ? Optional.empty() : Optional.of(divide(share));
     if (examples instanceof ArrayDataset trainArrays
         && testing instanceof ArrayDataset testArrays) {
       int[] kept = division.map(HeldOut::kept).orElseGet(() -> allRows(examples));
-      Schema used = schema.orElseGet(() -> ArraySchema.of(trainArrays.subset(kept)));
+      Schema used = schema.orElseGet(() -> new ArraySchema(trainArrays.subset(kept)).schema());
       return new Split(
           new ScaledRows(trainArrays, kept, used),
           new ScaledRows(
@@ -48,10 +51,23 @@ public record SuppliedData(Dataset examples, Optional<Dataset> test) {
         .orElseGet(() -> new Split(examples, testing));
   }
 
+  private void checkSources(RowSources sources) {
+    if (sources.count() < SourceColumn.MIN_SOURCES
+        || sources.count() > SourceColumn.MAX_SOURCES_PER_ROW * examples.size()) {
+      throw new UserException(
+          "%d rows have %d sources; name at least %d sources, most with several rows, or leave withSources out"
+              .formatted(examples.size(), sources.count(), SourceColumn.MIN_SOURCES));
+    }
+  }
+
   private HeldOut divide(TestShare share) {
     return Optional.of(examples)
         .filter(all -> all.size() > 1)
-        .map(all -> HeldOut.of(all, share.value(), share.seed()))
+        .map(
+            all ->
+                all.rowSources()
+                    .map(sources -> HeldOut.perSource(sources, share.value(), share.seed()))
+                    .orElseGet(() -> HeldOut.of(all, share.value(), share.seed())))
         .filter(parts -> parts.kept().length > 0 && parts.held().length > 0)
         .orElseThrow(
             () ->

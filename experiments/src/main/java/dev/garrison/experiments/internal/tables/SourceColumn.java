@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.sources.SourceList;
 import java.util.ArrayList;
@@ -17,12 +18,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Reads who supplied each row of one file, and leaves out the unwanted rows. Not thread-safe. */
-final class SourceColumn {
+@Internal
+public final class SourceColumn {
   /** One bad source needs two others to outvote it. */
-  private static final int MIN_SOURCES = 3;
+  public static final int MIN_SOURCES = 3;
 
   /** With more sources per row than this, the column is a row's identifier. */
-  private static final double MAX_SOURCES_PER_ROW = 0.9;
+  public static final double MAX_SOURCES_PER_ROW = 0.9;
 
   private final TableFile file;
   private final int position;
