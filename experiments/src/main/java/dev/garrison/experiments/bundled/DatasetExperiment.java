@@ -69,7 +69,7 @@ public abstract class DatasetExperiment implements Experiment {
         Optional.of(model));
   }
 
-  /** Without a model, the default is a linear one, as for a table. */
+  /** Without a model, the default is that of a table. */
   DatasetExperiment(
       Options options, PluginRegistry registry, Supplier<Split> source, Optional<Model> model) {
     this(

@@ -86,7 +86,7 @@ public final class RunConfigBuilder {
 
   /**
    * The net, {@code --model}, like {@code mlp,hidden:32}. For {@link #data(Dataset)}, the default
-   * is linear.
+   * is {@code logistic}, or {@code linregnet} for a regression.
    */
   public RunConfigBuilder model(String spec) {
     model = Optional.empty();

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.models.Linregnet;
+import dev.garrison.experiments.models.LinearRegression;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.RunConfig;
@@ -46,7 +46,7 @@ class OwnDataTest {
                 .aggregator("average")
                 .learningRate("fixed,initial-rate:0.2")
                 .data(Dataset.of(rows.x, prices))
-                .model(new Linregnet()))) {
+                .model(new LinearRegression()))) {
       // A four-hundredth of the prices' deviation
       assertEquals(520_000, run.model().predict(0, 0, 6, 10_000).value(), 100);
     }
@@ -135,7 +135,7 @@ class OwnDataTest {
     assertRefused(
         "only the class", () -> Training.fit(settings().data(Dataset.of(rows.x, new int[300]))));
     assertRefused("without build()", () -> settings().data(rows.data()).build());
-    assertRefused("needs data", () -> Training.fit(settings().model(new Linregnet())));
+    assertRefused("needs data", () -> Training.fit(settings().model(new LinearRegression())));
     assertRefused(
         "leave one of the two out",
         () -> Training.fit(settings().data(rows.data()).experiment("blobs")));
