@@ -9,7 +9,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Graphless;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;

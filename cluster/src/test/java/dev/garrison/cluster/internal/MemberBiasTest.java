@@ -7,7 +7,7 @@ import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.site.MemberOptions;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import io.grpc.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -29,7 +29,7 @@ import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.internal.ComputedInPython;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;

@@ -8,7 +8,7 @@ import dev.garrison.experiments.inference.internal.ExampleEncoder;
 import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.inference.internal.InferenceSession;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.output.CsvWriter;
 import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.internal.sites.SiteData;

@@ -5,7 +5,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.schema.Schema;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.sites.SiteData;
 import java.io.IOException;
 import java.nio.file.Files;

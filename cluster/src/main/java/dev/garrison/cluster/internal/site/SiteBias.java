@@ -4,10 +4,10 @@ import com.google.common.base.Suppliers;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.calibration.BiasFit;
 import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.experiments.internal.calibration.OutputBias;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -5,7 +5,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;

@@ -10,7 +10,7 @@ import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.vote.EnsembleFile;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.cluster.internal.site.HomeModels;
-import dev.garrison.experiments.internal.calibration.ProbabilityNote;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.state.internal.StoredModel;

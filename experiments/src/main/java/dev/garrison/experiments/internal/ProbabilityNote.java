@@ -1,4 +1,4 @@
-package dev.garrison.experiments.internal.calibration;
+package dev.garrison.experiments.internal;
 
 import dev.garrison.core.internal.Internal;
 import java.io.IOException;
