@@ -22,6 +22,9 @@ public record TypedCommand(List<String> operands, OptionValues options) {
   /** Returns the command for a new run without some sources, with no more workers than remain. */
   public String excluding(List<String> sources, int remaining) {
     OptionValues next = RunOptions.anew(RunOptions.repeatable(options));
+    if (next.all(Flags.EXPERIMENT.argsName()).isEmpty()) {
+      next = next.without(Set.of(Flags.EXPERIMENT.argsName()));
+    }
     if (Flags.EXPERIMENT.isGiven(next)) {
       PluginSpec data = Flags.EXPERIMENT.get(next);
       next =
