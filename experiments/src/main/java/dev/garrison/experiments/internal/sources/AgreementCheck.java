@@ -109,7 +109,9 @@ final class AgreementCheck {
             "their agreement with predictions from other sources is %.2f, where %.2f is expected",
             actual,
             expected);
-    if (strength > threshold && expected >= MIN_AGREEMENT) {
+    // If even a full reversal would not stand out, chance explains a low agreement about as well
+    boolean detectable = 2 * fisher(expected) > threshold * deviation;
+    if (strength > threshold && expected >= MIN_AGREEMENT && detectable) {
       // A short series of real values can run against the common trend by chance
       if ((!classes && own.rows() < 2 * MIN_ROWS)
           || actual > expected / 3
