@@ -71,8 +71,8 @@ class HandedOverExportsTest {
     List<String> args = new ArrayList<>();
     for (int k = 0; k < MODELS; k++) {
       int member = k;
-      // The first member has a rare class, which sorts before or after all others.
-      List<Integer> classes = Arrays.asList(1, 2, member == 0 ? 4 * (seed % 2) : 3);
+      // One or two members have a rare class, which sorts before or after all others.
+      List<Integer> classes = Arrays.asList(1, 2, member <= seed % 2 ? 4 * (seed / 3) : 3);
       Collections.shuffle(classes, random);
       Path export = EnsembleFile.exportOf(folder.resolve("export"), member);
       try (TrainedModel model = TrainedModel.load(export)) {
@@ -80,7 +80,7 @@ class HandedOverExportsTest {
         model.votes(input, "", vote -> rows.next()[member] = classes.get((int) vote));
         ImmutableList<String> names =
             classes.stream()
-                .map(number -> number + (member % 2 == 0 ? "" : ".0"))
+                .map(number -> number + (member < 4 ? "" : ".0"))
                 .collect(ImmutableList.toImmutableList());
         Files.writeString(
             export.resolve(Schema.FILE_NAME),
