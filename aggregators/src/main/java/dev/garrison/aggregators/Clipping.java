@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.internal.Internal;
 
 /**
  * Scales rows of norm greater than a threshold down to it.
@@ -24,7 +25,7 @@ import dev.garrison.core.Plugin;
     paper = "Pascanu et al. 2013, On the Difficulty of Training Recurrent Neural Networks, ICML")
 @RotationEquivariant
 @KeepsWeights
-public final class Clipping implements PreAggregator {
+public final class Clipping implements PreAggregator, ClippingStep {
   private final double threshold;
   private final ClippedRows rows = new ClippedRows();
 
@@ -39,7 +40,9 @@ public final class Clipping implements PreAggregator {
     this.threshold = threshold;
   }
 
-  double threshold() {
+  @Internal
+  @Override
+  public double threshold() {
     return threshold;
   }
 

@@ -45,7 +45,7 @@ public final class ProjectedTrials {
         return Optional.of(new ProjectedTrials(rule, clamping.clamped(), Optional.empty()));
       }
       if (all.before().size() == 2
-          && all.before().get(0) instanceof Clipping first
+          && all.before().get(0) instanceof ClippingStep first
           && all.before().get(1) instanceof ClampingStep clamping) {
         return Optional.of(
             new ProjectedTrials(

@@ -1,13 +1,12 @@
 package dev.garrison.runner.recommendation;
 
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.Clipping;
-import dev.garrison.aggregators.Cohort;
-import dev.garrison.aggregators.Median;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Batch;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
@@ -123,10 +122,12 @@ final class GradientProbe implements AutoCloseable {
     float[] weights = replica.initialParameters(SEED);
     float[][] momenta = new float[samplers.size()][weights.length];
     int[] workers = IntStream.range(0, momenta.length).toArray();
+    RuleContext context = RuleContext.of(workers.length, workers.length / 2);
     Aggregator rule =
         new Pipeline(
-            List.of(new Clipping(size.threshold())),
-            new Median(new Cohort(workers.length, workers.length / 2)));
+            context.preAggregators(
+                List.of(PluginSpec.parse(ServerClipping.stage(size.threshold())))),
+            context.rule(PluginSpec.of("median")));
     for (int step = 0; step < steps; step++) {
       measure(weights, step, worker -> addToMomentum(momenta[worker]));
       rule.aggregate(new Proposals(step, workers, momenta), gradient);
