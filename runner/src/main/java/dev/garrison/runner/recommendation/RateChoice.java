@@ -61,9 +61,8 @@ final class RateChoice {
       return;
     }
     long steps = run.lastStep(0);
-    boolean fitted = StepChoice.appliesTo(run);
-    boolean serverClips = fitted && StepChoice.clipsAtServer(run);
-    double fittedRate = fitted ? StepChoice.make(run, steps) : 1;
+    double fittedRate = StepChoice.appliesTo(run) ? StepChoice.make(run, steps) : 1;
+    boolean serverClips = ServerClipping.firstStage(run.chosen()).isPresent();
     double peak =
         run.givenPeak()
             .orElseGet(() -> rounded(serverClips ? fittedRate : fittedRate * peak(steps)));

@@ -24,7 +24,7 @@ final class StepChoice {
   }
 
   /** Returns whether the server clips, which suits only the recommended momentum and chain. */
-  static boolean clipsAtServer(Choices run) {
+  private static boolean clipsAtServer(Choices run) {
     return run.isOpen(Flags.WORKER_CLIP)
         && run.isOpen(Flags.PRE_AGGREGATORS)
         && Flags.WORKER_MOMENTUM.get(run.given.with(run.chosen())) == RateChoice.MOMENTUM
@@ -53,7 +53,7 @@ final class StepChoice {
             "this rate and weight decay suit a new model; for pretrained weights, give --optimizer sgd and a low --lr");
       }
     }
-    if (clipsAtServer(run)) {
+    if (size.threshold() > 0 && clipsAtServer(run)) {
       run.prependStage(ServerClipping.stage(size.threshold()));
       return size.rate();
     }

@@ -8,7 +8,8 @@ import dev.garrison.experiments.schema.TableInputs;
  * examples/recommendation/default.json. Immutable.
  *
  * @param rate the peak learning rate
- * @param threshold the norm to which the server clips each worker's momentum
+ * @param threshold the norm to which the server clips each worker's momentum; 0 if workers must
+ *     clip
  * @param decay the weight decay, which pulls back what an attacker adds up over a long run
  */
 record StepSize(double rate, double threshold, double decay) {
@@ -71,7 +72,12 @@ record StepSize(double rate, double threshold, double decay) {
       }
       size = new StepSize(rate, CAUTIOUS_THRESHOLD * unit, size.decay);
     }
-    if (size.rate < UNIT_RATE) {
+    if (size.rate == 1 && norm < 1) {
+      // A fragile net with faint gradients learns less reliably with decay or clipped momenta
+      size = new StepSize(1, 0, 0);
+      run.warnings.add(
+          "this net is too fragile for weight decay, so an attacker's errors can add up in a long run; standardize its inputs, or use fewer layers");
+    } else if (size.rate < UNIT_RATE) {
       run.notes.add(
           "a higher rate deactivated most of the net's units in a short trial; standardized inputs or fewer layers may give a better model");
     }
