@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 from garrison._errors import GarrisonError
 
-_FORMAT = 1
+_FORMAT = 2
 
 
 @dataclass(frozen=True, init=False)

@@ -47,9 +47,9 @@ public enum StoredFormat {
   SCHEMA(3),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
-  /** A run's {@code outcome.json}. */
+  /** A run's {@code outcome.json}. One without sources is written as version 1. */
   @Internal
-  OUTCOME(1),
+  OUTCOME(2),
   /** A manifest of shards. One without newer contents is written as version 1. */
   @Internal
   MANIFEST(2),

@@ -45,6 +45,9 @@ final class OutcomeFile {
 
   static String text(RunOutcome outcome, JsonObject description) {
     JsonObject json = StoredFormat.OUTCOME.newObject();
+    if (outcome.sources().isEmpty()) {
+      json.addProperty(StoredFormat.KEY, 1);
+    }
     if (description.has(ENDED)) {
       json.add(ENDED, description.get(ENDED));
     }
@@ -168,7 +171,8 @@ final class OutcomeFile {
       Map<Integer, String> holdings,
       SourceReport sources) {
     Stored {
-      Preconditions.checkArgument(format == StoredFormat.OUTCOME.current() && ended != null);
+      Preconditions.checkArgument(
+          format >= 1 && format <= StoredFormat.OUTCOME.current() && ended != null);
       scores =
           ImmutableMap.copyOf(
               Maps.transformValues(scores, value -> Objects.requireNonNullElse(value, Double.NaN)));

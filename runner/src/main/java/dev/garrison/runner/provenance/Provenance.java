@@ -125,6 +125,9 @@ public final class Provenance {
       // Earlier releases would predict without the bias shift in its checkpoints
       raiseFormat(run, 5);
     }
+    if (config.experiment().args().containsKey("source")) {
+      raiseFormat(run, 5);
+    }
     Build build = Build.read();
     run.addProperty("garrison", build.version());
     run.addProperty("git-revision", build.revision());
