@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# tables.sh DATA [FOLDER]: writes the tables of recommendation.json and recipes.json to ./tables, or to FOLDER.
+# tables.sh DATA [FOLDER]: writes the tables of recommendation.json and default.json to ./tables, or to FOLDER.
 # DATA has two data sets of the UCI repository: spambase/spambase.data, and the four heart/processed.*.data.
 set -euo pipefail
 home=$(cd "$(dirname "$0")/../.." && pwd)
@@ -17,6 +17,7 @@ cd -- "${2:-tables}"
 # Every third row is a test row. Of the other spam, one message in twenty stays, which makes it 3% of the training rows
 awk -F, 'NR % 3 == 0 { print >"spam-test.csv"; next } $NF + 0 == 0 || ++spam % 20 == 0 { print >"spam.csv" }' \
   "$source/spambase/spambase.data"
+cat "$source/spambase/spambase.data" >spambase.csv
 # Friedman's first regression problem, from a generator that is the same in every awk
 LC_ALL=C awk 'function uniform() { state = state * 48271 % 2147483647; return state / 2147483647 }
 BEGIN {
