@@ -29,6 +29,7 @@ final class MissingAnnotation {
     try {
       Class<?> type = Class.forName(name, false, loader);
       return kind.type().isAssignableFrom(type)
+          && Modifier.isPublic(type.getModifiers())
           && !Modifier.isAbstract(type.getModifiers())
           && !type.isAnnotationPresent(Plugin.class);
     } catch (ClassNotFoundException | LinkageError e) {
