@@ -9,6 +9,7 @@ import dev.garrison.core.internal.check.PluginGuard;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Calls attacks that forge rows, through their {@link PluginGuard} if they have one. */
 @Internal
@@ -59,6 +60,8 @@ public final class AttackCalls {
                   step,
                   Arrays.copyOfRange(rows, rows.length - view.computed().count(), rows.length));
       float[][] forged = out.clone();
+      // The guard has filled the output with one value
+      float fill = out.length > 0 && out[0].length > 0 ? out[0][0] : Float.NaN;
       ((ColludingAttack) plugin)
           .forge(
               new AdversaryView(honest, view.byzantine(), view.cohort(), view.defence(), computed),
@@ -76,8 +79,29 @@ public final class AttackCalls {
       }
       for (int i = 0; i < out.length; i++) {
         System.arraycopy(forged[i], 0, out[i], 0, out[i].length);
+        if (zeroGaps(out[i], fill) && real) {
+          PluginGuard.of(plugin)
+              .ifPresent(
+                  guard ->
+                      guard.warn(
+                          "writes only a part of a forged row, so the rest is zero; write every element"));
+        }
       }
       return out;
+    }
+
+    /**
+     * Sets the unwritten elements of a partly written row to zero, and returns whether it had any.
+     */
+    private static boolean zeroGaps(float[] row, float fill) {
+      int[] gaps = IntStream.range(0, row.length).filter(j -> row[j] == fill).toArray();
+      if (gaps.length == row.length) {
+        return false;
+      }
+      for (int gap : gaps) {
+        row[gap] = 0;
+      }
+      return gaps.length > 0;
     }
 
     @Override

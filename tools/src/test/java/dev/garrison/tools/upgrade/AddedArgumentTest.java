@@ -111,7 +111,7 @@ class AddedArgumentTest {
   void anOlderRunKeepsItsBitsAndANewOneTakesTheDefaults() throws IOException {
     String listed = "--pre-aggregators same same --max-step ";
     compile("", "2");
-    train(0, "whole", listed + 3);
+    assertTrue(train(0, "whole", listed + 3).err().contains("so the rest is zero"));
     train(0, "parts", listed + 1);
     compile(
         """
