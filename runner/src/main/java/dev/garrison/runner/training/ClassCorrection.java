@@ -158,6 +158,8 @@ record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
    */
   private static boolean isDealt(TrainerParts parts) {
     return !(parts.experiment().train() instanceof ShardedDataset)
+        && !(parts.experiment() instanceof Federated)
+        && parts.experiment().train().rowSources().isEmpty()
         && isDealt(
             PluginSpec.parse(
                 parts.config().experiment().args().getOrDefault(Flags.PARTITION.name(), "iid")));
