@@ -43,8 +43,10 @@ enum FitDiagnosis {
     }
     // With many classes, errors fall on a few similar ones, so a sound model is far below the bound
     double limit = 1.1 * Math.min(calibrated, fanoBound(error, 6));
-    boolean learned = 1 - error > test.baseline(Metric.ACCURACY).orElse(1) + 0.05;
-    return learned && error > 0.03 && Math.min(loss, trainingLoss) > limit && loss < constant
+    boolean learned =
+        1 - error > test.baseline(Metric.ACCURACY).orElse(1) + 0.05
+            || test.value(Metric.AUC).orElse(0) > 0.8;
+    return learned && error > 0.03 && Math.min(loss, trainingLoss) > limit && loss < 1.05 * constant
         ? Optional.of(UNDERFIT)
         : Optional.empty();
   }

@@ -81,7 +81,7 @@ final class FitWarning {
           rate.filter(falling -> isSgd() && ServerClipping.firstStage(config.options()).isPresent())
               .map(
                   falling ->
-                      "the model underfits: it is less confident than its accuracy allows; try a new run with --lr "
+                      "the model underfits: it is less confident than its accuracy allows; standardize its inputs if they are tiny, or try a new run with --lr "
                           + rounded((linear ? 4 : 3) * falling.peak())
                           + " and the defence that --f alone chooses");
     };

@@ -10,11 +10,14 @@ import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,9 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recommended rate, clipping and weight decay follow the scale of the gradients. */
-class MeasuredStepsTest {
-  private static final String UNSCALED =
-      "--dataset digits,std:0.002 --model mlp,hidden:16 --max-step 100";
+class FittedStepsTest {
+  private static final String NET = " --model mlp,hidden:16 --max-step 100";
 
   @TempDir private Path folder;
 
@@ -56,9 +58,26 @@ class MeasuredStepsTest {
     return "--dataset csv,label:y,file:" + file;
   }
 
+  /** Writes ten classes, each of which raises three of 30 noisy inputs, in a unit of this size. */
+  private String patterns(double unit) throws IOException {
+    String header =
+        IntStream.range(0, 30).mapToObj(k -> "x" + k + ",").collect(Collectors.joining());
+    return table(
+            header + "y",
+            1500,
+            random -> {
+              int label = random.nextInt(10);
+              double[] inputs = new double[30];
+              Arrays.setAll(
+                  inputs, k -> unit * (random.nextDouble() + (k % 10 == label ? 0.45 : 0)));
+              return Doubles.join(",", inputs) + ",k" + label;
+            })
+        + ",scale:false";
+  }
+
   @Test
-  void smallInputsGetAHigherRateAndTheAdvisedOneIsBetterStill() {
-    String command = "--dataset digits,std:30 --model jvm-logistic --max-step 100";
+  void smallInputsGetAHigherRateAndTheAdvisedOneIsBetterStill() throws IOException {
+    String command = patterns(0.15) + " --model jvm-logistic --max-step 100";
     Outcome first = train(command);
 
     Outcome advised = train(command + find("underfits.*( --lr \\S+)", first));
@@ -68,16 +87,23 @@ class MeasuredStepsTest {
   }
 
   @Test
-  void unscaledInputsGetARateThatTheNetSurvives() {
-    Outcome outcome = train(UNSCALED);
+  void aModelThatOnlyRanksWellIsSaidToUnderfit() throws IOException {
+    Outcome outcome = train(patterns(0.03) + " --model jvm-logistic --max-step 100");
+
+    assertTrue(outcome.out().contains("standardize its inputs if they are tiny"), outcome.out());
+  }
+
+  @Test
+  void unscaledInputsGetARateThatTheNetSurvives() throws IOException {
+    Outcome outcome = train(patterns(500) + NET);
 
     assertTrue(Double.parseDouble(find("initial-rate:([\\d.]+)", outcome)) < 1, outcome.out());
     assertTrue(outcome.out().contains("deactivated most of the net's units"), outcome.out());
   }
 
   @Test
-  void aDeadNetIsReported() {
-    Outcome outcome = train(UNSCALED + " --lr 3");
+  void aDeadNetIsReported() throws IOException {
+    Outcome outcome = train(patterns(500) + NET + " --lr 3");
 
     assertEquals("0.1", find("the net has died.*--lr (\\S+)", outcome));
   }
@@ -107,17 +133,17 @@ class MeasuredStepsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--trainer ensemble", "--privacy rate:0.05,noise:1"})
-  void ensemblesAndPrivateRunsMeasureNothing(String mode) {
+  void ensemblesAndPrivateRunsMeasureNothing(String mode) throws IOException {
     String rest = " --model jvm-logistic --max-step 2 " + mode;
 
     assertEquals(
-        find("chosen:(.*)", train("--dataset digits" + rest)),
-        find("chosen:(.*)", train("--dataset digits,std:30" + rest)));
+        find("chosen:(.*)", train(patterns(1) + rest)),
+        find("chosen:(.*)", train(patterns(0.03) + rest)));
   }
 
   @Test
-  void attackersDoNotChangeTheChoice() {
-    String command = "--dataset digits,std:30 --model jvm-logistic --max-step 2";
+  void attackersDoNotChangeTheChoice() throws IOException {
+    String command = patterns(0.03) + " --model jvm-logistic --max-step 2";
 
     assertEquals(
         find("chosen:(.*)", train(command)),
