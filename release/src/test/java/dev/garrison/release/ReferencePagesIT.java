@@ -126,8 +126,11 @@ class ReferencePagesIT {
         0,
         "--trainer peer-to-peer --nb-real-byz-workers 1 --attack false-averages --checkpoint-dir @c");
     train(0, "--trainer ensemble --f 1 --checkpoint-dir @d");
+    train(
+        0,
+        "--dataset csv,file:../examples/tables/loans.csv,label:repaid --source branch --f 1 --checkpoint-dir @e");
     Map<String, Path> files = new TreeMap<>();
-    for (String dir : List.of("d", "c", "b", "a")) {
+    for (String dir : List.of("e", "d", "c", "b", "a")) {
       MoreFiles.listFiles(folder.resolve(dir))
           .forEach(
               file ->
@@ -171,7 +174,10 @@ class ReferencePagesIT {
   private Outcome train(int status, String options) {
     String[] words =
         Splitter.on(' ')
-            .splitToStream("--dataset blobs --nb-workers 9 --max-step 2 " + options)
+            .splitToStream(
+                (options.contains("--dataset") ? "" : "--dataset blobs ")
+                    + "--nb-workers 9 --max-step 2 "
+                    + options)
             .map(word -> word.replace("@", folder + "/"))
             .toArray(String[]::new);
     Outcome outcome = Outcome.of(() -> Main.run(new StopSignal(), words));
