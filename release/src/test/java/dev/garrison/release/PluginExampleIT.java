@@ -54,7 +54,9 @@ class PluginExampleIT {
     desk.run(0, "mvn -B -Dmaven.repo.local=repository package >&2");
     assertEquals("[worn, sound]\n", desk.run(0, "java -Duser.home=. -jar target/app-1.jar").out());
     String log =
-        desk.run(0, "jar cf model.jar wear-model && java -Duser.home=. -cp target/app-1.jar:model.jar Serve")
+        desk.run(
+                0,
+                "jar cf model.jar wear-model && java -Duser.home=. -cp target/app-1.jar:model.jar Serve")
             .out();
     assertTrue(log.matches("(?s).*ERROR.*worn.*IllegalStateException: the cause.*"), log);
   }
@@ -66,7 +68,10 @@ class PluginExampleIT {
     for (String module :
         List.of(
             "", "core", "aggregators", "attacks", "experiments", "netty", "cluster", "runner")) {
-      String artifact = module.isEmpty() ? "garrison" : (module.equals("netty") ? "shaded-" : "garrison-") + module;
+      String artifact =
+          module.isEmpty()
+              ? "garrison"
+              : (module.equals("netty") ? "shaded-" : "garrison-") + module;
       Path from = Desk.ROOT.resolve(module);
       Path to = Files.createDirectories(group.resolve(artifact).resolve(version));
       String name = artifact + "-" + version;

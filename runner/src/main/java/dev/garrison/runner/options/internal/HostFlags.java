@@ -322,8 +322,7 @@ public final class HostFlags {
           .flag("reuse-gpu", "the same as --use-gpu: a process's workers share its first GPU")
           .in(Scope.RESOLVED);
   public static final RunOption<Boolean> USE_TPU =
-      DEVICES
-          .flag("use-tpu", "ignored, since TensorFlow's Java build has no TPU devices");
+      DEVICES.flag("use-tpu", "ignored, since TensorFlow's Java build has no TPU devices");
   public static final RunOption<Boolean> REUSE_TPU =
       DEVICES.flag("reuse-tpu", "ignored, like --use-tpu");
   public static final RunOption<Boolean> NO_WAIT =
