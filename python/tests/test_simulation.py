@@ -380,7 +380,7 @@ def test_the_outcome_is_the_folders_unless_that_is_stale_or_damaged():
     file = run.folder / "outcome.json"
     stored = json.loads(file.read_text())
     for key, message in ("ended", "no current"), ("format", "upgrade"), ("scores", "damaged"):
-        file.write_text(json.dumps(stored | {key: 2}))
+        file.write_text(json.dumps(stored | {key: 3}))
         with pytest.raises(GarrisonError, match=message):
             Outcome.read(run.folder)
 
@@ -398,4 +398,4 @@ def test_f_alone_selects_the_recommended_defence(capfd):
     assert "--aggregator caf --class-weights balanced" in capfd.readouterr().out
     stored = json.loads((run.folder / "run.json").read_text())["identity"]
     chain = [*stored["pre-aggregators"], stored["aggregator"]]
-    assert Rule(n=5, f=1).spec.split() == [stage["name"] for stage in chain]
+    assert ["clipping", *Rule(n=5, f=1).spec.split()] == [stage["name"] for stage in chain]

@@ -16,7 +16,7 @@ class Rule(Served):
 
     `spec` names it as the command line does, behind any pre-aggregators: "nnm trimmed-mean",
     "multi-krum,m:5". Each call is one step, and rules with memory keep it between calls.
-    The default is the chain of the recommended defence, whose momentum, class weights and falling
+    The default is the recommended chain, whose clipping, momentum, decay, class weights and falling
     learning rate are up to your own training loop.
 
     `spec` may also be a function or a callable object, or a list of those and names that ends with
