@@ -107,7 +107,8 @@ public record FallingRate(double peak, double power, List<Long> ends) {
     return new BigDecimal(value, new MathContext(2)).doubleValue();
   }
 
-  static String roundedText(double value) {
+  /** Returns a value with two significant digits, as an option takes it. */
+  public static String roundedText(double value) {
     return text(rounded(value));
   }
 

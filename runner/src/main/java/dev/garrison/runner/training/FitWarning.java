@@ -18,8 +18,6 @@ import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.recommendation.ServerClipping;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.RunRules;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
@@ -68,7 +66,7 @@ final class FitWarning {
       case DEAD ->
           Optional.of(
               "the net has died: most of its units no longer respond to any example; standardize its inputs if they are not, or train anew with the rate that --f alone chooses, or with "
-                  + rate.map(falling -> "--lr " + rounded(falling.peak() / 30))
+                  + rate.map(falling -> "--lr " + FallingRate.roundedText(falling.peak() / 30))
                       .orElse("a far lower --lr"));
       case OVERFIT ->
           Optional.of(
@@ -82,7 +80,7 @@ final class FitWarning {
               .map(
                   falling ->
                       "the model underfits: it is less confident than its accuracy allows; standardize its inputs if they are tiny, or try a new run with --lr "
-                          + rounded((linear ? 4 : 3) * falling.peak())
+                          + FallingRate.roundedText((linear ? 4 : 3) * falling.peak())
                           + " and the defence that --f alone chooses");
     };
   }
@@ -100,11 +98,7 @@ final class FitWarning {
   private String withDecay(double decay) {
     PluginSpec optimizer =
         config.optimizer().name().equals("sgdw") ? config.optimizer() : PluginSpec.of("sgdw");
-    return "--optimizer " + optimizer.set(DECAY, rounded(decay));
-  }
-
-  private static String rounded(double value) {
-    return new BigDecimal(value, new MathContext(2)).stripTrailingZeros().toPlainString();
+    return "--optimizer " + optimizer.set(DECAY, FallingRate.roundedText(decay));
   }
 
   /** Compares the gradients of the initial and the final model on a batch of test examples. */
