@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.cells;
 
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.Optional;
 
 /**
@@ -77,16 +79,25 @@ public final class DurationColumn {
   }
 
   /** Why the cells so far may be in another unit than those of training. */
-  public Optional<String> doubt() {
+  public Optional<TableNote> warning(String column) {
     if (unconverted.isPresent()) {
       return Optional.of(
-          "its durations are read as %s, as the file stores them, since the schema records no unit of time; if the training rows had another, give the column that one in the schema, such as \"unit\": \"%s\" for days"
-              .formatted(unconverted.get(), DurationUnit.DAYS.inSchema()));
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              column,
+              "column %s: its durations are read as %s, as the file stores them, since the schema records no unit of time; if the training rows had another, give the column that one in the schema, such as \"unit\": \"%s\" for days",
+              column,
+              unconverted.get(),
+              DurationUnit.DAYS.inSchema()));
     }
     return unit.filter(known -> bare && known != DurationUnit.DAYS)
         .map(
             known ->
-                "it held durations in training, so its plain numbers are read as %s; if they are not, write them like \"2 days 03:04:05\""
-                    .formatted(known));
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    column,
+                    "column %s: it held durations in training, so its plain numbers are read as %s; if they are not, write them like \"2 days 03:04:05\"",
+                    column,
+                    known));
   }
 }

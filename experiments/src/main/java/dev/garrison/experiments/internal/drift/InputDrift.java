@@ -2,6 +2,8 @@ package dev.garrison.experiments.internal.drift;
 
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,9 +94,13 @@ public final class InputDrift {
   }
 
   /** The warning for an entry of {@link #farOff} or {@link #changed}. */
-  public static String warning(String column, String how) {
-    return "column %s: %s; unless these rows are a special selection, check the column's unit and source"
-        .formatted(Escape.excerpt(column), how);
+  public static TableNote warning(String column, String how) {
+    return TableNote.ofColumn(
+        Harm.MISREAD,
+        column,
+        "column %s: %s; unless these rows are a special selection, check the column's unit and source",
+        Escape.excerpt(column),
+        how);
   }
 
   private String name(int position) {

@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.leaks;
 
 import com.google.common.primitives.Ints;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
@@ -11,7 +13,6 @@ final class LabelLeaks {
   private static final int LEAST_ROWS = 50;
   private static final int MOST_ROWS = 10_000;
   private static final int MOST_CELLS = 500_000;
-  private static final int NAMED = 5;
 
   /** For two equal classes, about 98 and 96 of 100 labels. A good measurement can come close. */
   private static final double BY_NUMBERS = 0.93;
@@ -24,7 +25,7 @@ final class LabelLeaks {
   private LabelLeaks() {}
 
   /** Skips the columns that have their own warning, and a table's only input. */
-  static List<String> doubts(RawTable table, Set<String> skipped) {
+  static List<TableNote> warnings(RawTable table, Set<String> skipped) {
     if (table.size() < LEAST_ROWS || table.inputs().size() < 2) {
       return List.of();
     }
@@ -36,15 +37,16 @@ final class LabelLeaks {
             Ints.constrainToRange(MOST_CELLS / table.inputs().size(), LEAST_ROWS, MOST_ROWS));
     return table.inputs().stream()
         .filter(column -> !skipped.contains(column.name()) && determines(table, column, label))
-        .limit(NAMED)
         .map(
             column ->
-                "%s alone nearly gives the label, so the scores may be too good; if it is known only with the outcome, leave it out %s"
-                    .formatted(
-                        column,
-                        column.origin() == RawColumn.Origin.SCHEMA
-                            ? "of the schema"
-                            : "with " + column.argument("drop")))
+                TableNote.ofColumn(
+                    Harm.INFLATED_SCORES,
+                    column.name(),
+                    "%s alone nearly gives the label, so the scores may be too good; if it is known only with the outcome, leave it out %s",
+                    column,
+                    column.origin() == RawColumn.Origin.SCHEMA
+                        ? "of the schema"
+                        : column.listedIn("drop").within("with %s")))
         .toList();
   }
 

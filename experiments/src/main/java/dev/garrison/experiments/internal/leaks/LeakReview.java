@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ReaderArgument;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class LeakReview {
   public record TimeOrder(Optional<String> column, String doubt) {}
 
   private final List<String> doubts = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final List<TableNote> warnings = new ArrayList<>();
 
   /** The columns that have a warning already, or by which the rows are split. */
   private final Set<String> explained = new HashSet<>();
@@ -163,19 +164,19 @@ public final class LeakReview {
   public void checkColumns(RawTable table, Set<String> keys) {
     explained.addAll(keys);
     Subtotals.doubt(table).ifPresent(doubts::add);
-    doubts.addAll(LabelLeaks.doubts(table, explained));
+    warnings.addAll(LabelLeaks.warnings(table, explained));
     NumberedCodes found = NumberedCodes.in(table, explained);
     codes = found.named();
-    found.warnings().forEach(warning -> warnings.add(warning + replacedByGroups));
+    found.warnings().forEach(warning -> warnings.add(warning.followedBy(replacedByGroups)));
   }
 
-  /** Why the scores may be too good, each with its remedy. */
+  /** Why the rows or their split may make the scores too good, each with its remedy. */
   public List<String> doubts() {
     return List.copyOf(doubts);
   }
 
-  /** What else may be wrong. */
-  public List<String> warnings() {
+  /** Returns the findings about single columns. */
+  public List<TableNote> warnings() {
     return List.copyOf(warnings);
   }
 

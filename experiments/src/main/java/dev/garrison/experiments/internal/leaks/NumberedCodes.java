@@ -3,6 +3,8 @@ package dev.garrison.experiments.internal.leaks;
 import com.google.common.collect.HashMultiset;
 import com.google.common.primitives.Doubles;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.stream.DoubleStream;
  * @param named those whose names say so, and which are worth a trial as categories
  * @param warnings about those on which the label depends as it does on categories
  */
-record NumberedCodes(List<String> named, List<String> warnings) {
+record NumberedCodes(List<String> named, List<TableNote> warnings) {
   private static final int MOST_ROWS = 10_000;
   private static final int MOST_COLUMNS = 50;
   private static final int ROWS_PER_CODE = 3;
@@ -40,7 +42,7 @@ record NumberedCodes(List<String> named, List<String> warnings) {
     Dependence label =
         new Dependence(rows.length, k -> labels[k], table.label().isCategory(), rows.length);
     List<String> named = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
+    List<TableNote> warnings = new ArrayList<>();
     int examined = 0;
     for (RawColumn column : table.inputs()) {
       if (!column.isNumber()
@@ -61,12 +63,14 @@ record NumberedCodes(List<String> named, List<String> warnings) {
       }
       if (commonValues(values) >= LEAST_VALUES && actAsCategories(values, codes, label)) {
         warnings.add(
-            "%s is read as quantities, but the label jumps from each of its %d numbers to the next; if they are codes that new rows will have too, say %s, and if they name groups that new rows will not, say %s"
-                .formatted(
-                    column,
-                    codes.length,
-                    column.argument("category"),
-                    column.argument("split-by")));
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                column.name(),
+                "%s is read as quantities, but the label jumps from each of its %d numbers to the next; if they are codes that new rows will have too, say %s, and if they name groups that new rows will not, say %s",
+                column,
+                codes.length,
+                column.listedIn("category"),
+                column.argument("split-by")));
       }
     }
     return new NumberedCodes(named, warnings);

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.leaks;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ReaderArgument;
+import dev.garrison.experiments.internal.notes.ListArgument;
 import java.util.List;
 
 /**
@@ -40,6 +41,10 @@ public record RawColumn(
 
   boolean isNumber() {
     return type == Type.NUMBER;
+  }
+
+  ListArgument listedIn(String key) {
+    return ListArgument.of(key, name);
   }
 
   String argument(String key) {

@@ -14,7 +14,10 @@ import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.datasets.StreamedRecords;
 import dev.garrison.experiments.internal.drift.InputDrift;
 import dev.garrison.experiments.internal.folders.PartFiles;
+import dev.garrison.experiments.internal.notes.NoteGroup;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.tables.SampledSchema;
+import dev.garrison.experiments.internal.tables.ShardNotes;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
 import dev.garrison.experiments.internal.tables.TableSummary;
@@ -33,7 +36,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -42,7 +44,7 @@ import org.apache.logging.log4j.LogManager;
 /** Makes the manifest of a folder by streaming through its files. */
 @Internal
 public final class ManifestMaker {
-  private static final int MOST_NOTES = 30;
+
   private static final int USUAL_SIDE = 224;
   private static final ImmutableList<String> NOTATION =
       ImmutableList.of("separator", "header", "decimal", "date-order", "encoding", "skip-lines");
@@ -263,13 +265,7 @@ public final class ManifestMaker {
     String source = folder.toString();
     Schema schema = Schema.parse(json, source);
     SchemaAnnotations annotations = SchemaAnnotations.parse(json, source);
-    AtomicInteger notes = new AtomicInteger();
-    Executor log =
-        note -> {
-          if (notes.incrementAndGet() <= MOST_NOTES) {
-            note.run();
-          }
-        };
+
     ScalingVote scalings = new ScalingVote(vote, vote.f(files.size()), imposed);
     Set<Path> leftOut = vote.leftOut();
     // Only all shards together can be compared, since they may be sorted by any column
@@ -295,22 +291,25 @@ public final class ManifestMaker {
                           .stream())
               .toList();
         };
-    List<Shard> shards = read.apply(schema, log);
+    ShardNotes notes = new ShardNotes();
+    List<Shard> shards;
+    try {
+      shards = read.apply(schema, notes);
+    } finally {
+      notes.log();
+    }
     Schema voted = scalings.decide(schema);
     if (!voted.equals(schema)) {
       // The means change, and a cell may now be too large for a float
       shards = read.apply(voted, alreadyLogged -> {});
     }
+    List<TableNote> changed = new ArrayList<>();
     drift
         .map(InputDrift::changed)
         .orElse(Map.of())
-        .forEach(
-            (column, how) ->
-                LogManager.getLogger()
-                    .warn(Escape.oneLine(folder + ": " + InputDrift.warning(column, how))));
-    if (notes.get() > MOST_NOTES) {
-      LogManager.getLogger()
-          .warn("{} further notes on the shards are not shown", notes.get() - MOST_NOTES);
+        .forEach((column, how) -> changed.add(InputDrift.warning(column, how)));
+    for (NoteGroup group : NoteGroup.byCause(changed)) {
+      LogManager.getLogger().warn(Escape.oneLine(folder + ": " + group.text()));
     }
     if (shards.stream().map(Shard::contents).distinct().count() < shards.size()) {
       LogManager.getLogger()

@@ -1,8 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
-import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.text.Normalizer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,15 +26,16 @@ final class ColumnAdvice {
 
   private ColumnAdvice() {}
 
-  static UserException tooMany(Field field, String count, Notes notes) {
-    return notes.refusal(
-        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words"
-            .formatted(
-                field,
-                count,
-                Notes.quoted(field.vocabulary().words().get(0)),
-                TableLimits.CATEGORIES,
-                field.argument(Kind.DROP)));
+  static TableNote tooMany(Field field, String count) {
+    return TableNote.ofColumn(
+        Harm.MISREAD,
+        field.name(),
+        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words",
+        field,
+        count,
+        Notes.quoted(field.vocabulary().words().get(0)),
+        TableLimits.CATEGORIES,
+        field.argument(Kind.DROP));
   }
 
   static void onNumbers(Field field, double[] values, Notes notes) {
@@ -70,23 +72,26 @@ final class ColumnAdvice {
     List<String> numbers = words.stream().filter(NUMBER_LIKE.asMatchPredicate()).toList();
     Optional<String> odd = words.stream().filter(word -> !Layout.isValue(word)).findFirst();
     if (numbers.size() > MANY && 2 * numbers.size() > words.size() && odd.isPresent()) {
-      notes.warn(
-          "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s"
-              .formatted(
-                  field,
-                  words.size(),
-                  noun,
-                  Notes.quoted(odd.get()),
-                  Measures.commonUnit(words).isPresent()
-                      ? "write them without units, or say " + field.argument(Kind.NUMBER)
-                      : "write them without units and list other words in missing-values",
-                  label ? "" : "; if it is an identifier, say " + field.argument(Kind.DROP)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              field.name(),
+              "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s",
+              field,
+              words.size(),
+              noun,
+              Notes.quoted(odd.get()),
+              Measures.commonUnit(words).isPresent()
+                  ? field.argument(Kind.NUMBER).within("write them without units, or say %s")
+                  : "write them without units and list other words in missing-values",
+              label ? "" : field.argument(Kind.DROP).within("; if it is an identifier, say %s")));
     } else if (!label && !field.isComputed() && identifies(words.size(), rows)) {
       identifier(field, notes);
     }
     List<String> merged = field.vocabulary().merged();
     if (!merged.isEmpty()) {
-      notes.info(field + ": reads " + Notes.some(merged));
+      notes.add(
+          TableNote.ofColumn(Harm.NONE, field.name(), "%s: reads %s", field, Notes.some(merged)));
     }
     List<String> pairs =
         words.stream()
@@ -106,24 +111,38 @@ final class ColumnAdvice {
             .map(group -> String.join(" and ", group))
             .toList();
     if (!pairs.isEmpty()) {
-      notes.warn(
-          "%s: %s are different %s; if they mean the same, spell them alike, or keep one of each in a schema"
-              .formatted(field, Notes.some(pairs), noun));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              field.name(),
+              "%s: %s are different %s; if they mean the same, spell them alike, or keep one of each in a schema",
+              field,
+              Notes.some(pairs),
+              noun));
     }
     words.stream()
         .filter(label ? MissingValues::amongNumbers : MissingValues::amongWords)
         .findFirst()
         .ifPresent(
             word ->
-                notes.info(
-                    "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean"
-                        .formatted(
-                            field, Notes.quoted(word), noun, fields.missingValuesWith(word))));
+                notes.add(
+                    TableNote.ofColumn(
+                        Harm.NONE,
+                        field.name(),
+                        "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
+                        field,
+                        Notes.quoted(word),
+                        noun,
+                        fields.missingValuesWith(word))));
   }
 
   private static void identifier(Field field, Notes notes) {
-    notes.warn(
-        "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s"
-            .formatted(field, field.argument(Kind.DROP)));
+    notes.add(
+        TableNote.ofColumn(
+            Harm.MISREAD,
+            field.name(),
+            "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s",
+            field,
+            field.argument(Kind.DROP)));
   }
 }

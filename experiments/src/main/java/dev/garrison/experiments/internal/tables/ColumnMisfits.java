@@ -2,8 +2,8 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Multimaps;
 import dev.garrison.experiments.internal.drift.InputDrift;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -19,7 +19,7 @@ import java.util.Set;
 /** Finds columns that parse, but probably mean something else than the schema's. One thread. */
 final class ColumnMisfits {
   private final Map<String, String> farOff = new LinkedHashMap<>();
-  private final ListMultimap<String, Runnable> warnings = LinkedListMultimap.create();
+  private final ListMultimap<Notes, TableNote> warnings = LinkedListMultimap.create();
 
   /** Adds the findings about the labelled rows of one file. */
   void add(Schema schema, Fields fields, Rows rows, Notes notes) {
@@ -36,12 +36,8 @@ final class ColumnMisfits {
               : Optional.ofNullable(scales.get(field.name())))
           .ifPresent(text -> farOff.putIfAbsent(field.name(), notes.about(field + ": " + text)));
     }
-    scales.forEach(
-        (name, how) -> warnings.put(name, () -> notes.warn(InputDrift.warning(name, how))));
-    drift
-        .changed()
-        .forEach(
-            (name, how) -> warnings.put(name, () -> notes.warn(InputDrift.warning(name, how))));
+    scales.forEach((name, how) -> warnings.put(notes, InputDrift.warning(name, how)));
+    drift.changed().forEach((name, how) -> warnings.put(notes, InputDrift.warning(name, how)));
   }
 
   /** A sentence for each column that stops a site, by its name. */
@@ -51,7 +47,13 @@ final class ColumnMisfits {
 
   /** Warns of the columns that are unlike the schema's in any way, with some exceptions. */
   void warnExceptOf(Set<String> columns) {
-    Multimaps.filterKeys(warnings, name -> !columns.contains(name)).values().forEach(Runnable::run);
+    for (Notes notes : warnings.keySet()) {
+      notes.holdDuring(
+          () ->
+              warnings.get(notes).stream()
+                  .filter(note -> !columns.contains(note.column().orElseThrow()))
+                  .forEach(notes::add));
+    }
   }
 
   /** The check for the raw values of a table's rows, which may end with the label. */

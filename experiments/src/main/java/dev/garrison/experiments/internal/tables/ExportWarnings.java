@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.math.BigDecimal;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -88,10 +90,12 @@ final class ExportWarnings {
   private void warn(Notes warnings, Predicate<Cells> affected, String cause, String remedy) {
     List<String> names = columns.stream().filter(affected).map(Cells::name).toList();
     if (!names.isEmpty()) {
-      warnings.warn(
-          "%s %s: %s, which the privacy budget does not cover; %s"
-              .formatted(
-                  names.size() == 1 ? "column" : "columns", Notes.some(names), cause, remedy));
+      warnings.add(
+          TableNote.ofText(
+              Harm.PRIVACY,
+              "%s %s: %s, which the privacy budget does not cover; %s"
+                  .formatted(
+                      names.size() == 1 ? "column" : "columns", Notes.some(names), cause, remedy)));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.LinkedHashMap;
@@ -59,8 +60,11 @@ final class Fallbacks {
 
   /** A second attempt may be needed for the columns that fail in the test file. */
   private static Optional<UnloggedTable> withWords(
-      TableRequest request, TableOptions options, TableLoader failed, Map<String, String> earlier) {
-    Map<String, String> mistakes = new LinkedHashMap<>(earlier);
+      TableRequest request,
+      TableOptions options,
+      TableLoader failed,
+      Map<String, TableNote> earlier) {
+    Map<String, TableNote> mistakes = new LinkedHashMap<>(earlier);
     mistakes.putAll(failed.mistakes());
     if (mistakes.size() == earlier.size()
         || !mistakes.keySet().stream().allMatch(failed.guesses().orElseThrow()::mayBeWords)) {
@@ -69,9 +73,10 @@ final class Fallbacks {
     TableLoader next = new TableLoader(request, options, mistakes.keySet());
     mistakes.forEach(
         (name, mistake) ->
-            next.warn(
-                "each different cell of column %s is read as a category or class, as under reading:literal, because of %s"
-                    .formatted(Escape.excerpt(name), mistake)));
+            next.add(
+                mistake.precededBy(
+                    "each different cell of column %s is read as a category or class, as under reading:literal, because of "
+                        .formatted(Escape.excerpt(name)))));
     return attempt(next).or(() -> withWords(request, options, next, mistakes));
   }
 

@@ -2,6 +2,9 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.ListArgument;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.MissingMarks;
 import java.time.LocalDate;
 import java.util.LinkedHashSet;
@@ -123,12 +126,18 @@ final class Field {
     } else if (parser.isPresent()) {
       double value = parser.get().parse(row);
       if (Double.isNaN(value)) {
-        throw new Mistake(
+        throw Mistake.inCell(
             row,
             () ->
-                "%s: expected %s, got %s; correct it%s"
-                    .formatted(
-                        this, parser.get().expected(), Notes.quoted(cell(row)), otherRemedy(row)));
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    name,
+                    "%s: expected %s, got %s; correct it" + otherRemedy(row),
+                    this,
+                    parser.get().expected(),
+                    Notes.quoted(cell(row)),
+                    argument(Kind.CATEGORY),
+                    argument(Kind.DROP)));
       }
       extremes.add(value, row, position);
       return part.isPresent() ? number(row, part.get().of(value)) : value;
@@ -155,25 +164,28 @@ final class Field {
       return Double.NaN;
     }
     unknown--;
-    notes.warn(
-        "%s: %s is read as the class %s, which differs only by a final point"
-            .formatted(this, Notes.quoted(cell), Notes.quoted(vocabulary.words().get(number))));
+    notes.add(
+        TableNote.ofColumn(
+            Harm.MINOR,
+            name,
+            "%s: %s is read as the class %s, which differs only by a final point",
+            this,
+            Notes.quoted(cell),
+            Notes.quoted(vocabulary.words().get(number))));
     return number;
   }
 
+  /** Returns the end of a template, which may use the arguments category and drop. */
   private String otherRemedy(Row row) {
     if (row.line() == 1) {
       return ", or say header:true if this line holds names";
     }
-    return learns
-        ? ", or say %s or %s, or list it in missing-values"
-            .formatted(argument(Kind.CATEGORY), argument(Kind.DROP))
-        : "";
+    return learns ? ", or say %s or %s, or list it in missing-values" : "";
   }
 
   /** The argument that gives this column a kind, as it has to be typed. */
-  String argument(Kind wanted) {
-    return Notes.argument(wanted.argument(), name);
+  ListArgument argument(Kind wanted) {
+    return ListArgument.of(wanted.argument(), name);
   }
 
   /** How many cells were missing, if any: {@code 3 in age ("NA")}. */
@@ -195,13 +207,24 @@ final class Field {
 
   void tellUnknown(Notes notes) {
     if (!firstRespelt.isEmpty()) {
-      notes.info(this + ": other spellings are read as the schema's, like " + firstRespelt);
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE,
+              name,
+              "%s: other spellings are read as the schema's, like %s",
+              this,
+              firstRespelt));
     }
     boolean unused = (isComputed() && vocabulary.words().isEmpty()) || anyWord;
     if (unknown > 0 && !unused) {
-      notes.warn(
-          "%s: %s with a category that the model does not know, such as %s; such cells count as none"
-              .formatted(this, Notes.count(unknown, "row"), firstUnknown));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "%s: %s with a category that the model does not know, such as %s; such cells count as none",
+              this,
+              Notes.count(unknown, "row"),
+              firstUnknown));
     }
   }
 

@@ -2,12 +2,14 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.ListArgument;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,12 +71,9 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
    * The argument that makes a cell missing. It replaces the usual spellings, so it lists those in
    * use.
    */
-  String missingValuesWith(String cell) {
-    return Notes.argument(
-        "missing-values",
-        Stream.concat(markers().stream(), Stream.of(cell))
-            .distinct()
-            .collect(Collectors.joining(",")));
+  ListArgument missingValuesWith(String... cells) {
+    return ListArgument.missingValues(
+        Stream.concat(markers().stream(), Stream.of(cells)).distinct().toList());
   }
 
   /** The words that stood for missing cells so far. */
@@ -90,7 +89,7 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
   /** Says which cells were filled in, and which were unknown. */
   void tell(Notes notes, boolean filled) {
     if (filled && !gaps().isEmpty()) {
-      notes.warn("missing cells are filled in: " + gaps());
+      notes.add(TableNote.of(Harm.MINOR, "missing cells are filled in: %s", gaps()));
     }
     all.forEach(field -> field.tellUnknown(notes));
   }

@@ -6,6 +6,9 @@ import com.google.common.collect.SetMultimap;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.cells.DurationCell;
 import dev.garrison.experiments.internal.cells.DurationUnit;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.ListArgument;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
@@ -107,6 +110,10 @@ final class Inference {
     checkRepeats(label);
     vote.ifPresent(votes -> follow(votes, label));
     treatKeys(search, label);
+    file.checkFlat(
+        IntStream.range(0, names.size())
+            .filter(k -> k != label && !declared.containsKey(k))
+            .toArray());
     List<Field> all = new ArrayList<>();
     ImmutableList.Builder<String> ignored = ImmutableList.builder();
     for (int k = 0; k < names.size(); k++) {
@@ -219,28 +226,33 @@ final class Inference {
     boolean unusable = options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k);
     if (key.name() != KeyName.NONE || listed || unusable) {
       declared.put(k, Kind.DROP);
-      notes.warn(
-          "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s"
-              .formatted(name, Notes.argument("split-by", name), keeping(k)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s",
+              name,
+              Notes.argument("split-by", name),
+              keeping(k)));
     } else {
-      notes.warn(
-          "column %s is in the summary, but may be the key of a person or device; if it is, do not send this summary, and give %s both here and when you join; if not, say %s"
-              .formatted(
-                  name,
-                  Notes.argument("split-by", name),
-                  Notes.argument(kind(k).argument(), name)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.PRIVACY,
+              name,
+              "column %s is in the summary, but may be the key of a person or device; if it is, do not send this summary, and give %s both here and when you join; if not, say %s",
+              name,
+              Notes.argument("split-by", name),
+              ListArgument.of(kind(k).argument(), name)));
     }
   }
 
   /** How to keep a column that is left out, if that is possible. */
-  private String keeping(int k) {
+  private Object keeping(int k) {
     Kind kind = kind(k) == surveys.get(k).kind() ? surveys.get(k).apparentKind() : kind(k);
     return kind == Kind.CATEGORY && words.get(k).size() > TableLimits.CATEGORIES
         ? ""
-        : "; "
-            + Notes.argument(
-                kind.argument(), names.isNameless(k) ? Integer.toString(k) : names.get(k))
-            + " keeps it";
+        : ListArgument.of(kind.argument(), names.isNameless(k) ? Integer.toString(k) : names.get(k))
+            .within("; %s keeps it");
   }
 
   private Kind kind(int k) {
@@ -366,12 +378,18 @@ final class Inference {
               if ((first == label || second == label) && !file.format().literal()) {
                 throw notes.refusal("%s; rename one, or say drop:%d".formatted(twice, input));
               }
-              notes.warn(twice + "; the second is called " + names.get(second));
+              notes.add(
+                  TableNote.ofColumn(
+                      Harm.MINOR,
+                      names.get(second),
+                      "%s; the second is called %s",
+                      twice,
+                      names.get(second)));
             });
   }
 
   private Kind guess(int k) {
-    file.checkFlat(k);
+
     ColumnSurvey survey = surveys.get(k);
     if (survey.kind() == Kind.CATEGORY && !file.format().literal()) {
       adviseOnDurations(k);
@@ -387,7 +405,7 @@ final class Inference {
     String name = names.get(k);
     String column = "column " + (names.isNameless(k) ? k : name);
     if (isSpare(k) || (survey.isEmpty() && request.missing() != TableInputs.Missing.REFUSE)) {
-      notes.info(column + " is empty, and is left out");
+      notes.add(TableNote.ofColumn(Harm.NONE, name, "%s is empty, and is left out", column));
       notes.findings().leaveOut(name, "empty");
       return Kind.DROP;
     } else if (isIndex(k)) {
@@ -395,27 +413,43 @@ final class Inference {
       notes.findings().leaveOut(name, "a row index");
       return Kind.DROP;
     } else if (survey.kind() == Kind.CATEGORY && survey.apparentKind() != Kind.CATEGORY) {
-      notes.warn(
-          "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %3$s"
-              .formatted(
-                  column,
-                  survey.apparentKind().argument(),
-                  Notes.argument(survey.apparentKind().argument(), name)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %3$s",
+              column,
+              survey.apparentKind().argument(),
+              ListArgument.of(survey.apparentKind().argument(), name)));
     } else if (kind(k) != survey.kind()) {
-      notes.info(column + " mixes numbers with codes, and is read as categories");
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE, name, "%s mixes numbers with codes, and is read as categories", column));
       return kind(k);
     } else if (survey.countsRows() && file.sample().size() >= ENOUGH) {
-      notes.warn(
-          "%s counts the rows, which gives the label away if they are sorted; %s leaves it out"
-              .formatted(column, Notes.argument("drop", name)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "%s counts the rows, which gives the label away if they are sorted; %s leaves it out",
+              column,
+              ListArgument.of("drop", name)));
     } else if (survey.holdsNumericCodes()) {
-      notes.warn(
-          "%s has leading zeros, but is read as quantities; if it holds codes, say %s"
-              .formatted(column, Notes.argument("category", name)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "%s has leading zeros, but is read as quantities; if it holds codes, say %s",
+              column,
+              ListArgument.of("category", name)));
     } else if (survey.kind() == Kind.DATE) {
-      notes.info(
-          "%s holds dates, which are read as days; %s makes each a category"
-              .formatted(column, Notes.argument("category", name)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE,
+              name,
+              "%s holds dates, which are read as days; %s makes each a category",
+              column,
+              ListArgument.of("category", name)));
     }
     return survey.kind();
   }
@@ -424,14 +458,14 @@ final class Inference {
     List<String> cells = firstWords(k);
     Optional<String> stray = DurationCell.stray(cells);
     if (cells.size() > ENOUGH && (stray.isPresent() || DurationCell.areNoTimesOfDay(cells))) {
-      notes.warn(
-          "column %s is read as words; if it holds durations, %ssay %s"
-              .formatted(
-                  names.get(k),
-                  stray
-                      .map(cell -> "correct cells like " + Notes.quoted(cell) + " and ")
-                      .orElse(""),
-                  Notes.argument("number", names.get(k))));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              names.get(k),
+              "column %s is read as words; if it holds durations, %ssay %s",
+              names.get(k),
+              stray.map(cell -> "correct cells like " + Notes.quoted(cell) + " and ").orElse(""),
+              ListArgument.of("number", names.get(k))));
     }
   }
 
@@ -440,14 +474,16 @@ final class Inference {
     List<String> cells = firstWords(k);
     if (Measures.prevail(cells)) {
       notes.findings().leaveOut(name, "numbers with units");
-      notes.warn(
-          "column %s is left out, since cells like %s have units; if it holds quantities, %s"
-              .formatted(
-                  name,
-                  Notes.quoted(cells.get(0)),
-                  Measures.commonUnit(cells).isPresent()
-                      ? "say " + Notes.argument("number", name)
-                      : "write them all in one unit and list other words in missing-values"));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "column %s is left out, since cells like %s have units; if it holds quantities, %s",
+              name,
+              Notes.quoted(cells.get(0)),
+              Measures.commonUnit(cells).isPresent()
+                  ? ListArgument.of("number", name).within("say %s")
+                  : "write them all in one unit and list other words in missing-values"));
     } else {
       notes.findings().leaveOut(name, "an identifier or free text");
       notes.info(
@@ -558,9 +594,13 @@ final class Inference {
           .findFirst()
           .ifPresent(
               cell ->
-                  notes.warn(
-                      "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'"
-                          .formatted(names.get(k), Notes.quoted(cell))));
+                  notes.add(
+                      TableNote.ofColumn(
+                          Harm.MISREAD,
+                          names.get(k),
+                          "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'",
+                          names.get(k),
+                          Notes.quoted(cell))));
     }
     return Field.ofWords(
         k, names.get(k), missing.inWords(usual), new Vocabulary(file.format().literal()), true);

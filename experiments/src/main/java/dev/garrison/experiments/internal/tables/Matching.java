@@ -3,6 +3,8 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -246,12 +248,14 @@ final class Matching {
           .findFirst()
           .ifPresent(
               word ->
-                  notes.warn(
-                      "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping"
-                          .formatted(
-                              name,
-                              Notes.quoted(word),
-                              Notes.quoted(known.get(vocabulary.find(word))))));
+                  notes.add(
+                      TableNote.ofColumn(
+                          Harm.MISREAD,
+                          name,
+                          "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping",
+                          name,
+                          Notes.quoted(word),
+                          Notes.quoted(known.get(vocabulary.find(word))))));
     }
     return Field.ofWords(
         positions.get(name),

@@ -1,5 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.function.Supplier;
 
 /** A row that cannot be read. Cheap to make, since each of a million rows may have one. */
@@ -7,16 +9,29 @@ final class Mistake extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final long line;
-  private final transient Supplier<String> problem;
+  private final transient Supplier<TableNote> problem;
 
   Mistake(Row row, Supplier<String> problem) {
+    this(row.line(), () -> TableNote.ofText(Harm.MISREAD, problem.get()));
+  }
+
+  private Mistake(long line, Supplier<TableNote> problem) {
     super(null, null, false, false);
-    this.line = row.line();
+    this.line = line;
     this.problem = problem;
+  }
+
+  /** Returns a mistake in one cell, which a refusal groups with those of other columns. */
+  static Mistake inCell(Row row, Supplier<TableNote> problem) {
+    return new Mistake(row.line(), problem);
+  }
+
+  TableNote note() {
+    return problem.get().precededBy("line " + line + ": ");
   }
 
   @Override
   public String getMessage() {
-    return "line " + line + ": " + problem.get();
+    return note().text();
   }
 }

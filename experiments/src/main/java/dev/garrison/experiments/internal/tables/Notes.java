@@ -1,14 +1,21 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Multiset;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.ReaderArgument;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.NoteGroup;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -16,7 +23,10 @@ import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/** Tells the user, once each, what was guessed or left out in one file. One thread. */
+/**
+ * Tells the user what was guessed or left out in one file. While the file is read, the notes are
+ * held, so that each cause gets one line and the most harmful comes first. Not thread-safe.
+ */
 final class Notes {
   private static final Logger LOG = LogManager.getLogger();
   static final int MOST = 100;
@@ -26,12 +36,23 @@ final class Notes {
   private final Executor log;
   private final Set<String> said = new LinkedHashSet<>();
   private final TableFindings findings = new TableFindings();
+  private final List<TableNote> pending = new ArrayList<>();
+  private final Multiset<Optional<String>> countsByColumn = HashMultiset.create();
+  private int holds;
 
   /** A logging call. */
-  record Line(Level level, String text) implements Runnable {
+  record Line(Path file, NoteGroup group) implements Runnable {
+    String text() {
+      return about(file, group.text());
+    }
+
+    Level level() {
+      return group.harm() == Harm.NONE ? Level.INFO : Level.WARN;
+    }
+
     @Override
     public void run() {
-      LOG.log(level, text);
+      LOG.log(level(), text());
     }
   }
 
@@ -45,31 +66,80 @@ final class Notes {
     this.log = log;
   }
 
+  /** Informs about the whole file. A note about a column goes to {@link #add}. */
   void info(String text) {
-    say(Level.INFO, text);
+    add(TableNote.ofText(Harm.NONE, text));
   }
 
+  /** Warns about the whole file. A note about a column goes to {@link #add}. */
   void warn(String text) {
-    if (said.size() < MOST) {
-      findings.warn(text);
-    }
-    say(Level.WARN, text);
+    add(TableNote.ofText(Harm.MISREAD, text));
   }
 
   /** Warns that the scores may be too good. */
   void doubt(String text) {
-    findings.doubt(text);
-    warn(text);
+    add(TableNote.ofText(Harm.INFLATED_SCORES, text));
+  }
+
+  /**
+   * Takes a note, unless it is a repeat. Each column has its own limit, so none crowds out another.
+   */
+  void add(TableNote note) {
+    boolean fits =
+        countsByColumn.count(note.column()) < MOST || note.harm() == Harm.INFLATED_SCORES;
+    TableNote kept = fits ? note : TableNote.of(Harm.MINOR, "further notes are not shown");
+    if (said.add(about(kept.text()))) {
+      countsByColumn.add(note.column());
+      findings.add(kept);
+      pending.add(kept);
+      if (holds == 0) {
+        flush();
+      }
+    }
+  }
+
+  /** Holds all notes back until the matching {@link #release}. Calls may be nested. */
+  void hold() {
+    holds++;
+  }
+
+  void release() {
+    if (--holds == 0) {
+      flush();
+    }
+  }
+
+  /** Holds the notes back during an action, and logs them even if it fails. */
+  void holdDuring(Runnable action) {
+    hold();
+    try {
+      action.run();
+    } finally {
+      release();
+    }
+  }
+
+  /** Logs the notes that were held back. */
+  void flush() {
+    NoteGroup.byCause(pending).forEach(group -> log.execute(new Line(file, group)));
+    pending.clear();
+  }
+
+  /** Returns a line for each cause among all notes so far. */
+  ImmutableList<String> lines() {
+    return findings.groups().stream()
+        .map(group -> about(group.text()))
+        .collect(ImmutableList.toImmutableList());
   }
 
   TableFindings findings() {
     return findings;
   }
 
-  private void say(Level level, String text) {
-    String line = about(said.size() < MOST ? text : "further notes are not shown");
-    if (said.add(line)) {
-      log.execute(new Line(level, line));
+  /** Refuses the file for all these problems at once, if there are any. */
+  void refuseIfAny(List<TableNote> problems) {
+    if (!problems.isEmpty()) {
+      throw refusal(NoteGroup.join(problems));
     }
   }
 
@@ -78,9 +148,14 @@ final class Notes {
   }
 
   String about(String text) {
+    return about(file, text);
+  }
+
+  private static String about(Path file, String text) {
     return Escape.oneLine("csv: " + file + ": " + text);
   }
 
+  /** Returns each note by itself, in the order in which they were found. */
   ImmutableList<String> all() {
     return ImmutableList.copyOf(said);
   }

@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -73,9 +75,11 @@ record OtherReadings(TableRequest request, TableFile file, Inference inference, 
         .ifPresent(
             example ->
                 file.notes()
-                    .warn(
-                        "version 0.1 read this table otherwise, taking %s; reading:literal repeats that"
-                            .formatted(example)));
+                    .add(
+                        TableNote.of(
+                            Harm.MINOR,
+                            "version 0.1 read this table otherwise, taking %s; reading:literal repeats that",
+                            example)));
   }
 
   private Optional<String> difference(Field field) {

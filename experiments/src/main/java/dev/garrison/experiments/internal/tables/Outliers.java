@@ -3,6 +3,8 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Range;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -56,14 +58,20 @@ final class Outliers {
       far.or(dropped);
       if (droppable.test(field) && canSpare(far, rows, fields)) {
         dropped = far;
-        notes.warn(
-            finding
-                + "; such rows are not trained on, so correct them, or keep them with "
-                + field.argument(field.kind()));
+        notes.add(
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                field.name(),
+                "%s; such rows are not trained on, so correct them, or keep them with %s",
+                finding,
+                field.argument(field.kind())));
       } else {
-        notes.warn(
-            finding
-                + "; one such cell can spoil a model or its score, so correct it if it is mistyped");
+        notes.add(
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                field.name(),
+                "%s; one such cell can spoil a model or its score, so correct it if it is mistyped",
+                finding));
       }
     }
     return dropped.isEmpty() ? rows : rows.only(HeldOut.exactly(rows.size(), dropped).kept());

@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
@@ -73,16 +75,18 @@ final class Placeholders {
             : NINES.matcher(Long.toString((long) extreme)).matches()
                 || NINES.matcher(listed).matches();
     if ((apart || loneNegative) && (recurs || usual)) {
-      notes.warn(
-          "%s: %s fills %d of %d rows, and the others lie from %s to %s; if it stands for a missing value, say %s and missing:mean"
-              .formatted(
-                  field,
-                  Escape.excerpt(cell),
-                  count,
-                  values.length,
-                  field.show(others.getMin()),
-                  field.show(others.getMax()),
-                  fields.missingValuesWith(listed)));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              field.name(),
+              "%s: %s fills %d of %d rows, and the others lie from %s to %s; if it stands for a missing value, say %s and missing:mean",
+              field,
+              Escape.excerpt(cell),
+              count,
+              values.length,
+              field.show(others.getMin()),
+              field.show(others.getMax()),
+              fields.missingValuesWith(listed)));
     }
   }
 }

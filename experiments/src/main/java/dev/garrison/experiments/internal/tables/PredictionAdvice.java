@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.experiments.internal.drift.InputDrift;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
@@ -49,16 +51,27 @@ final class PredictionAdvice {
         warnedOfRange.set(k);
         Field field = fields.all().get(k);
         file.notes()
-            .warn(
-                "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation"
-                    .formatted(row.line(), field, Notes.quoted(field.cell(row)), FAR));
+            .add(
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    field.name(),
+                    "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation",
+                    row.line(),
+                    field,
+                    Notes.quoted(field.cell(row)),
+                    FAR));
       } else if (leavesConstant(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
         warnedOfRange.set(k);
         Field field = fields.all().get(k);
         file.notes()
-            .warn(
-                "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again"
-                    .formatted(row.line(), field, Notes.quoted(field.cell(row))));
+            .add(
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    field.name(),
+                    "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again",
+                    row.line(),
+                    field,
+                    Notes.quoted(field.cell(row))));
       }
     }
   }
@@ -68,7 +81,7 @@ final class PredictionAdvice {
     if (drift.rows() >= FEWEST_ROWS) {
       Map<String, String> found = new LinkedHashMap<>(drift.farOff());
       found.putAll(drift.changed());
-      found.forEach((column, how) -> file.notes().warn(InputDrift.warning(column, how)));
+      found.forEach((column, how) -> file.notes().add(InputDrift.warning(column, how)));
     }
   }
 
@@ -93,9 +106,11 @@ final class PredictionAdvice {
     if (!warnedOfGap && lines > 1 && lines > String.join(",", row.cells()).lines().count()) {
       warnedOfGap = true;
       file.notes()
-          .warn(
-              "line %d holds no example and gets no prediction, so later predictions move up; delete such lines before you join the two files"
-                  .formatted(previousLine + 1));
+          .add(
+              TableNote.of(
+                  Harm.LOST_ROWS,
+                  "line %d holds no example and gets no prediction, so later predictions move up; delete such lines before you join the two files",
+                  previousLine + 1));
     }
     previousLine = row.line();
   }

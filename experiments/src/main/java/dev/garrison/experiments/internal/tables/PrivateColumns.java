@@ -1,6 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.primitives.Ints;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.ListArgument;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Notation;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -123,9 +126,11 @@ final class PrivateColumns {
         && file.format().header().isEmpty()
         && file.headerLine() > 0
         && IntStream.range(0, names.size()).mapToObj(names::get).anyMatch(Layout::isValue)) {
-      warnings.warn(
-          "line %d is taken for the header; if it is an example, say header:false, or a server's schema could test what it holds"
-              .formatted(file.headerLine()));
+      warnings.add(
+          TableNote.of(
+              Harm.PRIVACY,
+              "line %d is taken for the header; if it is an example, say header:false, or a server's schema could test what it holds",
+              file.headerLine()));
     }
     ExportWarnings export =
         new ExportWarnings(file, columns.stream().map(column -> column.position).toList());
@@ -239,27 +244,35 @@ final class PrivateColumns {
           && commas > Math.max(1, points + unclearCommas / 20);
     }
 
-    private String aboutCommas() {
+    private TableNote aboutCommas() {
       String name = file.names().get(position);
-      return "column %s: seems to have decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else"
-          .formatted(name, Notes.argument("drop", name));
+      return TableNote.ofColumn(
+          Harm.PRIVACY,
+          name,
+          "column %s: seems to have decimal commas, and a site with a privacy budget does not detect the notation; give decimal:comma in --data, or %s if it holds something else",
+          name,
+          ListArgument.of("drop", name));
     }
 
-    private Optional<String> unclearMarks() {
+    private Optional<TableNote> unclearMarks() {
       String name = file.names().get(position);
       if (file.format().decimal() == Notation.Decimal.COMMA
           && unclearPoints > 0
           && points > (hasWord ? 0 : Math.max(1, commas))) {
         return Optional.of(
-            "column %s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s"
-                .formatted(name, Notes.argument("drop", name)));
+            TableNote.ofColumn(
+                Harm.PRIVACY,
+                name,
+                "column %s: has decimal points in spite of decimal:comma, perhaps because one of its cells is no number, so cells like 1.234 are unclear; export it as numbers, or say %s",
+                name,
+                ListArgument.of("drop", name)));
       }
       return misread ? Optional.of(aboutCommas()) : Optional.empty();
     }
 
     void refuseUnclearMarks() {
       if (unclearMarks().isPresent()) {
-        throw file.notes().refusal(unclearMarks().get());
+        throw file.notes().refusal(unclearMarks().get().text());
       }
     }
 
@@ -267,15 +280,21 @@ final class PrivateColumns {
       boolean comma = file.format().decimal() == Notation.Decimal.COMMA;
       String name = file.names().get(position);
       if (unclearMarks().isPresent()) {
-        warnings.warn(
-            unclearMarks().get()
-                + " (until then, a schema that uses it is refused, which the server sees)");
+        warnings.add(
+            unclearMarks()
+                .get()
+                .followedBy(
+                    " (until then, a schema that uses it is refused, which the server sees)"));
       } else if (mayBeNumber && hasCommas()) {
-        warnings.warn(aboutCommas());
+        warnings.add(aboutCommas());
       } else if (comma ? unclearPoints > commas : unclearCommas > points) {
-        warnings.warn(
-            "column %s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names"
-                .formatted(name, comma ? "1.234" : "1,234"));
+        warnings.add(
+            TableNote.ofColumn(
+                Harm.PRIVACY,
+                name,
+                "column %s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names",
+                name,
+                comma ? "1.234" : "1,234"));
       }
     }
 
@@ -294,9 +313,13 @@ final class PrivateColumns {
           ? admitted && fractions <= rows / 10
           : counts && !declared.contains(position)) {
         String name = file.names().get(position);
-        warnings.warn(
-            "column %s: may number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out"
-                .formatted(name, Notes.argument("drop", name)));
+        warnings.add(
+            TableNote.ofColumn(
+                Harm.PRIVACY,
+                name,
+                "column %s: may number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out",
+                name,
+                ListArgument.of("drop", name)));
       }
     }
   }

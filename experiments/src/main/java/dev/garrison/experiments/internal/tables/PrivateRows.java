@@ -4,6 +4,9 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.ListArgument;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import dev.garrison.experiments.internal.splits.ContentKeys;
 import dev.garrison.experiments.internal.splits.HeldOut;
@@ -61,9 +64,12 @@ final class PrivateRows {
     if (groups.isPresent()
         && fields.all().stream().anyMatch(field -> field.position() == groups.get().position())) {
       file.notes()
-          .warn(
-              "the schema trains on the keys in %s; if each export assigns them anew, the privacy budget does not hold, so give %s"
-                  .formatted(unit.get(), Notes.argument("drop", unit.get())));
+          .add(
+              TableNote.of(
+                  Harm.PRIVACY,
+                  "the schema trains on the keys in %s; if each export assigns them anew, the privacy budget does not hold, so give %s",
+                  unit.get(),
+                  ListArgument.of("drop", unit.get())));
     }
     cells = new CanonicalCells(file.format());
     splitColumn =
@@ -84,9 +90,12 @@ final class PrivateRows {
     }
     if (unusable > 0) {
       file.notes()
-          .warn(
-              "%s cannot be used, and under a privacy budget such rows count as zero; the first is %s"
-                  .formatted(Notes.count(unusable, "row"), firstProblem));
+          .add(
+              TableNote.of(
+                  Harm.LOST_ROWS,
+                  "%s cannot be used, and under a privacy budget such rows count as zero; the first is %s",
+                  Notes.count(unusable, "row"),
+                  firstProblem));
     }
     if (entries.isEmpty()) {
       throw noneUsable();

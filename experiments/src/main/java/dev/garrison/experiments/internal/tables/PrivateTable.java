@@ -100,9 +100,10 @@ public final class PrivateTable {
           .splitBy()
           .filter(name -> !terms.unit().equals(Optional.of(name)))
           .ifPresent(name -> columns.checkSplit(names.resolve("split-by", name, names.size() - 1)));
-      columns.survey(
-          request.schema().map(own -> new Matching(file, own, SchemaAnnotations.NONE).fields(true)),
-          new Notes(request.file(), log));
+      Optional<Fields> fields =
+          request.schema().map(own -> new Matching(file, own, SchemaAnnotations.NONE).fields(true));
+      Notes warnings = new Notes(request.file(), log);
+      warnings.holdDuring(() -> columns.survey(fields, warnings));
     }
     if (request.testFile().isPresent()) {
       Path path = request.testFile().get();
@@ -149,7 +150,7 @@ public final class PrivateTable {
         }
       }
       if (terms.ownSchema()) {
-        fields.all().forEach(field -> file.checkFlat(field.position()));
+        file.checkFlat(fields.all().stream().mapToInt(Field::position).toArray());
       }
       file.checkConversions(fields);
       PrivateRows read = new PrivateRows(file, schema, fields, options.splitBy(), unit);

@@ -4,6 +4,9 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.NoteGroup;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,13 +110,16 @@ final class RawRows {
       if (rows.isEmpty()) {
         throw notes.refusal(loss + remedy);
       }
-      notes.warn(dropped > rows.size() ? loss + remedy : loss);
+      notes.add(TableNote.ofText(Harm.LOST_ROWS, dropped > rows.size() ? loss + remedy : loss));
     }
     if (unlabelled > 0) {
-      notes.warn(
-          "%d of %d rows are dropped for a missing label: %s"
-              .formatted(
-                  unlabelled, unlabelled + rows.size(), fields.label().gaps().orElseThrow()));
+      notes.add(
+          TableNote.of(
+              Harm.LOST_ROWS,
+              "%d of %d rows are dropped for a missing label: %s",
+              unlabelled,
+              unlabelled + rows.size(),
+              fields.label().gaps().orElseThrow()));
     }
     if (rows.isEmpty()) {
       throw none(notes);
@@ -202,22 +208,22 @@ final class RawRows {
       return Double.NaN;
     }
     String cell = field.cell(row);
-    throw new Mistake(
+    throw Mistake.inCell(
         row,
         () ->
-            "%s: %s%s; fill it in, or say missing:mean or missing:drop%s%s"
-                .formatted(
-                    field,
-                    label ? "the label " : "",
-                    cell.isEmpty()
-                        ? "is empty"
-                        : Notes.quoted(cell) + " stands for a missing value",
-                    label ? " to drop such rows" : "",
-                    cell.isEmpty() || !field.learns()
-                        ? ""
-                        : ", or %s if it is a real value"
-                            .formatted(
-                                label ? "'missing-values:()'" : field.argument(Kind.CATEGORY))));
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                field.name(),
+                "%s: %s%s; fill it in, or say missing:mean or missing:drop%s%s",
+                field,
+                label ? "the label " : "",
+                cell.isEmpty() ? "is empty" : Notes.quoted(cell) + " stands for a missing value",
+                label ? " to drop such rows" : "",
+                cell.isEmpty() || !field.learns()
+                    ? ""
+                    : label
+                        ? ", or 'missing-values:()' if it is a real value"
+                        : field.argument(Kind.CATEGORY).within(", or %s if it is a real value")));
   }
 
   private double value(Row row, Field field, boolean label) throws Mistake {
@@ -226,14 +232,16 @@ final class RawRows {
       value = field.withOtherEnding(row, notes);
     }
     if (label && Double.isNaN(value)) {
-      throw new Mistake(
+      throw Mistake.inCell(
           row,
           () ->
-              "%s: class %s is not among the schema's classes, %s; correct it, or add the class to the training rows or the schema"
-                  .formatted(
-                      field,
-                      Notes.quoted(field.cell(row)),
-                      Notes.some(field.vocabulary().words())));
+              TableNote.ofColumn(
+                  Harm.MISREAD,
+                  field.name(),
+                  "%s: class %s is not among the schema's classes, %s; correct it, or add the class to the training rows or the schema",
+                  field,
+                  Notes.quoted(field.cell(row)),
+                  Notes.some(field.vocabulary().words())));
     }
     // An input's limit is on the training rows, which are at least a hundredth of all
     if (field.learns() && field.kind() == Kind.CATEGORY && value >= TableLimits.CLASSES) {
@@ -241,8 +249,21 @@ final class RawRows {
           ? notes.refusal(
               "%s: has more classes than the limit of %d; name another column as label"
                   .formatted(field, TableLimits.CLASSES))
-          : ColumnAdvice.tooMany(field, "more than " + TableLimits.CLASSES, notes);
+          : tooManyWords();
     }
     return value;
+  }
+
+  /** Refuses all inputs that have too many words in the rows so far. */
+  private UserException tooManyWords() {
+    return notes.refusal(
+        NoteGroup.join(
+            fields.inputs().stream()
+                .filter(input -> input.vocabulary().words().size() > TableLimits.CATEGORIES)
+                .map(
+                    input ->
+                        ColumnAdvice.tooMany(
+                            input, "more than " + (input.vocabulary().words().size() - 1)))
+                .toList()));
   }
 }

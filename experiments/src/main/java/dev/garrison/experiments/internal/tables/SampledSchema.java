@@ -103,13 +103,11 @@ public final class SampledSchema {
     if (typed) {
       sample.takeCategoriesForStrings();
     }
-    Inference inference;
-    Fields fields;
-    try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
-      inference = new Inference(file, settled, options, Set.of());
-      fields = inference.fieldsOfShards();
-    }
-    try (TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
+    // Both passes are open together, so that their notes are logged in one order
+    try (TableFile surveyed = TableFile.of(sample.rows(), request.format(), notes);
+        TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
+      Inference inference = new Inference(surveyed, settled, options, Set.of());
+      Fields fields = inference.fieldsOfShards();
       file.checkConversions(fields);
       Rows rows = readable(file, fields, request);
       Placeholders.check(fields, rows.values(), notes);

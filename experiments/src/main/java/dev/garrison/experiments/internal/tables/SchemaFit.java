@@ -6,6 +6,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -39,6 +41,7 @@ final class SchemaFit {
   private final Notes notes;
   private final boolean dropsConstants;
   private final List<String> constants = new ArrayList<>();
+  private final List<TableNote> problems = new ArrayList<>();
   private final Set<String> constantWords = new HashSet<>();
   private Optional<SourceScaling> sources = Optional.empty();
 
@@ -70,6 +73,7 @@ final class SchemaFit {
     int inputs = fields.all().size() - 1;
     ImmutableList<Column> columns =
         IntStream.range(0, inputs).mapToObj(this::column).collect(toImmutableList());
+    notes.refuseIfAny(problems);
     if (!constants.isEmpty()) {
       notes.warn(
           "columns that are constant in the training rows "
@@ -128,7 +132,8 @@ final class SchemaFit {
       categories = ImmutableList.sortedCopyOf(categories);
     }
     if (categories.size() > TableLimits.CATEGORIES) {
-      throw ColumnAdvice.tooMany(field, Integer.toString(categories.size()), notes);
+      problems.add(ColumnAdvice.tooMany(field, Integer.toString(categories.size())));
+      return new Column.Categorical(field.name(), ImmutableList.of());
     }
     if (field.isComputed() && categories.size() < 2) {
       // Such as the hour of dates without a time
@@ -195,9 +200,13 @@ final class SchemaFit {
         words.stream().mapToInt(new Vocabulary(order, file.format().literal())::find).toArray();
     int unseen = Ints.indexOf(numbers, Vocabulary.UNKNOWN);
     if (unseen >= 0) {
-      notes.warn(
-          "%s: test rows have words that no training row has, such as %s; they count as none"
-              .formatted(field, Notes.quoted(words.get(unseen))));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MINOR,
+              field.name(),
+              "%s: test rows have words that no training row has, such as %s; they count as none",
+              field,
+              Notes.quoted(words.get(unseen))));
     }
     for (double[] row : all) {
       if (!Double.isNaN(row[k])) {

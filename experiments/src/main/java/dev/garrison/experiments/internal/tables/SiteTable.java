@@ -5,6 +5,8 @@ import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
@@ -127,6 +129,7 @@ public final class SiteTable {
             .toList();
     ColumnNames names = new ColumnNames(Optional.of(new Row(1, all)), all.size(), notes);
     Set<String> found = new HashSet<>();
+    notes.hold();
     for (String name : names.split(list)) {
       // The next run's schema may lack a column that an earlier one had
       names
@@ -135,9 +138,14 @@ public final class SiteTable {
           .ifPresentOrElse(
               found::add,
               () ->
-                  notes.warn(
-                      "accept:%s is ignored, since the schema has no such column".formatted(name)));
+                  notes.add(
+                      TableNote.ofColumn(
+                          Harm.MINOR,
+                          name,
+                          "accept:%s is ignored, since the schema has no such column",
+                          name)));
     }
+    notes.release();
     return found;
   }
 

@@ -4,6 +4,8 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.drift.InputDrift;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.parquet.PartNames;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
@@ -80,8 +82,12 @@ public final class StreamedTable {
         }
       }
       if (dropped > 0) {
-        notes.warn(
-            "drops %s for missing cells: %s".formatted(Notes.count(dropped, "row"), fields.gaps()));
+        notes.add(
+            TableNote.of(
+                Harm.LOST_ROWS,
+                "drops %s for missing cells: %s",
+                Notes.count(dropped, "row"),
+                fields.gaps()));
       }
       new Fields(fields.inputs(), fields.ignored())
           .tell(notes, inputs.missing() == TableInputs.Missing.MEAN);

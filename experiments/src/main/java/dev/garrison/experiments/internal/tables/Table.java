@@ -8,7 +8,7 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 /**
  * A table in memory, ready for training. Immutable.
  *
- * @param notes what was guessed or left out, as it was logged
+ * @param notes what was guessed or left out, with a note for each column
  */
 public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<String> notes) {
   /**

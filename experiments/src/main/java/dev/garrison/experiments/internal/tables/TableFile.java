@@ -5,6 +5,9 @@ import com.google.common.collect.Lists;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.cells.RowNames;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.ListArgument;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,6 +47,7 @@ final class TableFile implements AutoCloseable {
   private Row last;
   private boolean differsFromLiteral;
   private boolean rowNames;
+  private boolean closed;
   private long skipped;
   private long firstSkipped = Long.MAX_VALUE;
 
@@ -99,6 +103,7 @@ final class TableFile implements AutoCloseable {
     names = mapped.isEmpty() ? written : renamed();
     sample.replaceAll(this::map);
     ahead = sample.iterator();
+    notes.hold();
   }
 
   private TableFile(
@@ -118,6 +123,7 @@ final class TableFile implements AutoCloseable {
     names = mapped.isEmpty() ? written : renamed();
     sample = List.of();
     ahead = sample.iterator();
+    notes.hold();
   }
 
   private ColumnNames renamed() {
@@ -159,12 +165,14 @@ final class TableFile implements AutoCloseable {
           if (!entry.replacements().isEmpty()
               && !replaced.contains(k)
               && (!sample.isEmpty() || last != null)) {
-            notes.warn(
-                "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping"
-                    .formatted(
-                        entry.name(),
-                        Notes.some(entry.cells().words()),
-                        Notes.quoted(Iterables.getFirst(sample, last).cell(k))));
+            notes.add(
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    entry.name(),
+                    "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
+                    entry.name(),
+                    Notes.some(entry.cells().words()),
+                    Notes.quoted(Iterables.getFirst(sample, last).cell(k))));
           }
         });
   }
@@ -199,24 +207,37 @@ final class TableFile implements AutoCloseable {
     return records.isNested(position);
   }
 
-  /** Refuses a column that is to be used, but holds lists or the like. */
-  void checkFlat(int position) {
-    if (records.isNested(position)) {
-      String name = names.get(position);
-      throw notes.refusal(
-          "column %s is nested, such as a list, a map or a struct; flatten it, or leave it out with drop:%s"
-              .formatted(Escape.excerpt(name), name.contains(",") ? "(" + name + ")" : name));
-    }
+  /** Refuses the columns that are to be used, but hold lists or the like. */
+  void checkFlat(int... positions) {
+    notes.refuseIfAny(
+        IntStream.of(positions)
+            .filter(records::isNested)
+            .mapToObj(names::get)
+            .map(
+                name ->
+                    TableNote.ofColumn(
+                        Harm.MISREAD,
+                        name,
+                        "column %s is nested, such as a list, a map or a struct; flatten it, or leave it out with %s",
+                        Escape.excerpt(name),
+                        ListArgument.of("drop", name)))
+            .toList());
   }
 
   /** Refuses a nested column, and a conversion that would not act. */
   void checkConversions(Fields fields) {
+    if (!isPrivate()) {
+      checkFlat(fields.all().stream().mapToInt(Field::position).toArray());
+    }
     for (Field field : fields.all()) {
       // One row's list makes an otherwise empty column nested, and a refusal would reveal it
       if (isPrivate() && isNested(field.position())) {
-        notes.warn(field + " is nested, so its cells count as missing; flatten it");
-      } else {
-        checkFlat(field.position());
+        notes.add(
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                field.name(),
+                "%s is nested, so its cells count as missing; flatten it",
+                field));
       }
       if (field.kind() != Kind.NUMBER && conversion(field.name()).isPresent()) {
         throw notes.refusal(
@@ -484,6 +505,10 @@ final class TableFile implements AutoCloseable {
 
   @Override
   public void close() {
+    if (!closed) {
+      closed = true;
+      notes.release();
+    }
     records.close();
   }
 }

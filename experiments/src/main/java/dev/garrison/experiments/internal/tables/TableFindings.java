@@ -1,17 +1,18 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Sets;
-import dev.garrison.core.internal.Escape;
+import com.google.common.collect.Iterables;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.leaks.LeakReview;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.NoteGroup;
+import dev.garrison.experiments.internal.notes.TableNote;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** What reading a table brought to light. It no longer changes once the table is read. */
 @Internal
@@ -30,8 +31,7 @@ public final class TableFindings {
     }
   }
 
-  private final Set<String> warnings = new LinkedHashSet<>();
-  private final Set<String> doubts = new LinkedHashSet<>();
+  private final List<TableNote> notes = new ArrayList<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
   private final LeakReview review = new LeakReview();
   private Optional<Key> key = Optional.empty();
@@ -43,14 +43,25 @@ public final class TableFindings {
     return examples instanceof EncodedRows rows ? Optional.of(rows.findings()) : Optional.empty();
   }
 
-  /** The reader's warnings, without the {@link #doubts}. */
+  /**
+   * Returns the reader's warnings, the most harmful first. Each has a line for its cause, and then
+   * a line for each finding if there are several. One of the {@link #doubts} is included only if it
+   * has such details.
+   */
   public List<String> warnings() {
-    return List.copyOf(Sets.difference(warnings, doubts));
+    return groups().stream()
+        .filter(group -> group.harm() != Harm.NONE)
+        .filter(group -> group.harm() != Harm.INFLATED_SCORES || group.notes().size() > 1)
+        .map(group -> String.join("\n", Iterables.concat(List.of(group.text()), group.details())))
+        .toList();
   }
 
   /** Why a model's scores on this table may be too good. */
   public List<String> doubts() {
-    return List.copyOf(doubts);
+    return groups().stream()
+        .filter(group -> group.harm() == Harm.INFLATED_SCORES)
+        .map(NoteGroup::text)
+        .toList();
   }
 
   /** What each column that the reader left out by itself was taken for. */
@@ -78,12 +89,12 @@ public final class TableFindings {
     key = Optional.of(found);
   }
 
-  void warn(String text) {
-    warnings.add(Escape.oneLine(text));
+  void add(TableNote note) {
+    notes.add(note);
   }
 
-  void doubt(String text) {
-    doubts.add(Escape.oneLine(text));
+  List<NoteGroup> groups() {
+    return NoteGroup.byCause(notes);
   }
 
   void leaveOut(String column, String reason) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -30,6 +31,7 @@ final class TableLoader {
   private final TableRequest request;
   private final TableOptions options;
   private final Notes notes;
+  private final Notes testNotes;
   private final Mapping mapping;
   private final Optional<SplitMemory> memory;
   private final ColumnMisfits misfits = new ColumnMisfits();
@@ -37,6 +39,7 @@ final class TableLoader {
   private final Set<String> asWords;
   private final List<Runnable> heldBack = new ArrayList<>();
   private final List<Field> used = new ArrayList<>();
+  private Optional<String> overview = Optional.empty();
   private Optional<OtherReadings> guesses = Optional.empty();
   private Optional<SourceColumn> source = Optional.empty();
 
@@ -65,27 +68,42 @@ final class TableLoader {
     this.options = options;
     this.request = request;
     notes = new Notes(request.file(), heldBack::add);
+    testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
+    notes.hold();
+    testNotes.hold();
   }
 
   void warn(String text) {
     notes.warn(text);
   }
 
+  void add(TableNote note) {
+    notes.add(note);
+  }
+
   /** Logs the notes, which are held back until it is known that this reading counts. */
   void log() {
-    heldBack.forEach(Runnable::run);
+    loggingCalls().forEach(Runnable::run);
+  }
+
+  private List<Runnable> loggingCalls() {
+    notes.flush();
+    testNotes.flush();
+    List<Runnable> calls = new ArrayList<>(heldBack);
+    overview.ifPresent(text -> calls.add(() -> LOG.info(text)));
+    return calls;
   }
 
   /** The first mistake of each column that has any, by its name. */
-  Map<String, String> mistakes() {
-    Map<String, String> mistakes = new LinkedHashMap<>();
+  Map<String, TableNote> mistakes() {
+    Map<String, TableNote> mistakes = new LinkedHashMap<>();
     used.stream()
         .filter(field -> !field.isComputed())
         .forEach(
             field ->
                 field
                     .mistake()
-                    .ifPresent(first -> mistakes.putIfAbsent(field.name(), first.getMessage())));
+                    .ifPresent(first -> mistakes.putIfAbsent(field.name(), first.note())));
     return mistakes;
   }
 
@@ -108,7 +126,7 @@ final class TableLoader {
   /** Like {@link #load}, with the notes that were held back. */
   UnloggedTable unlogged(SchemaAnnotations annotations) {
     Table table = load(annotations);
-    return new UnloggedTable(table, List.copyOf(heldBack));
+    return new UnloggedTable(table, loggingCalls());
   }
 
   static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
@@ -293,7 +311,7 @@ final class TableLoader {
 
   private Table table(Schema schema, SchemaAnnotations annotations, Parts parts) {
     TableInputs inputs = Matching.table(schema, notes);
-    Notes testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
+
     Rows test = parts.test();
     if (request.testFile().isPresent()) {
       try (TableFile file =
@@ -323,7 +341,7 @@ final class TableLoader {
                     inputs.columns().size(),
                     schema.label().name(),
                     describe(schema.label())));
-    heldBack.add(() -> LOG.info(summary));
+    overview = Optional.of(summary);
     return new Table(
         schema,
         new EncodedRows(parts.train(), schema, annotations, notes),

@@ -172,6 +172,7 @@ public final class TableReader implements AutoCloseable {
         fields.tell(file.notes(), true);
         fields.compareUnits(annotations);
         advice.checkColumns();
+        file.notes().flush();
         return count;
       }
       try {
@@ -229,7 +230,7 @@ public final class TableReader implements AutoCloseable {
     }
   }
 
-  /** What was guessed, filled in or left out so far, as it was logged. */
+  /** What was guessed, filled in or left out so far, with a note for each column. */
   public ImmutableList<String> notes() {
     return file.notes().all();
   }

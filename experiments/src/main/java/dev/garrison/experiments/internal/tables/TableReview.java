@@ -49,7 +49,7 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
 
   private void tell() {
     review().doubts().forEach(notes::doubt);
-    review().warnings().forEach(notes::warn);
+    review().warnings().forEach(notes::add);
   }
 
   private RawTable raw(Rows rows) {

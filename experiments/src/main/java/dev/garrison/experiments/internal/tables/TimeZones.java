@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -57,17 +59,27 @@ final class TimeZones {
     if (offset.isEmpty() && OFFSET.matcher(trained).matches()) {
       warnOfBare(trained, "the training rows");
     } else if (!offset.isEmpty() && trained.isEmpty()) {
-      notes.warn(
-          "column %s: times with the zone %s are converted to UTC, but the schema records no zone; if the training rows had local times, leave the zone off"
-              .formatted(column, offset));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              column,
+              "column %s: times with the zone %s are converted to UTC, but the schema records no zone; if the training rows had local times, leave the zone off",
+              column,
+              offset));
     }
   }
 
   private void warnOfBare(String zone, String others) {
     if (!bare.isEmpty() && !zone.isEmpty()) {
-      notes.warn(
-          "column %s: %s has no time zone and is read as UTC, but %s have %s; add the zone to every time"
-              .formatted(column, Notes.quoted(bare), others, zone));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              column,
+              "column %s: %s has no time zone and is read as UTC, but %s have %s; add the zone to every time",
+              column,
+              Notes.quoted(bare),
+              others,
+              zone));
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -56,16 +58,25 @@ final class UnitColumn {
     }
     if (ROUNDED.matcher(key.get()).matches()) {
       warned = true;
-      notes.warn(
-          "column %s: keys like %s may have lost digits, so that several persons share one; export the keys as text"
-              .formatted(name, Notes.quoted(key.get())));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.PRIVACY,
+              name,
+              "column %s: keys like %s may have lost digits, so that several persons share one; export the keys as text",
+              name,
+              Notes.quoted(key.get())));
     }
     String first = spellings.computeIfAbsent(PersonKeys.alike(key.get()), unused -> key.get());
     if (!first.equals(key.get())) {
       warned = true;
-      notes.warn(
-          "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike"
-              .formatted(name, Notes.quoted(first), Notes.quoted(key.get())));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.PRIVACY,
+              name,
+              "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike",
+              name,
+              Notes.quoted(first),
+              Notes.quoted(key.get())));
     }
   }
 }

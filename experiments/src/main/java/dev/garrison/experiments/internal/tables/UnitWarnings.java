@@ -2,6 +2,8 @@ package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,7 +39,7 @@ public final class UnitWarnings {
         forEachRow(file, new UnitColumn(file, unit.get(), found)::checkSpelling);
       }
     }
-    return found.all();
+    return found.lines();
   }
 
   private static void findPersons(TableFile file, Notes found) {
@@ -47,9 +49,14 @@ public final class UnitWarnings {
         .repeated()
         .forEach(
             (column, rows) ->
-                found.warn(
-                    "the privacy budget protects single rows, but up to %d rows share one %s; if that is a person, add unit:%s to the budget before any of it is spent"
-                        .formatted(rows, column, column)));
+                found.add(
+                    TableNote.ofColumn(
+                        Harm.PRIVACY,
+                        column,
+                        "the privacy budget protects single rows, but up to %d rows share one %s; if that is a person, add unit:%s to the budget before any of it is spent",
+                        rows,
+                        column,
+                        column)));
   }
 
   private static void forEachRow(TableFile file, Consumer<Row> action) {

@@ -17,14 +17,17 @@ record UnloggedTable(Table table, List<Runnable> calls) {
         table.notes().stream()
             .filter(note -> !note.endsWith(Inference.NO_DATES))
             .collect(ImmutableList.toImmutableList());
-    if (notes.size() == table.notes().size() || table.notes().size() >= Notes.MOST) {
+    if (notes.size() == table.notes().size()) {
       return Optional.empty();
     }
     return Optional.of(
         new UnloggedTable(
             new Table(table.schema(), table.train(), table.test(), notes),
             calls.stream()
-                .filter(call -> !(call instanceof Notes.Line line) || notes.contains(line.text()))
+                .filter(
+                    call ->
+                        !(call instanceof Notes.Line line)
+                            || !line.text().endsWith(Inference.NO_DATES))
                 .toList()));
   }
 }

@@ -4,6 +4,8 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.cells.DurationColumn;
 import dev.garrison.experiments.internal.cells.DurationUnit;
 import dev.garrison.experiments.internal.cells.ZonedCell;
+import dev.garrison.experiments.internal.notes.Harm;
+import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Notation;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -203,12 +205,19 @@ final class ValueParser {
       Convention other = chosen == Convention.FIRST ? Convention.SECOND : Convention.FIRST;
       String reading = about(row, cell, chosen.pick(readings));
       if (proven.isDecided()) {
-        file.notes().info(reading + ", like the column's other cells");
+        file.notes()
+            .add(
+                TableNote.ofColumn(
+                    Harm.NONE, column, "%s, like the column's other cells", reading));
       } else {
         file.notes()
-            .warn(
-                "%s; if it means %s, say %s"
-                    .formatted(reading, show(other.pick(readings)), other.argument(date)));
+            .add(
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    column,
+                    "%s; if it means %s, say " + other.argument(date),
+                    reading,
+                    show(other.pick(readings))));
       }
     }
     return chosen;
@@ -225,9 +234,14 @@ final class ValueParser {
     }
     if (!unit.isEmpty() && mixesUnits) {
       file.notes()
-          .warn(
-              "column %s: has cells in both %s and %s; convert it to one unit"
-                  .formatted(column, unit, found));
+          .add(
+              TableNote.ofColumn(
+                  Harm.MISREAD,
+                  column,
+                  "column %s: has cells in both %s and %s; convert it to one unit",
+                  column,
+                  unit,
+                  found));
       return;
     } else if (!unit.isEmpty()) {
       throw mistake(
@@ -237,10 +251,14 @@ final class ValueParser {
     }
     unit = found;
     file.notes()
-        .info(
-            "column %s: cells like %s are read as %s"
-                .formatted(
-                    column, Notes.quoted(cell), unit.equals("%") ? "hundredths" : "numbers"));
+        .add(
+            TableNote.ofColumn(
+                Harm.NONE,
+                column,
+                "column %s: cells like %s are read as %s",
+                column,
+                Notes.quoted(cell),
+                unit.equals("%") ? "hundredths" : "numbers"));
   }
 
   /** The unit of the cells so far, or their offset from UTC; empty if they have none. */
@@ -267,7 +285,7 @@ final class ValueParser {
       zones.compare(expected);
       return;
     }
-    durations.doubt().ifPresent(doubt -> file.notes().warn("column " + column + ": " + doubt));
+    durations.warning(column).ifPresent(file.notes()::add);
 
     if (conversion.isPresent()
         || unit.equals(expected)
@@ -275,15 +293,17 @@ final class ValueParser {
       return;
     }
     file.notes()
-        .warn(
-            "column %s: its cells have %s, but the schema has %s%s; write them as in training, or correct the column's \"unit\" in the schema"
-                .formatted(
-                    column,
-                    named(unit),
-                    named(expected),
-                    unit.equals("%") || expected.equals("%")
-                        ? " (90% is read as 0.9, but 90 as 90)"
-                        : ""));
+        .add(
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                column,
+                "column %s: its cells have %s, but the schema has %s%s; write them as in training, or correct the column's \"unit\" in the schema",
+                column,
+                named(unit),
+                named(expected),
+                unit.equals("%") || expected.equals("%")
+                    ? " (90% is read as 0.9, but 90 as 90)"
+                    : ""));
   }
 
   private static String named(String unit) {
@@ -295,10 +315,12 @@ final class ValueParser {
     if (unitless && unit.equals("%") && !warnedOfPercent) {
       warnedOfPercent = true;
       file.notes()
-          .warn(
-              "column "
-                  + column
-                  + ": only some cells have a percent sign; 5% is read as 0.05, but 5 as 5");
+          .add(
+              TableNote.ofColumn(
+                  Harm.MISREAD,
+                  column,
+                  "column %s: only some cells have a percent sign; 5%% is read as 0.05, but 5 as 5",
+                  column));
     }
   }
 
@@ -306,9 +328,13 @@ final class ValueParser {
     if (date && !warnedOfYear && Dates.hasShortYear(cell)) {
       warnedOfYear = true;
       file.notes()
-          .warn(
-              "column %s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits"
-                  .formatted(column, Notes.quoted(cell)));
+          .add(
+              TableNote.ofColumn(
+                  Harm.MISREAD,
+                  column,
+                  "column %s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits",
+                  column,
+                  Notes.quoted(cell)));
     }
   }
 
@@ -328,6 +354,10 @@ final class ValueParser {
   }
 
   private Mistake mistake(Row row, String cell, String problem) {
-    return new Mistake(row, () -> "column " + column + ": " + Notes.quoted(cell) + " " + problem);
+    return Mistake.inCell(
+        row,
+        () ->
+            TableNote.ofColumn(Harm.MISREAD, column, "column %s: %s ", column, Notes.quoted(cell))
+                .followedBy(problem));
   }
 }

@@ -1,0 +1,44 @@
+package dev.garrison.experiments.internal.notes;
+
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.ReaderArgument;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/**
+ * An argument of the reader that takes a list, such as {@code drop:a+b}. A {@link NoteGroup} joins
+ * the lists of its notes, so that one remedy covers all columns.
+ *
+ * @param key the argument's name
+ * @param items columns or cells
+ * @param delimiter what stands between the items
+ * @param phrase the text around the argument, with {@code %s} in its place
+ */
+@Internal
+public record ListArgument(String key, List<String> items, String delimiter, String phrase) {
+  /** Returns an argument that names one column. */
+  public static ListArgument of(String key, String column) {
+    return new ListArgument(key, List.of(column), "+", "%s");
+  }
+
+  /** Returns the argument that makes these cells count as missing. */
+  public static ListArgument missingValues(List<String> cells) {
+    return new ListArgument("missing-values", cells, ",", "%s");
+  }
+
+  /** Returns this argument within a phrase, for a remedy that only some notes offer. */
+  public ListArgument within(String text) {
+    return new ListArgument(key, items, delimiter, text);
+  }
+
+  ListArgument withItems(List<String> others) {
+    return new ListArgument(key, others, delimiter, phrase);
+  }
+
+  /** Formats the argument as it has to be typed in a shell. */
+  @Override
+  public String toString() {
+    return phrase.formatted(
+        ReaderArgument.of(key, String.join(delimiter, new LinkedHashSet<>(items))));
+  }
+}
