@@ -43,8 +43,11 @@ public enum StoredFormat {
   SITE_DATA(1),
   /** A server's {@code status.json}. */
   STATUS(1),
-  /** A schema's JSON. Annotations need version 2, and marks or filled merged cells 3. */
-  SCHEMA(3),
+  /**
+   * A schema's JSON. Annotations need version 2, marks or filled merged cells 3, and stretched
+   * images 4.
+   */
+  SCHEMA(4),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
   /** A run's {@code outcome.json}. One without sources is written as version 1. */

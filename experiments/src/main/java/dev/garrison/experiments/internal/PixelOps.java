@@ -17,10 +17,13 @@ import org.tensorflow.types.TInt32;
 public record PixelOps(Ops tf, ImageInputs image) {
   private static final double CROP_MARGIN = 256.0 / 224;
 
-  /** Scales images of any size until they cover the model's, and cuts out the middle. */
+  /** Stretches images to the model's size, or scales them to cover it and cuts out the middle. */
   public Operand<TFloat32> resized(Operand<TFloat32> pixels) {
     Operand<TInt32> size = tf.slice(tf.shape(pixels), tf.array(1), tf.array(2));
-    Operand<TInt32> scaled = tf.math.maximum(covering(size, 0), covering(size, 1));
+    Operand<TInt32> scaled =
+        image.resize() == ImageInputs.Resize.STRETCH
+            ? tf.array(image.height(), image.width())
+            : tf.math.maximum(covering(size, 0), covering(size, 1));
     Operand<TFloat32> planes = tf.linalg.transpose(pixels, tf.array(0, 3, 1, 2));
     Operand<TFloat32> narrow = filtered(planes, filter(size, scaled, 1));
     Operand<TFloat32> small =

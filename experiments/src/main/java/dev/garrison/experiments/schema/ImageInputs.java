@@ -20,7 +20,9 @@ public record ImageInputs(
     /** The training images all had that size. */
     NONE,
     /** The short side is scaled to 256 / 224 of the model's, and the middle is cut out. */
-    CENTER_CROP
+    CENTER_CROP,
+    /** The whole image is scaled to the model's height and width, whatever its proportions. */
+    STRETCH
   }
 
   /** Checks the dimensions. */

@@ -17,6 +17,7 @@ final class SchemaWriter {
   private static final int ANNOTATED = 2;
   private static final int WITH_MARKS = 3;
   private static final int FILLS_MERGED = 3;
+  private static final int STRETCHED_IMAGES = 4;
 
   private final DoubleFunction<String> numbers;
 
@@ -43,7 +44,7 @@ final class SchemaWriter {
         member(
             "format",
             Math.max(
-                leastFormat,
+                Math.max(leastFormat, minFormat(schema.inputs())),
                 annotations.fillsMerged() ? FILLS_MERGED : annotated ? ANNOTATED : 1)));
     members.addAll(writer.inputs(schema.inputs(), true));
     if (displayed) {
@@ -63,6 +64,14 @@ final class SchemaWriter {
       }
     }
     return "{\n  " + String.join(",\n  ", members) + "\n}\n";
+  }
+
+  /** Returns the first format whose readers can compute these inputs. */
+  private static int minFormat(Inputs inputs) {
+    if (inputs instanceof ImageInputs image && image.resize() == ImageInputs.Resize.STRETCH) {
+      return STRETCHED_IMAGES;
+    }
+    return 1;
   }
 
   /** What sites must agree on. Numbers are hexadecimal, since JDKs differ in decimal digits. */
