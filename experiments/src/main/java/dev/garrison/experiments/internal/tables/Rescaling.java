@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.cells.DurationUnit;
 import dev.garrison.experiments.internal.drift.NumberDrift;
 import dev.garrison.experiments.schema.Column;
@@ -29,17 +28,22 @@ public record Rescaling(Schema schema, SchemaAnnotations annotations, List<Strin
    * Rescales the schema of a table's model.
    *
    * @param rows the new training rows, read by the model's schema
-   * @param own the new table, read by a schema of its own
+   * @param own the schema that the new table has by itself
+   * @param ownUnits the units of that table's columns
    */
   public static Rescaling of(
-      Schema model, SchemaAnnotations annotations, Dataset rows, Experiment own) {
+      Schema model,
+      SchemaAnnotations annotations,
+      Dataset rows,
+      Schema own,
+      Map<String, String> ownUnits) {
     List<Column> columns = columnsAndLabel(model);
-    Map<String, Column> byName = Maps.uniqueIndex(columnsAndLabel(own.schema()), Column::name);
+    Map<String, Column> byName = Maps.uniqueIndex(columnsAndLabel(own), Column::name);
     Map<String, String> units = new HashMap<>(annotations.units());
     List<String> rescaled = new ArrayList<>();
     for (int k = 0; k < columns.size(); k++) {
       String name = columns.get(k).name();
-      String unit = own.annotations().units().get(name);
+      String unit = ownUnits.get(name);
       if (columns.get(k) instanceof Column.Numeric before
           && byName.get(name) instanceof Column.Numeric now
           && before.date() == now.date()

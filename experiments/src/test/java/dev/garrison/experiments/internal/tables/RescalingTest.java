@@ -39,7 +39,13 @@ class RescalingTest {
       throws IOException {
     Experiment model = read(before);
     Experiment own = read(now);
-    Rescaling result = Rescaling.of(model.schema(), model.annotations(), own.train(), own);
+    Rescaling result =
+        Rescaling.of(
+            model.schema(),
+            model.annotations(),
+            own.train(),
+            own.schema(),
+            own.annotations().units());
     assertEquals(expected ? List.of("x", "y") : List.of(), result.columns());
     assertEquals((expected ? own : model).schema(), result.schema());
   }

@@ -127,7 +127,8 @@ public final class KeptSchema {
               model,
               SchemaAnnotations.read(file),
               Quietly.get(() -> build.apply(SchemaArgument.set(config, file)).experiment().train()),
-              own.experiment());
+              own.experiment().schema(),
+              own.experiment().annotations().units());
     } catch (UserException e) {
       return unreadable(file, e);
     }
