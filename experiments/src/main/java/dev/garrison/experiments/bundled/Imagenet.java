@@ -4,16 +4,19 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.internal.images.FolderOptions;
+import dev.garrison.experiments.internal.images.ImageArguments;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /**
  * ImageNet, or other images that lie as its do. Read and prepared while training: in training a
  * random part of the image (8% to all of its area) is scaled to the side wanted and mirrored or
- * not, in evaluation the middle is taken. Never downloaded. Immutable, any thread.
+ * not, in evaluation the middle or the whole image is taken. Never downloaded. Immutable, any
+ * thread.
  */
 @Plugin(
     name = "imagenet",
@@ -30,8 +33,10 @@ public final class Imagenet extends DatasetExperiment {
    * @param share what is held out of a folder without a test part
    * @param revision of the reader, which stored runs keep
    * @param firstLabel that TFRecord files have for class 0
+   * @param reading how images are resized and split
    * @param registry finds model and partition
    */
+  @Internal
   public Imagenet(
       @ArgGroup ImagenetOptions options,
       @Arg(
@@ -70,6 +75,7 @@ public final class Imagenet extends DatasetExperiment {
               max = 1,
               help = "the label of the first class in TFRecord files")
           int firstLabel,
+      @ArgGroup ImageArguments reading,
       PluginRegistry registry) {
     super(
         "imagenet",
@@ -82,8 +88,40 @@ public final class Imagenet extends DatasetExperiment {
                     dataDir,
                     imageSize,
                     new FolderOptions(
-                        share, augment == ImageOptions.Augment.STANDARD, revision > 1),
+                        share,
+                        augment == ImageOptions.Augment.STANDARD,
+                        revision > 1,
+                        reading.fit().resize(),
+                        reading.split() == ImageArguments.SplitBy.INPUTS),
                     firstLabel));
+  }
+
+  /**
+   * Takes the middle of images, and splits them by their names.
+   *
+   * @deprecated create the experiment from its arguments, with {@code Experiment.create}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Imagenet(
+      ImagenetOptions options,
+      Optional<Path> dataDir,
+      int imageSize,
+      ImageOptions.Augment augment,
+      TestShare share,
+      int revision,
+      int firstLabel,
+      PluginRegistry registry) {
+    this(
+        options,
+        dataDir,
+        imageSize,
+        augment,
+        share,
+        revision,
+        firstLabel,
+        ImageArguments.DEFAULTS,
+        registry);
   }
 
   /**

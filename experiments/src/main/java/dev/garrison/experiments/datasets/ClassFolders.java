@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
@@ -97,13 +98,27 @@ final class ClassFolders {
       LOG.info(
           "training images are cropped and mirrored at random; if position or direction tells the class, say augment:none");
     }
-    FolderImages images = ofTraining.apply(train);
+    FolderImages listed = ofTraining.apply(train);
+    EqualImages equal =
+        new EqualImages(
+            EncodedImageDataset.shapeOf(side, classes.size()), Framing.of(options.resize(), false));
+    FolderImages images = options.groupsCopies() ? groupTraining(listed, equal) : listed;
     if (test.isPresent()) {
       options.share().refuseFor(root);
-      return EncodedImageDataset.split(
-          images, ofTests.apply(test.get()), classes.size(), side, root, options.augmented());
+      FolderImages testImages = ofTests.apply(test.get());
+      if (options.groupsCopies()) {
+        testImages = groupTests(testImages, images, equal);
+      }
+      return EncodedImageDataset.split(images, testImages, classes.size(), side, root, options);
     }
     HeldOut division = images.holdOut(options.share());
+    if (division.held().length == 0 && images.splitKey(0).isPresent()) {
+      LOG.warn(
+          "{}: each class has only copies of one image, so split:inputs is ignored, and the scores say nothing about new images; add different ones",
+          train);
+      images = listed;
+      division = listed.holdOut(options.share());
+    }
     int[] held = division.held();
     if (held.length == 0) {
       throw new UserException(
@@ -115,11 +130,37 @@ final class ClassFolders {
         held.length,
         images.size());
     return EncodedImageDataset.split(
-        images.only(division.kept()),
-        images.only(held),
-        classes.size(),
-        side,
-        root,
-        options.augmented());
+        images.only(division.kept()), images.only(held), classes.size(), side, root, options);
+  }
+
+  private static FolderImages groupTraining(FolderImages images, EqualImages equal) {
+    int[] groups = equal.groups(images);
+    int[] copies = IntStream.range(0, groups.length).filter(i -> groups[i] != i).toArray();
+    if (copies.length > 0) {
+      LOG.info(
+          "{} of {} images are copies, as {} is of {}",
+          copies.length,
+          groups.length,
+          images.file(copies[0]),
+          images.file(groups[copies[0]]));
+    }
+    return images.inGroups(groups);
+  }
+
+  /** Warns of training images in the user's own test part, which stays as it is. */
+  private static FolderImages groupTests(
+      FolderImages images, FolderImages training, EqualImages equal) {
+    int[] groups = equal.groups(images);
+    int[] leaked =
+        IntStream.range(0, groups.length).filter(i -> groups[i] < training.size()).toArray();
+    if (leaked.length > 0) {
+      LOG.warn(
+          "{} of {} test images are copies of training images, as {} is of {}, so the scores may be too good; remove them from one part",
+          leaked.length,
+          groups.length,
+          images.file(leaked[0]),
+          training.file(groups[leaked[0]]));
+    }
+    return images.inGroups(groups);
   }
 }

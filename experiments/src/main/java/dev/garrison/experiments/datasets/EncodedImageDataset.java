@@ -3,18 +3,18 @@ package dev.garrison.experiments.datasets;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Images that are decoded and prepared when they are wanted, batch by batch. Immutable, any thread.
@@ -25,12 +25,16 @@ final class EncodedImageDataset implements Dataset {
   private final DataShape shape;
   private final EncodedImages images;
   private final boolean augmented;
+  private final ImageInputs.Resize resize;
 
   /**
    * @param shape of examples: square, of three colours
-   * @param augmented whether streams crop and mirror at random, or take the middle
+   * @param augmented whether streams crop and mirror at random
+   * @param resize how images get their size without augmentation
    */
-  EncodedImageDataset(DataShape shape, EncodedImages images, boolean augmented) {
+  EncodedImageDataset(
+      DataShape shape, EncodedImages images, boolean augmented, ImageInputs.Resize resize) {
+    this.resize = resize;
     this.shape = shape;
     this.images = images;
     this.augmented = augmented;
@@ -44,22 +48,26 @@ final class EncodedImageDataset implements Dataset {
    * @param place file or folder of the images
    */
   static Split split(EncodedImages train, EncodedImages test, int classes, int side, Path place) {
-    return split(train, test, classes, side, place, true);
+    return split(train, test, classes, side, place, FolderOptions.DEFAULTS);
   }
 
-  /** The same, with or without augmentation. */
+  /** The same, with a choice of augmentation and resizing. */
   static Split split(
       EncodedImages train,
       EncodedImages test,
       int classes,
       int side,
       Path place,
-      boolean augmented) {
-    DataShape shape = new DataShape(ImmutableList.of(side, side, CHANNELS), classes);
+      FolderOptions options) {
+    DataShape shape = shapeOf(side, classes);
     return new Split(
-        new EncodedImageDataset(shape, train, augmented),
-        new EncodedImageDataset(shape, test, false),
+        new EncodedImageDataset(shape, train, options.augmented(), options.resize()),
+        new EncodedImageDataset(shape, test, false, options.resize()),
         Optional.of(place));
+  }
+
+  static DataShape shapeOf(int side, int classes) {
+    return new DataShape(ImmutableList.of(side, side, CHANNELS), classes);
   }
 
   @Override
@@ -72,7 +80,7 @@ final class EncodedImageDataset implements Dataset {
     int side = shape.input().get(0);
     ImmutableList<String> names = images.classNames();
     return new Schema(
-        new ImageInputs(side, side, ImageOps.SCALING, ImageInputs.Resize.CENTER_CROP, false),
+        new ImageInputs(side, side, ImageOps.SCALING, resize, false),
         names.size() == shape.classes() ? new Label.Classes("label", names) : Label.of(shape));
   }
 
@@ -88,36 +96,28 @@ final class EncodedImageDataset implements Dataset {
 
   @Override
   public BatchStream stream(BatchPlan plan) {
-    return new ImageStream(images, plan, augmented);
+    return open(plan, augmented);
   }
 
-  /** Builds a pipeline for this one image: streams are for reading many. */
+  private BatchStream open(BatchPlan plan, boolean augment) {
+    return ImageCache.SHARED.stream(
+        images, plan, Framing.of(resize, augment), shape.input().get(0));
+  }
+
+  /** May build a pipeline for this one image: streams are for reading many. */
   @Override
   public void read(int index, Batch batch, int slot) {
     Batch alone = new Batch(shape, 1);
-    try (BatchStream stream = new ImageStream(images, new Always(index), false)) {
+    try (BatchStream stream = open(new SingleBatch(position -> index), false)) {
       stream.read(0, alone);
     }
     System.arraycopy(alone.inputs(), 0, batch.inputs(), slot * shape.features(), shape.features());
     batch.targets()[slot] = alone.targets()[0];
   }
 
-  /** One batch of one image over and over. */
-  private record Always(int index) implements BatchPlan {
-    @Override
-    public long count() {
-      return 1;
-    }
-
-    @Override
-    public void examples(long number, int[] indices) {
-      Arrays.fill(indices, index);
-    }
-
-    @Override
-    public Seed seed(long number) {
-      return new Seed(0);
-    }
+  @Override
+  public OptionalLong splitKey(int index) {
+    return images.splitKey(index);
   }
 
   @Override

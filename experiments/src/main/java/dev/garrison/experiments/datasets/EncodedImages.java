@@ -2,6 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.HashCode;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /** The encoded images of a whole data set. Immutable, any thread. */
@@ -22,4 +23,9 @@ interface EncodedImages extends ImagePlaces {
    * same wherever the files lie.
    */
   HashCode contents();
+
+  /** Returns a key that equal images share; empty unless splits have to keep some together. */
+  default OptionalLong splitKey(int index) {
+    return OptionalLong.empty();
+  }
 }

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -46,6 +47,9 @@ final class FolderImages implements EncodedImages {
   private final int[] labels;
   private final boolean displayed;
 
+  /** Each image's group of {@link EqualImages}; empty if none are known to be equal. */
+  private final int[] groups;
+
   /** Filled as images are used. Threads that race store equal immutable values. */
   private final ImageTags[] tags;
 
@@ -55,7 +59,9 @@ final class FolderImages implements EncodedImages {
       int[] folder,
       String[] names,
       int[] labels,
-      boolean displayed) {
+      boolean displayed,
+      int[] groups) {
+    this.groups = groups;
     this.displayed = displayed;
     tags = new ImageTags[displayed ? names.length : 0];
     this.classes = classes;
@@ -112,7 +118,8 @@ final class FolderImages implements EncodedImages {
         names[from++] = name;
       }
     }
-    FolderImages images = new FolderImages(classes, folders, folder, names, labels, displayed);
+    FolderImages images =
+        new FolderImages(classes, folders, folder, names, labels, displayed, new int[0]);
     if (!displayed) {
       images.warnOfTags();
     }
@@ -137,7 +144,8 @@ final class FolderImages implements EncodedImages {
         .filter(i -> all.labels[i] >= classes.size())
         .forEach(unknown::set);
     unknown.stream().forEach(i -> all.labels[i] = 0);
-    return new FolderImages(classes, all.folders, all.folder, all.names, all.labels, displayed);
+    return new FolderImages(
+        classes, all.folders, all.folder, all.names, all.labels, displayed, all.groups);
   }
 
   private Stream<String> sample() {
@@ -168,11 +176,24 @@ final class FolderImages implements EncodedImages {
         IntStream.of(indices).map(i -> folder[i]).toArray(),
         IntStream.of(indices).mapToObj(i -> names[i]).toArray(String[]::new),
         IntStream.of(indices).map(i -> labels[i]).toArray(),
-        displayed);
+        displayed,
+        groups.length == 0 ? groups : IntStream.of(indices).map(i -> groups[i]).toArray());
+  }
+
+  /** Returns these images with a group for each. If no two share one, they are split as before. */
+  FolderImages inGroups(int[] found) {
+    return IntStream.of(found).distinct().count() == size()
+        ? this
+        : new FolderImages(classes, folders, folder, names, labels, displayed, found);
+  }
+
+  @Override
+  public OptionalLong splitKey(int index) {
+    return groups.length == 0 ? OptionalLong.empty() : OptionalLong.of(groups[index]);
   }
 
   /**
-   * Names of the folders in a folder, sorted; without those that begin with a dot.
+   * Names of the folders in a folder, sorted; without hidden ones.
    *
    * @throws UserException if it cannot be read
    */
@@ -180,13 +201,29 @@ final class FolderImages implements EncodedImages {
     return names(root, Files::isDirectory);
   }
 
-  /** Chooses test images by the hashes of their names, so that an added one moves few others. */
+  /**
+   * Chooses test images by the hashes of their names, so that an added one moves few others. Equal
+   * images follow the first of them.
+   */
   HeldOut holdOut(TestShare share) {
     Seed seed = share.seed();
-    return HeldOut.perClass(
-        labels,
-        Stream.of(names).mapToLong(name -> seed.derive(name).value()).toArray(),
-        share.value());
+    int[] first = IntStream.range(0, size()).filter(i -> firstEqual(i) == i).toArray();
+    HeldOut distinct =
+        HeldOut.perClass(
+            IntStream.of(first).map(i -> labels[i]).toArray(),
+            IntStream.of(first).mapToLong(i -> seed.derive(names[i]).value()).toArray(),
+            share.value());
+    BitSet held = new BitSet();
+    IntStream.of(distinct.held()).forEach(k -> held.set(first[k]));
+    IntStream.range(0, size()).forEach(i -> held.set(i, held.get(firstEqual(i))));
+    return HeldOut.exactly(size(), held);
+  }
+
+  /**
+   * Returns the index of an image's first copy. Groups are indices only in a whole training folder.
+   */
+  private int firstEqual(int index) {
+    return groups.length == 0 ? index : groups[index];
   }
 
   private static ImageListing images(Path folder, boolean displayed) {
@@ -225,7 +262,7 @@ final class FolderImages implements EncodedImages {
   private static ImmutableList<String> names(Path folder, Predicate<Path> wanted) {
     try (Stream<Path> files = Files.list(folder)) {
       return files
-          .filter(file -> !file.getFileName().toString().startsWith("."))
+          .filter(file -> !ImageListing.isHidden(file))
           .filter(wanted)
           .map(file -> file.getFileName().toString())
           .sorted()

@@ -170,6 +170,12 @@ final class ImageOps {
     return normalized(scaled(image, tf.math.div(target, size(image)), tf.math.neg(start), side));
   }
 
+  /** Scales the whole image to [side, side, 3], and normalizes it. */
+  Operand<TFloat32> stretched(Operand<TUint8> image, int side) {
+    Operand<TFloat32> scale = tf.math.div(tf.constant((float) side), size(image));
+    return normalized(scaled(image, scale, tf.constant(new float[] {0, 0}), side));
+  }
+
   /** Height and width. */
   private Operand<TFloat32> size(Operand<TUint8> image) {
     return tf.dtypes.cast(tf.slice(tf.shape(image), tf.array(0), tf.array(2)), TFloat32.class);

@@ -65,6 +65,7 @@ final class ImagePipeline implements AutoCloseable {
 
   private final Kind kind;
   private final Display display;
+  private final Framing framing;
   private final boolean augmented;
   private final int side;
   private final Graph graph = Graphs.empty();
@@ -81,13 +82,13 @@ final class ImagePipeline implements AutoCloseable {
   /**
    * Builds it.
    *
-   * @param augmented whether to crop and mirror as drawn
    * @param side height and width of examples
    */
-  ImagePipeline(Kind kind, Display display, boolean augmented, int side) {
+  ImagePipeline(Kind kind, Display display, Framing framing, int side) {
     this.display = display;
     this.kind = kind;
-    this.augmented = augmented;
+    this.framing = framing;
+    augmented = framing == Framing.RANDOM;
     this.side = side;
     prepare = ConcreteFunction.create(this::prepare);
     Ops tf = Ops.create(graph);
@@ -144,7 +145,9 @@ final class ImagePipeline implements AutoCloseable {
               orientation);
     }
     if (!augmented) {
-      return signature.output("example", ops.forEvaluation(image, side)).build();
+      Operand<TFloat32> example =
+          framing == Framing.WHOLE ? ops.stretched(image, side) : ops.forEvaluation(image, side);
+      return signature.output("example", example).build();
     }
     Placeholder<TFloat32> tries =
         tf.placeholder(

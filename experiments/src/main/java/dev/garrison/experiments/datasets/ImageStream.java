@@ -33,20 +33,17 @@ final class ImageStream implements BatchStream {
 
   private final ImagePlaces images;
   private final BatchPlan plan;
-  private final boolean augmented;
+  private final Framing framing;
   private ImagePipeline pipeline;
   private ImagePipeline.Display display = ImagePipeline.Display.STORED;
   private int[] indices = new int[0];
   private long next;
   private long end;
 
-  /**
-   * @param augmented whether to crop and mirror at random
-   */
-  ImageStream(ImagePlaces images, BatchPlan plan, boolean augmented) {
+  ImageStream(ImagePlaces images, BatchPlan plan, Framing framing) {
     this.images = images;
     this.plan = plan;
-    this.augmented = augmented;
+    this.framing = framing;
   }
 
   @Override
@@ -83,6 +80,7 @@ final class ImageStream implements BatchStream {
     String[] files = new String[batches * size];
     long[] offsets = new long[files.length];
     List<ImageTags> tags = new ArrayList<>();
+    boolean augmented = framing == Framing.RANDOM;
     CropDraws draws = CropDraws.none(augmented ? files.length : 0);
     for (int b = 0; b < batches; b++) {
       plan.examples(number + b, indices);
@@ -100,7 +98,7 @@ final class ImageStream implements BatchStream {
     if (pipeline == null || needed != display) {
       close();
       display = needed;
-      pipeline = new ImagePipeline(kind(images), display, augmented, side);
+      pipeline = new ImagePipeline(kind(images), display, framing, side);
     }
     pipeline.start(files, offsets, tags, draws, size);
     end = number + batches;
@@ -140,7 +138,7 @@ final class ImageStream implements BatchStream {
     AtomicInteger done = new AtomicInteger();
     AtomicLong said = new AtomicLong(System.nanoTime());
     try (ImagePipeline pipeline =
-        new ImagePipeline(kind(images), ImagePipeline.Display.STORED, false, side)) {
+        new ImagePipeline(kind(images), ImagePipeline.Display.STORED, Framing.CENTER, side)) {
       return IntStream.range(0, images.size())
           .parallel()
           .peek(

@@ -103,10 +103,14 @@ public final class ImagenetFiles {
     Path inner = folder.resolve("train");
     if (!records.isEmpty()
         && !(Files.isDirectory(inner) && FolderImages.folders(inner).size() >= LEAST_CLASSES)) {
+      if (options.groupsCopies()) {
+        throw new UserException(
+            "imagenet: split:inputs is about class folders, and these images are in TFRecord files; leave it out");
+      }
       Found found = inRecords(subject, folder, records, firstLabel);
       options.share().refuseFor(folder);
       return EncodedImageDataset.split(
-          found.train(), found.test(), found.classes(), side, folder, options.augmented());
+          found.train(), found.test(), found.classes(), side, folder, options);
     }
     ClassFolders layout = new ClassFolders(folder);
     if (layout.classes().size() < LEAST_CLASSES) {

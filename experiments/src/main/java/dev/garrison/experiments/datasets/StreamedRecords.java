@@ -7,6 +7,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.images.ImageArguments;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
@@ -43,9 +44,8 @@ public final class StreamedRecords {
   }
 
   /** The schema of square images with numbered classes. */
-  public static Schema schema(int side, int classes) {
-    ImageInputs inputs =
-        new ImageInputs(side, side, ImageOps.SCALING, ImageInputs.Resize.CENTER_CROP, false);
+  public static Schema schema(int side, int classes, ImageArguments.Fit fit) {
+    ImageInputs inputs = new ImageInputs(side, side, ImageOps.SCALING, fit.resize(), false);
     return new Schema(inputs, Label.of(new DataShape(inputs.shape(), classes)));
   }
 
@@ -63,7 +63,8 @@ public final class StreamedRecords {
   }
 
   /** The images of {@link #testFiles}. */
-  public static Dataset test(Path path, int firstLabel, DataShape shape) {
+  public static Dataset test(Path path, int firstLabel, Schema schema) {
+    DataShape shape = schema.shape();
     ImmutableList<Path> files = ImmutableList.copyOf(testFiles(path));
     if (files.isEmpty()) {
       throw new UserException(path + ": has no validation*.tfrecord; name a TFRecord file");
@@ -74,13 +75,14 @@ public final class StreamedRecords {
           "%s: has a label beyond the schema's %d classes; correct one of them"
               .formatted(path, shape.classes()));
     }
-    return new EncodedImageDataset(shape, images, false);
+    return new EncodedImageDataset(shape, images, false, ((ImageInputs) schema.inputs()).resize());
   }
 
   /** Streams images whose places are looked up when they are needed. */
   public static BatchStream stream(
-      int size, IntFunction<Place> places, BatchPlan plan, boolean augmented) {
-    return new ImageStream(new LookedUp(size, places), plan, augmented);
+      int size, IntFunction<Place> places, BatchPlan plan, boolean augmented, ImageInputs inputs) {
+    return ImageCache.SHARED.stream(
+        new LookedUp(size, places), plan, Framing.of(inputs.resize(), augmented), inputs.height());
   }
 
   private record LookedUp(int size, IntFunction<Place> places) implements ImagePlaces {

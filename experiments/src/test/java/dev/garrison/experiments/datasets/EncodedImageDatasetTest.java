@@ -14,6 +14,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.schema.ImageInputs;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ class EncodedImageDatasetTest {
       Files.write(path.resolve("i%03d.png".formatted(i)), encoded[i]);
     }
     FolderImages list = FolderImages.list(folder, ImmutableList.of("a", "b"));
-    return new EncodedImageDataset(SHAPE, list, augmented);
+    return new EncodedImageDataset(SHAPE, list, augmented, ImageInputs.Resize.CENTER_CROP);
   }
 
   private static float[] read(Dataset data, long number, int size) {
@@ -160,7 +161,7 @@ class EncodedImageDatasetTest {
               }
               return method.invoke(files, arguments);
             });
-    try (BatchStream stream = new ImageStream(failing, new FixedPlan(2, 9, SEED), false)) {
+    try (BatchStream stream = new ImageStream(failing, new FixedPlan(2, 9, SEED), Framing.CENTER)) {
       read(stream, 0, 1);
       exhausted.set(true);
       assertThrows(OutOfMemoryError.class, () -> read(stream, 1, 1));
@@ -282,7 +283,10 @@ class EncodedImageDatasetTest {
     Path file = Files.write(folder.resolve("train-0"), records);
     Dataset data =
         new EncodedImageDataset(
-            SHAPE, RecordImages.index(ImmutableList.of(file), 1, ImmutableList.of()), true);
+            SHAPE,
+            RecordImages.index(ImmutableList.of(file), 1, ImmutableList.of()),
+            true,
+            ImageInputs.Resize.CENTER_CROP);
 
     String problem =
         "%s: the record at byte %d: is damaged, or its image is no JPEG or PNG"

@@ -48,8 +48,7 @@ final class ImageExamples implements Examples {
       Map<Boolean, List<Path>> files =
           all.filter(file -> !Files.isDirectory(file))
               .map(folder::relativize)
-              .filter(
-                  file -> Streams.stream(file).noneMatch(part -> part.toString().startsWith(".")))
+              .filter(file -> Streams.stream(file).noneMatch(ImageListing::isHidden))
               .sorted()
               .collect(Collectors.partitioningBy(ImageExamples::isImage));
       if (files.get(true).isEmpty()) {

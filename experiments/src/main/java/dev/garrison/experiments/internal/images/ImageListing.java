@@ -2,6 +2,7 @@ package dev.garrison.experiments.internal.images;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,13 @@ public record ImageListing(List<String> images, List<String> skipped) {
     return IMAGE.matcher(name).find();
   }
 
+  /** Returns whether a name begins with a dot, or is the folder that macOS adds to ZIP archives. */
+  @Internal
+  public static boolean isHidden(Path file) {
+    String name = file.getFileName().toString();
+    return name.startsWith(".") || name.equals("__MACOSX");
+  }
+
   /**
    * Lists a folder. Images are known by name alone, since asking about a million files is slow.
    *
@@ -51,8 +59,7 @@ public record ImageListing(List<String> images, List<String> skipped) {
       if (!seen.add(folder.toRealPath())) {
         return found;
       }
-      for (Path file :
-          files.filter(one -> !one.getFileName().toString().startsWith(".")).sorted().toList()) {
+      for (Path file : files.filter(entry -> !isHidden(entry)).sorted().toList()) {
         if (descend && !isImage(file.getFileName().toString()) && Files.isDirectory(file)) {
           found.addAll(entries(file, true, seen));
         } else {

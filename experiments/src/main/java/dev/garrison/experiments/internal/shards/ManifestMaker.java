@@ -14,6 +14,7 @@ import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.datasets.StreamedRecords;
 import dev.garrison.experiments.internal.drift.InputDrift;
 import dev.garrison.experiments.internal.folders.PartFiles;
+import dev.garrison.experiments.internal.images.ImageArguments;
 import dev.garrison.experiments.internal.notes.NoteGroup;
 import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.tables.SampledSchema;
@@ -77,6 +78,8 @@ public final class ManifestMaker {
       @Arg(name = "image-size", min = 8, help = "height and width; unset: the schema's, or 224")
           OptionalInt side,
       @Arg(name = "augment", value = "standard", help = "standard or none") String augment,
+      @Arg(name = "resize", help = "center-crop or stretch; unset: the schema's, or center-crop")
+          Optional<ImageArguments.Fit> fit,
       @Arg(
               name = "first-label",
               value = "1",
@@ -245,11 +248,15 @@ public final class ManifestMaker {
                 () ->
                     StreamedRecords.schema(
                         given.side().orElse(USUAL_SIDE),
-                        ClassVote.classes(files, given.firstLabel(), vote)));
+                        ClassVote.classes(files, given.firstLabel(), vote),
+                        given.fit().orElse(ImageArguments.Fit.CENTER_CROP)));
     if (!(schema.inputs() instanceof ImageInputs images
         && given.side().orElse(images.height()) == images.height())) {
       throw new UserException(
           "imagenet: the schema is not one of images of this size; leave image-size out, or give another schema");
+    }
+    if (given.fit().filter(fit -> fit.resize() != images.resize()).isPresent()) {
+      throw new UserException("imagenet: resize contradicts the schema; leave it out");
     }
     return survey(
         schema.toJson(),

@@ -8,6 +8,7 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.StreamedRecords;
+import dev.garrison.experiments.internal.images.ImageArguments;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.ByteBuffer;
@@ -25,7 +26,8 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
   RecordShards {
     if (!(schema.inputs() instanceof ImageInputs images
         && schema.shape().isClassification()
-        && images.equals(StreamedRecords.schema(images.height(), 2).inputs()))) {
+        && images.equals(
+            StreamedRecords.schema(images.height(), 2, ImageArguments.Fit.of(images)).inputs()))) {
       throw new UserException(
           "the schema of shards must be that of a table or of imagenet; make it with garrison data --write-schema");
     }
@@ -90,7 +92,8 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
               files.get(shard), (long) row.getDouble(0), (int) row.getDouble(Double.BYTES));
         },
         plan,
-        !reading.contains(NOT_AUGMENTED));
+        !reading.contains(NOT_AUGMENTED),
+        (ImageInputs) schema.inputs());
   }
 
   private record Shuffled(int size, Seed origin) implements BatchPlan {
@@ -122,6 +125,6 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
 
   @Override
   public Dataset test(Path path) {
-    return StreamedRecords.test(path, firstLabel(), schema.shape());
+    return StreamedRecords.test(path, firstLabel(), schema);
   }
 }

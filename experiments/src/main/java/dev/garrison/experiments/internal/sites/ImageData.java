@@ -10,6 +10,7 @@ import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.internal.images.FolderOptions;
+import dev.garrison.experiments.internal.images.ImageArguments;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
@@ -46,7 +47,7 @@ public final class ImageData implements SiteFormat {
 
   @Override
   public boolean takes(String argument) {
-    return argument.matches("augment|revision");
+    return argument.matches("augment|revision|split");
   }
 
   @Override
@@ -71,6 +72,10 @@ public final class ImageData implements SiteFormat {
     if (!augment.matches("standard|none")) {
       throw new UserException("imagenet: augment: expected standard or none, got " + augment);
     }
+    String split = source.spec().args().getOrDefault("split", "names");
+    if (!split.matches("names|inputs")) {
+      throw new UserException("imagenet: split: expected names or inputs, got " + split);
+    }
     if (!(schema.inputs() instanceof ImageInputs images
         && schema.label() instanceof Label.Classes classes)) {
       throw source.misfit("it describes no classes of images");
@@ -80,7 +85,12 @@ public final class ImageData implements SiteFormat {
             source.place(),
             classes.names(),
             images.height(),
-            new FolderOptions(TestShare.DEFAULTS, augment.equals("standard"), displayed));
+            new FolderOptions(
+                TestShare.DEFAULTS,
+                augment.equals("standard"),
+                displayed,
+                ImageArguments.Fit.of(images).resize(),
+                split.equals("inputs")));
     return source.checked(data, new Schema(data.test().schema().inputs(), classes), schema);
   }
 
@@ -89,6 +99,9 @@ public final class ImageData implements SiteFormat {
     IndependentRows.require(
         ImagenetFiles.hasTestFolders(data.place()),
         "a split by shares lets one image move others; sort them into train/CLASS and val/CLASS");
+    IndependentRows.require(
+        !"inputs".equals(data.spec().args().get("split")),
+        "split:inputs lets one image move others; leave it out");
     return data;
   }
 
