@@ -119,7 +119,7 @@ final class ChosenOptions {
   }
 
   private PluginSpec experiment() {
-    PluginSpec spec = data.experiment();
+    PluginSpec spec = ImageReading.complete(data.experiment(), given, earlier);
     if (spec.name().equals("npz") && data.shape().targets() == 1) {
       return spec.set("scale", arguments.getOrDefault("scale", "true"));
     }

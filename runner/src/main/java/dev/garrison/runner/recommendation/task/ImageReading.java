@@ -1,0 +1,60 @@
+package dev.garrison.runner.recommendation.task;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserPath;
+import dev.garrison.experiments.datasets.StreamedRecords;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Chooses how the short form resizes and splits images. The user's arguments stay. */
+final class ImageReading {
+  private ImageReading() {}
+
+  /** Adds the chosen arguments if the data are images. An earlier run keeps its own. */
+  static PluginSpec complete(PluginSpec spec, OptionValues given, Optional<EarlierRun> earlier) {
+    if (!spec.name().equals("imagenet")) {
+      return spec;
+    }
+    Map<String, String> args = new LinkedHashMap<>(spec.args());
+    if (earlier.isPresent()) {
+      Maps.filterKeys(earlier.get().data().args(), Set.of("resize", "split")::contains)
+          .forEach(args::putIfAbsent);
+    } else {
+      // Random crops nearly keep an image's proportions, so test images must keep theirs too
+      boolean unaugmented = "none".equals(args.get("augment"));
+      if (HostFlags.INIT_FROM
+          .get(given)
+          .map(ImageReading::expectsWholeImages)
+          .orElse(unaugmented)) {
+        args.putIfAbsent("resize", "stretch");
+      }
+      // In a private run, no image may decide where another goes
+      if (!Flags.PRIVACY.isGiven(given)
+          && StreamedRecords.trainingFiles(UserPath.parse(args.get("data-dir"))).isEmpty()) {
+        args.putIfAbsent("split", "inputs");
+      }
+    }
+    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+  }
+
+  private static boolean expectsWholeImages(Path weights) {
+    Path schema =
+        Files.isDirectory(weights)
+            ? weights.resolve(Schema.FILE_NAME)
+            : weights.resolveSibling(Schema.FILE_NAME);
+    return Files.isRegularFile(schema)
+        && Schema.read(schema).inputs() instanceof ImageInputs images
+        && images.resize() == ImageInputs.Resize.STRETCH;
+  }
+}
