@@ -34,6 +34,11 @@ public final class Dependence {
     ranks = ranks(label);
   }
 
+  /** Returns the rows that it looks at. */
+  int[] rows() {
+    return rows.clone();
+  }
+
   /** Equal values have equal ranks, and NaN comes last. */
   private int[] ranks(IntToDoubleFunction column) {
     double[] values = IntStream.of(rows).mapToDouble(column).toArray();

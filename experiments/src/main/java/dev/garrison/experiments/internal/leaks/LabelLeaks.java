@@ -3,12 +3,13 @@ package dev.garrison.experiments.internal.leaks;
 import com.google.common.primitives.Ints;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.TableNote;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Names the columns that alone nearly determine the label. */
+/** Names the columns that alone nearly determine the label, or a part of it. */
 final class LabelLeaks {
   private static final int LEAST_ROWS = 50;
   private static final int MOST_ROWS = 10_000;
@@ -21,6 +22,9 @@ final class LabelLeaks {
 
   /** An honest measurement often explains most of a real label, as a weight does a price. */
   private static final double OF_REAL_LABELS = 0.98;
+
+  /** A column that is known in fewer of the rows hardly changes a score. */
+  private static final double MIN_KNOWN_SHARE = 0.05;
 
   private LabelLeaks() {}
 
@@ -35,32 +39,72 @@ final class LabelLeaks {
             row -> table.value(row, table.label()),
             table.label().isCategory(),
             Ints.constrainToRange(MOST_CELLS / table.inputs().size(), LEAST_ROWS, MOST_ROWS));
-    return table.inputs().stream()
-        .filter(column -> !skipped.contains(column.name()) && determines(table, column, label))
-        .map(
-            column ->
-                TableNote.ofColumn(
-                    Harm.INFLATED_SCORES,
-                    column.name(),
-                    "%s alone nearly gives the label, so the scores may be too good; if it is known only with the outcome, leave it out %s",
-                    column,
-                    column.origin() == RawColumn.Origin.SCHEMA
-                        ? "of the schema"
-                        : column.listedIn("drop").within("with %s")))
-        .toList();
+
+    int[] rows = label.rows();
+    double[] labels = table.values(table.label(), rows);
+    LabelParts parts = new LabelParts(table.label(), labels);
+    List<TableNote> warnings = new ArrayList<>();
+    for (RawColumn column : table.inputs()) {
+      if (skipped.contains(column.name())) {
+        continue;
+      }
+      IntToDoubleFunction values = row -> table.value(row, column);
+      double[] cells =
+          IntStream.of(rows)
+              .mapToDouble(values)
+              .map(value -> column.placeholders().contains(value) ? Double.NaN : value)
+              .toArray();
+      if (determines(table, column, label, values) || gapsDetermine(table, label, values)) {
+        warnings.add(warning(column, "the label"));
+      } else if (knownCellsDetermine(table, column, labels, cells)) {
+        warnings.add(warning(column, "the label wherever it is known"));
+      } else {
+        parts.givenBy(column, cells).ifPresent(part -> warnings.add(warning(column, part)));
+      }
+    }
+    return warnings;
   }
 
-  private static boolean determines(RawTable table, RawColumn column, Dependence label) {
-    boolean classes = table.label().isCategory();
-    double byCategories = classes ? BY_CATEGORIES : OF_REAL_LABELS;
-    IntToDoubleFunction values = row -> table.value(row, column);
-    if (IntStream.range(0, table.size()).mapToDouble(values).anyMatch(Double::isNaN)
-        && label.onCategories(row -> Double.isNaN(values.applyAsDouble(row)) ? 1 : 0)
-            >= byCategories) {
-      return true;
-    }
+  private static TableNote warning(RawColumn column, String revealed) {
+    return TableNote.ofColumn(
+        Harm.INFLATED_SCORES,
+        column.name(),
+        "%s alone nearly gives %s, so the scores may be too good; if it is known only with the outcome, leave it out %s",
+        column,
+        revealed,
+        column.origin() == RawColumn.Origin.SCHEMA
+            ? "of the schema"
+            : column.listedIn("drop").within("with %s"));
+  }
+
+  private static boolean determines(
+      RawTable table, RawColumn column, Dependence label, IntToDoubleFunction values) {
     return column.isCategory()
-        ? label.onCategories(values) >= byCategories
-        : label.onNumbers(values) >= (classes ? BY_NUMBERS : OF_REAL_LABELS);
+        ? label.onCategories(values) >= threshold(table, BY_CATEGORIES)
+        : label.onNumbers(values) >= threshold(table, BY_NUMBERS);
+  }
+
+  private static boolean gapsDetermine(
+      RawTable table, Dependence label, IntToDoubleFunction values) {
+    return IntStream.range(0, table.size()).mapToDouble(values).anyMatch(Double::isNaN)
+        && label.onCategories(row -> Double.isNaN(values.applyAsDouble(row)) ? 1 : 0)
+            >= threshold(table, BY_CATEGORIES);
+  }
+
+  private static boolean knownCellsDetermine(
+      RawTable table, RawColumn column, double[] labels, double[] cells) {
+    int[] known = IntStream.range(0, cells.length).filter(k -> !Double.isNaN(cells[k])).toArray();
+    if (known.length == cells.length
+        || known.length < Math.max(LEAST_ROWS, MIN_KNOWN_SHARE * cells.length)) {
+      return false;
+    }
+    Dependence label =
+        new Dependence(
+            known.length, k -> labels[known[k]], table.label().isCategory(), known.length);
+    return determines(table, column, label, k -> cells[known[k]]);
+  }
+
+  private static double threshold(RawTable table, double ofClasses) {
+    return table.label().isCategory() ? ofClasses : OF_REAL_LABELS;
   }
 }

@@ -5,6 +5,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.internal.notes.ListArgument;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A column of a {@link RawTable}.
@@ -15,10 +16,17 @@ import java.util.List;
  * @param words of a column of categories, by their numbers
  * @param origin of its type
  * @param namedAsCode whether its name is like {@code store_id}
+ * @param placeholders the values that seem to mark a missing cell, like -9999 or the word "unknown"
  */
 @Internal
 public record RawColumn(
-    String name, int index, Type type, List<String> words, Origin origin, boolean namedAsCode) {
+    String name,
+    int index,
+    Type type,
+    List<String> words,
+    Origin origin,
+    boolean namedAsCode,
+    Set<Double> placeholders) {
   /** What a value is: a quantity, days since 1970, or the number of a word. */
   @Internal
   public enum Type {

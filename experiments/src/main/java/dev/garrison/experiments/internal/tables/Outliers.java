@@ -9,6 +9,7 @@ import dev.garrison.experiments.internal.splits.HeldOut;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -55,6 +56,11 @@ final class Outliers {
                   field.show(usual.get().lowerEndpoint()),
                   field.show(usual.get().upperEndpoint()),
                   far.cardinality() > 1 ? " (" + far.cardinality() + " such cells)" : "");
+      int column = k;
+      Set<Double> placeholders = notes.findings().placeholders(field.name());
+      // A placeholder has its own warning, with a better remedy.
+      boolean explained =
+          far.stream().allMatch(row -> placeholders.contains(rows.values().get(row)[column]));
       far.or(dropped);
       if (droppable.test(field) && canSpare(far, rows, fields)) {
         dropped = far;
@@ -65,7 +71,7 @@ final class Outliers {
                 "%s; such rows are not trained on, so correct them, or keep them with %s",
                 finding,
                 field.argument(field.kind())));
-      } else {
+      } else if (!explained) {
         notes.add(
             TableNote.ofColumn(
                 Harm.MISREAD,

@@ -75,6 +75,7 @@ final class Placeholders {
             : NINES.matcher(Long.toString((long) extreme)).matches()
                 || NINES.matcher(listed).matches();
     if ((apart || loneNegative) && (recurs || usual)) {
+      notes.findings().addPlaceholder(field.name(), extreme);
       notes.add(
           TableNote.ofColumn(
               Harm.MISREAD,

@@ -1,7 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.SetMultimap;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.leaks.LeakReview;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What reading a table brought to light. It no longer changes once the table is read. */
 @Internal
@@ -33,6 +36,7 @@ public final class TableFindings {
 
   private final List<TableNote> notes = new ArrayList<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
+  private final SetMultimap<String, Double> placeholders = HashMultimap.create();
   private final LeakReview review = new LeakReview();
   private Optional<Key> key = Optional.empty();
 
@@ -95,6 +99,15 @@ public final class TableFindings {
 
   List<NoteGroup> groups() {
     return NoteGroup.byCause(notes);
+  }
+
+  void addPlaceholder(String column, double value) {
+    placeholders.put(column, value);
+  }
+
+  /** Returns the numbers, like -9999, that seem to mark a column's missing cells. */
+  Set<Double> placeholders(String column) {
+    return Set.copyOf(placeholders.get(column));
   }
 
   void leaveOut(String column, String reason) {

@@ -76,6 +76,18 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
             : guesses.flatMap(all -> all.guessed(field.position())).isPresent()
                 ? RawColumn.Origin.GUESS
                 : RawColumn.Origin.ARGUMENT,
-        TableFindings.isNamedAsCode(field.name()));
+        TableFindings.isNamedAsCode(field.name()),
+        placeholders(field));
+  }
+
+  private Set<Double> placeholders(Field field) {
+    List<String> words = field.vocabulary().words();
+    return field.kind() == Kind.CATEGORY
+        ? IntStream.range(0, words.size())
+            .filter(k -> MissingValues.amongNumbers(words.get(k)))
+            .asDoubleStream()
+            .boxed()
+            .collect(Collectors.toSet())
+        : notes.findings().placeholders(field.name());
   }
 }

@@ -1,0 +1,71 @@
+package dev.garrison.experiments.datasets;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.garrison.experiments.internal.tables.TableFindings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PartialLeaksTest {
+  @TempDir private Path folder;
+  private final Random random = new Random(1);
+
+  /** Returns the warnings on a table whose column c and label both follow from a draw below 100. */
+  private List<String> warnings(IntFunction<Object> cell, IntFunction<Object> label) {
+    Path file =
+        Tables.write(
+            folder,
+            "c,x,y",
+            600,
+            k -> {
+              int draw = random.nextInt(100);
+              return cell.apply(draw) + "," + random.nextDouble() + "," + label.apply(draw);
+            });
+    return TableFindings.of(Tables.read(file, "missing:mean").split().train())
+        .orElseThrow()
+        .doubts();
+  }
+
+  private List<String> ofMoods(IntFunction<Object> cell) {
+    return warnings(cell, k -> k < 60 ? "angry" : k < 82 ? "neutral" : "glad");
+  }
+
+  @Test
+  void aColumnThatSetsOneClassApartIsNamed() {
+    String finding = "column c alone nearly gives the class \"angry\"";
+    Tables.assertSays(finding, ofMoods(k -> k < 60 ? "reason" + k % 3 : ""));
+    Tables.assertSays(finding, ofMoods(k -> k < 60 ? "reason" + k % 3 : "fine" + k % 2));
+    Tables.assertSays(finding, ofMoods(k -> k < 60 ? random.nextDouble() : 0));
+    Tables.assertSays(
+        finding + " wherever it is known", ofMoods(k -> k < 30 ? "reason" + k % 3 : ""));
+  }
+
+  @Test
+  void knownCellsAreJudgedAlone() {
+    String finding = "gives the label wherever it is known";
+    for (String gap : List.of("", "-9999")) {
+      Tables.assertSays(finding, warnings(k -> random.nextBoolean() ? gap : k / 25, k -> k < 50));
+      Tables.assertSays(finding, warnings(k -> random.nextBoolean() ? gap : k, k -> k + 0.5));
+    }
+    Tables.assertSays(
+        finding, warnings(k -> random.nextBoolean() ? "unknown" : "type" + k / 25, k -> k < 50));
+  }
+
+  @Test
+  void binsOfTheLabelAreNamed() {
+    Tables.assertSays("the label's range", warnings(k -> "band" + k / 34, k -> k + 0.5));
+    Tables.assertSays("the label's range", warnings(k -> k < 60 ? "low" : "high", k -> k / 20));
+  }
+
+  @Test
+  void goodMeasurementsAndUnrelatedGapsAreNoLeaks() {
+    assertEquals(List.of(), ofMoods(k -> (k < 60 ? 1 : 5) + random.nextDouble()));
+    assertEquals(List.of(), ofMoods(k -> random.nextInt(10) < (k < 60 ? 8 : 2) ? "w" + k % 3 : ""));
+    assertEquals(List.of(), warnings(k -> random.nextInt(8) == 0 ? "w" + k % 2 : "", k -> k < 98));
+    assertEquals(List.of(), warnings(k -> "band" + k / 34, k -> k + 10 * random.nextDouble()));
+  }
+}
