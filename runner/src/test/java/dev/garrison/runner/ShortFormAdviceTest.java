@@ -99,6 +99,21 @@ class ShortFormAdviceTest {
   }
 
   @Test
+  void aTimeOrderThatDoesNoHarmGetsNoWarning() throws IOException {
+    write(
+        "week,x,y",
+        200,
+        k -> {
+          double x = StrictMath.sin(k / 6.0) + random.nextDouble() / 2;
+          return k + "," + x + "," + (x + random.nextDouble() / 5);
+        });
+    Outcome untried = train("--model linear-regression " + BRIEFLY);
+    assertTrue(untried.out().contains("split:latest") && untried.err().contains("split:latest"));
+    Outcome tried = train(BRIEFLY);
+    assertFalse((tried.out() + tried.err()).contains("split:latest"), tried.out() + tried.err());
+  }
+
+  @Test
   void aStoresNumberBecomesCategoriesAlsoWhenTheRunResumes() throws IOException {
     write(new InventedTables(1).stores("store_id"));
     String options = "--max-step 200 --checkpoint-dir " + folder.resolve("run");

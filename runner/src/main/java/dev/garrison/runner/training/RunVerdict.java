@@ -83,11 +83,15 @@ final class RunVerdict {
                 .noneMatch(parts.config().experiment().args()::containsKey);
   }
 
-  /** The advice to test on the latest rows gets the score of the short form's trial. */
+  /**
+   * The advice to test on the latest rows gets the score of the short form's trial, or is dropped
+   * if that shows no harm.
+   */
   private static List<String> doubts(TableFindings found, TrainerParts parts) {
     LatestScore score = parts.registry().provided().values().getInstance(LatestScore.class);
     Optional<String> advice = found.review().timeOrder().map(LeakReview.TimeOrder::doubt);
     return found.doubts().stream()
+        .filter(doubt -> score == null || !score.harmless() || !advice.equals(Optional.of(doubt)))
         .map(
             doubt ->
                 score != null && advice.equals(Optional.of(doubt))

@@ -15,6 +15,9 @@ public final class TableCache {
   @GuardedBy("this")
   private Optional<Entry> last = Optional.empty();
 
+  @GuardedBy("this")
+  private boolean timeIsHarmless;
+
   private record Entry(TableRequest request, TableOptions options, UnloggedTable table) {
     Optional<Entry> under(TableOptions wanted) {
       if (options.equals(wanted)) {
@@ -37,7 +40,7 @@ public final class TableCache {
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
     // Other readings also depend on the annotations, or fall back differently with a calendar
     if (request.schema().isPresent() || !options.isThorough()) {
-      return Table.load(request, options, annotations);
+      return logged(Fallbacks.read(request, options, annotations));
     }
     last =
         last.filter(entry -> entry.request().equals(request))
@@ -46,6 +49,15 @@ public final class TableCache {
       last =
           Optional.of(new Entry(request, options, Fallbacks.read(request, options, annotations)));
     }
-    return last.get().table().logged();
+    return logged(last.get().table());
+  }
+
+  /** Stops the warning about neighbours in time, once a trial has shown that they do no harm. */
+  public synchronized void dropTimeWarning() {
+    timeIsHarmless = true;
+  }
+
+  private synchronized Table logged(UnloggedTable table) {
+    return (timeIsHarmless ? table.withoutTimeWarning() : table).logged();
   }
 }

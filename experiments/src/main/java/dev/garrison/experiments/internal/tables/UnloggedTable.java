@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.internal.leaks.LeakReview;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,6 +10,22 @@ record UnloggedTable(Table table, List<Runnable> calls) {
   Table logged() {
     calls.forEach(Runnable::run);
     return table;
+  }
+
+  /** Returns the same table, which no longer logs the advice to test on the latest rows. */
+  UnloggedTable withoutTimeWarning() {
+    Optional<String> advice =
+        TableFindings.of(table.train())
+            .flatMap(found -> found.review().timeOrder())
+            .map(LeakReview.TimeOrder::doubt);
+    return new UnloggedTable(
+        table,
+        calls.stream()
+            .filter(
+                call ->
+                    !(call instanceof Notes.Line line
+                        && advice.equals(Optional.of(line.group().text()))))
+            .toList());
   }
 
   /** What the reading gives without {@code calendar:true}, if that argument was ignored. */

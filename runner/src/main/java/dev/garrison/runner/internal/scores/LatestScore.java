@@ -9,9 +9,10 @@ import java.util.Locale;
  * @param metric the name of the score
  * @param value on those rows
  * @param rows their number
+ * @param harmless whether it is about as good as a trial's score under the split that ignores time
  */
 @Internal
-public record LatestScore(String metric, double value, int rows) {
+public record LatestScore(String metric, double value, int rows, boolean harmless) {
   /** A clause that follows the advice of {@code split:latest}. */
   public String clause() {
     return String.format(

@@ -4,6 +4,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.scores.LatestScore;
@@ -64,14 +65,18 @@ public record TaskChoice(
     Optional<LatestScore> latest = Optional.empty();
     if (best.isPresent()) {
       adapted = GivenRate.under(given, best.get().recipe(), reasons::add);
-      latest = LatestTrial.of(registry, given, data);
+      latest = LatestTrial.of(registry, given, data, best.get());
       data = best.get().data();
     }
-    latest.ifPresent(
-        score ->
-            reasons.add(
-                "a split that ignores time, although neighbours in time are alike; split:latest tests on the latest rows, and "
-                    + score.clause()));
+    if (latest.filter(LatestScore::harmless).isPresent()) {
+      TableCache.of(registry).dropTimeWarning();
+    } else {
+      latest.ifPresent(
+          score ->
+              reasons.add(
+                  "a split that ignores time, although neighbours in time are alike; split:latest tests on the latest rows, and "
+                      + score.clause()));
+    }
     return new TaskChoice(
         new ChosenOptions(
                 registry, adapted, data, best.map(ModelSearch.Choice::recipe), Optional.empty())
