@@ -1,5 +1,6 @@
 package dev.garrison.runner.pages;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.tables.ColumnLine;
 import dev.garrison.experiments.schema.Schema;
@@ -81,7 +82,19 @@ final class ColumnsSection {
       page.note(
           "A column's importance is the rise of the test loss when its cells are shuffled. It shows what this model uses, not what causes the label.");
     }
-    card.warnings().forEach(text -> page.warning(VerdictSection.sentence(text)));
+    card.warnings().forEach(text -> addWarning(page, text));
+  }
+
+  /**
+   * Shows a warning's first line, and folds away the further ones, which have each column's
+   * finding.
+   */
+  private static void addWarning(Html page, String text) {
+    List<String> lines = text.lines().toList();
+    page.warning(VerdictSection.sentence(Iterables.getFirst(lines, text)));
+    if (lines.size() > 1) {
+      page.foldedList((lines.size() - 1) + " findings", lines.subList(1, lines.size()));
+    }
   }
 
   private static List<Html.Part> row(ColumnLine line, TableCard card) {

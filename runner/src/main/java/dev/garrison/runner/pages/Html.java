@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A page that needs no other file, with tables that sort by any column. One thread. */
 public final class Html {
@@ -101,6 +102,15 @@ public final class Html {
   /** Adds a paragraph that qualifies the result. */
   void warning(String text) {
     body.append("<p class=\"warning\">").append(escape(text)).append("</p>\n");
+  }
+
+  /** Adds a list that shows when its summary is clicked. */
+  void foldedList(String summary, List<String> items) {
+    String list =
+        items.stream()
+            .map(item -> "<li>" + escape(item) + "</li>")
+            .collect(Collectors.joining("", "<ul>", "</ul>"));
+    body.append(folded(summary, new Part(list)).markup).append('\n');
   }
 
   /** Adds a paragraph in small print. */
