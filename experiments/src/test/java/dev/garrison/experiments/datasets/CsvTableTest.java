@@ -151,7 +151,7 @@ class CsvTableTest {
     assertEquals(2, dropped.size());
     assertEquals(2, dropped.shape().classes());
     assertEquals(
-        "csv: t.csv: line 2: column 0: is empty; fill it in, or say missing:mean or missing:drop"
+        "csv: t.csv: line 2: column 0: is empty (likewise column 1); fill it in, or say missing:mean or missing:drop"
             + " (1 more row has a mistake; garrison data --check names them)",
         refusal(choices(table, "last")));
   }
@@ -207,7 +207,7 @@ class CsvTableTest {
     assertEquals("csv: t.csv: is empty; it needs a row per example", refusal(""));
     assertEquals(
         "csv: t.csv: line 3: column 0: expected a number, got \"x\"; correct it, or say"
-            + " category:0 or drop:0, or list it in missing-values",
+            + " category:0 or drop:0, or list it in missing-values, with missing-values:x and missing:mean",
         refusal("1,a", "2,b", "x,a"));
     assertEquals(
         "csv: t.csv: line 1: column 0: expected a number, got \"size\"; correct it, or say"

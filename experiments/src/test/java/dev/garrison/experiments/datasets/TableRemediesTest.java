@@ -22,6 +22,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,8 +74,10 @@ class TableRemediesTest {
    */
   private static void follow(Path file, String given, String finding, int remedies, String name) {
     List<String> messages;
-    try {
-      messages = Tables.read(file, given).notes();
+    try (LoggedWarnings log = new LoggedWarnings()) {
+      List<String> notes = Tables.read(file, given).notes();
+      // A logged line has the remedy for all columns, and a note only that for its own.
+      messages = Stream.concat(log.lines().stream(), notes.stream()).toList();
     } catch (UserException e) {
       messages = List.of(e.getMessage());
     }
@@ -127,7 +130,7 @@ class TableRemediesTest {
     follow(column(k -> LocalDate.of(2024, 1, 1 + k % 9)), "", "holds dates", 1);
     follow(column(k -> 7 * k + " kg"), "", "is no number or date", 2);
     follow(column(k -> 7 * k + " kg"), "identifiers:drop", "have units", 1);
-    follow(column(k -> k == 5 ? "4+" : k % 4), "", "expected a number", 2);
+    follow(column(k -> k == 5 ? "4+" : k % 4), "", "expected a number", 3);
     follow(column(k -> k == 5 ? 1_000_000 : random.nextInt(99)), "revision:3", "not trained", 1);
   }
 
@@ -139,6 +142,40 @@ class TableRemediesTest {
     follow(column(k -> k % 5 == 0 ? k : ""), "missing:drop", "rows are dropped", 2, "c");
     follow(column(k -> k % 5 == 0 ? -999 : k), "", "-999 fills", 1);
     follow(column(k -> k % 5 == 0 ? "NA" : "w" + k % 3), "", "is one of the categories", 1);
+  }
+
+  @Test
+  void forSeveralColumnsAtOnce() {
+    follow(threeColumns(60, k -> k % 61 == 5 ? "w" + k : k % 9), "", "expected a number", 3);
+    follow(
+        threeColumns(60, k -> k % 61 == 5 ? "NA" : k % 9), "", "stands for a missing value (", 3);
+    follow(threeColumns(1400, k -> "n" + k), "", "can be inputs", 1);
+    follow(threeColumns(60, k -> "n" + k), "", "looks like an identifier:", 1);
+    follow(threeColumns(60, k -> "00" + k % 7), "", "leading zeros", 1);
+    follow(threeColumns(60, k -> 7 * k + " kg"), "", "is no number or date", 2);
+    follow(threeColumns(60, k -> 7 * k + " kg"), "identifiers:drop", "have units", 1);
+    follow(threeColumns(60, k -> k % 5 > 0 ? k : k < 60 ? -999 : 9999), "", " fills ", 1);
+    follow(
+        threeColumns(60, k -> k % 61 == 5 ? 1_000_000 : random.nextInt(99)),
+        "revision:3",
+        "not trained",
+        1);
+  }
+
+  /** The names need quotes, and hold the signs that separate names. */
+  private Path threeColumns(int rows, IntFunction<Object> cell) {
+    return Tables.write(
+        folder,
+        "a,\"b, in %\",c+d,x,y",
+        rows,
+        k ->
+            "%s,%s,%s,%d,%s"
+                .formatted(
+                    cell.apply(k),
+                    cell.apply(k + rows),
+                    cell.apply(k + 2 * rows),
+                    random.nextInt(900),
+                    random.nextBoolean()));
   }
 
   @Test

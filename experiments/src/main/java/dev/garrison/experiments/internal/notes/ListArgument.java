@@ -10,7 +10,7 @@ import java.util.List;
  * the lists of its notes, so that one remedy covers all columns.
  *
  * @param key the argument's name
- * @param items columns or cells
+ * @param items columns or cells; none if the remedy does not apply
  * @param delimiter what stands between the items
  * @param phrase the text around the argument, with {@code %s} in its place
  */
@@ -31,6 +31,11 @@ public record ListArgument(String key, List<String> items, String delimiter, Str
     return new ListArgument(key, items, delimiter, text);
   }
 
+  /** Returns a remedy that is printed only if the condition holds for all notes of its line. */
+  public ListArgument onlyIf(boolean condition) {
+    return condition ? this : withItems(List.of());
+  }
+
   ListArgument withItems(List<String> others) {
     return new ListArgument(key, others, delimiter, phrase);
   }
@@ -38,7 +43,9 @@ public record ListArgument(String key, List<String> items, String delimiter, Str
   /** Formats the argument as it has to be typed in a shell. */
   @Override
   public String toString() {
-    return phrase.formatted(
-        ReaderArgument.of(key, String.join(delimiter, new LinkedHashSet<>(items))));
+    return items.isEmpty()
+        ? ""
+        : phrase.formatted(
+            ReaderArgument.of(key, String.join(delimiter, new LinkedHashSet<>(items))));
   }
 }

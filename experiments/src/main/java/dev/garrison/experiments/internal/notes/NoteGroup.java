@@ -62,12 +62,13 @@ public record NoteGroup(List<TableNote> notes) {
 
   private Object mergedValue(int index) {
     Object first = notes.get(0).values().get(index);
-    return first instanceof ListArgument list
-        ? list.withItems(
-            notes.stream()
-                .flatMap(note -> ((ListArgument) note.values().get(index)).items().stream())
-                .toList())
-        : first;
+    if (!(first instanceof ListArgument list)) {
+      return first;
+    }
+    List<List<String>> items =
+        notes.stream().map(note -> ((ListArgument) note.values().get(index)).items()).toList();
+    return list.withItems(items.stream().flatMap(List::stream).toList())
+        .onlyIf(items.stream().noneMatch(List::isEmpty));
   }
 
   private String otherColumns() {

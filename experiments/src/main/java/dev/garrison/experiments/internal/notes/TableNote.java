@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One finding about a table. Notes with the same template and the same kinds of {@link
@@ -16,6 +17,20 @@ import java.util.Optional;
  */
 @Internal
 public record TableNote(Harm harm, Optional<String> column, String template, List<Object> values) {
+  /**
+   * Formats objects such as fields at once, since a kept note must not keep their file in memory.
+   */
+  public TableNote {
+    values =
+        values.stream()
+            .map(
+                value ->
+                    value instanceof Number || value instanceof ListArgument
+                        ? value
+                        : value.toString())
+            .toList();
+  }
+
   /** Returns a note about a whole file. */
   public static TableNote of(Harm harm, String template, Object... values) {
     return new TableNote(harm, Optional.empty(), template, List.of(values));
@@ -40,6 +55,12 @@ public record TableNote(Harm harm, Optional<String> column, String template, Lis
   /** Returns this note with more text at its end. */
   public TableNote followedBy(String text) {
     return new TableNote(harm, column, template + text.replace("%", "%%"), values);
+  }
+
+  /** Returns this note with a further remedy at its end. The template must use all its values. */
+  public TableNote followedBy(ListArgument remedy) {
+    return new TableNote(
+        harm, column, template + "%s", Stream.concat(values.stream(), Stream.of(remedy)).toList());
   }
 
   /** Returns the finding with its remedy. */

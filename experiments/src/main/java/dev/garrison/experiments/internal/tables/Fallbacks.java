@@ -101,6 +101,7 @@ final class Fallbacks {
     int label = literal.fields().label().position();
     boolean json = literal.file().sample().get(0).cell(0).startsWith("{\"");
     return !json
+        && !literal.file().isReordered()
         && !repeats.containsKey(label)
         && !repeats.containsValue(label)
         && failed.guesses().stream()

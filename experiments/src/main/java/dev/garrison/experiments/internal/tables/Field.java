@@ -18,6 +18,8 @@ import java.util.function.Predicate;
  * or a word's number in the vocabulary. One thread.
  */
 final class Field {
+  static final String LIST_AS_MISSING = ", or list it in missing-values";
+
   private final int position;
   private final String name;
   private final Kind kind;
@@ -180,7 +182,7 @@ final class Field {
     if (row.line() == 1) {
       return ", or say header:true if this line holds names";
     }
-    return learns ? ", or say %s or %s, or list it in missing-values" : "";
+    return learns ? ", or say %s or %s" + LIST_AS_MISSING : "";
   }
 
   /** The argument that gives this column a kind, as it has to be typed. */

@@ -71,9 +71,9 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
    * The argument that makes a cell missing. It replaces the usual spellings, so it lists those in
    * use.
    */
-  ListArgument missingValuesWith(String... cells) {
+  ListArgument missingValuesWith(String cell) {
     return ListArgument.missingValues(
-        Stream.concat(markers().stream(), Stream.of(cells)).distinct().toList());
+        Stream.concat(markers().stream(), Stream.of(cell)).distinct().toList());
   }
 
   /** The words that stood for missing cells so far. */

@@ -11,6 +11,7 @@ import dev.garrison.experiments.internal.notes.NoteGroup;
 import dev.garrison.experiments.internal.notes.TableNote;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -53,6 +54,11 @@ final class Notes {
     @Override
     public void run() {
       LOG.log(level(), text());
+    }
+
+    @Override
+    public String toString() {
+      return text();
     }
   }
 
@@ -130,6 +136,11 @@ final class Notes {
     return findings.groups().stream()
         .map(group -> about(group.text()))
         .collect(ImmutableList.toImmutableList());
+  }
+
+  /** Returns whether the rows come from a file or folder, and not from a pipe or a program. */
+  boolean isAboutStoredFile() {
+    return Files.isRegularFile(file) || Files.isDirectory(file);
   }
 
   TableFindings findings() {

@@ -102,8 +102,7 @@ final class PredictionAdvice {
 
   /** Predictions that are pasted beside the table would be off from a skipped row on. */
   private void checkGap(Row row) {
-    long lines = row.line() - previousLine;
-    if (!warnedOfGap && lines > 1 && lines > String.join(",", row.cells()).lines().count()) {
+    if (!warnedOfGap && row.line() - row.lineBreaks() > previousLine + 1) {
       warnedOfGap = true;
       file.notes()
           .add(

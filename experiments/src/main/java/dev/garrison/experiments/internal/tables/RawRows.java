@@ -33,9 +33,9 @@ final class RawRows {
   private final Optional<SplitKeys> hashes;
   private final ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
   private final ImmutableLongArray.Builder keys = ImmutableLongArray.builder();
-  private final List<String> named = new ArrayList<>();
+  private final Mistakes mistakes;
   private Optional<SourceColumn> source = Optional.empty();
-  private long mistakes;
+
   private long dropped;
   private long unlabelled;
 
@@ -45,6 +45,7 @@ final class RawRows {
     this.missing = missing;
     this.hashes = hashes;
     notes = file.notes();
+    mistakes = new Mistakes(file, fields);
     lacking = new boolean[fields.all().size()];
   }
 
@@ -52,7 +53,7 @@ final class RawRows {
    * Reads them all.
    *
    * @return at least one row
-   * @throws UserException about the first mistake; its suppressed ones name each
+   * @throws UserException that names all columns with mistakes; its suppressed ones name each row
    */
   static Rows read(
       TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
@@ -91,16 +92,10 @@ final class RawRows {
       checkRoom(file.statedRows(), lacking.length, notes);
     }
     for (Row row = file.next(); row != null; row = file.next()) {
-      try {
-        add(row, examples);
-      } catch (Mistake e) {
-        if (mistakes++ < TableLimits.NAMED_MISTAKES) {
-          named.add(file.explain(row, e));
-        }
-      }
+      mistakes.check(row, read -> add(read, examples));
     }
-    if (mistakes > 0) {
-      throw refusal();
+    if (!mistakes.isEmpty()) {
+      throw mistakes.refusal();
     }
     if (dropped > 0) {
       String loss =
@@ -135,17 +130,8 @@ final class RawRows {
         source.map(SourceColumn::finish));
   }
 
-  private UserException refusal() {
-    long more = mistakes - 1;
-    UserException all =
-        notes.refusal(
-            named.get(0)
-                + (more > 0
-                    ? " (%d more %s a mistake; garrison data --check names them)"
-                        .formatted(more, more == 1 ? "row has" : "rows have")
-                    : ""));
-    named.forEach(problem -> all.addSuppressed(notes.refusal(problem)));
-    return all;
+  Mistakes mistakes() {
+    return mistakes;
   }
 
   private void add(Row row, Consumer<Row> examples) throws Mistake {
@@ -159,7 +145,7 @@ final class RawRows {
     if (hashes.isPresent()) {
       keys.add(hashes.get().of(row));
     }
-    if (mistakes == 0) {
+    if (mistakes.isEmpty()) {
       rows.add(values.get());
       lines.add(row.line());
       source.ifPresent(column -> column.add(row));
@@ -193,7 +179,7 @@ final class RawRows {
       try {
         values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
       } catch (Mistake e) {
-        field.blame(e);
+        mistakes.addCell(field, row, e);
         first = first == null ? e : first;
       }
     }
@@ -208,6 +194,7 @@ final class RawRows {
       return Double.NaN;
     }
     String cell = field.cell(row);
+    boolean mayBeReal = !cell.isEmpty() && field.learns();
     throw Mistake.inCell(
         row,
         () ->
@@ -219,11 +206,12 @@ final class RawRows {
                 label ? "the label " : "",
                 cell.isEmpty() ? "is empty" : Notes.quoted(cell) + " stands for a missing value",
                 label ? " to drop such rows" : "",
-                cell.isEmpty() || !field.learns()
-                    ? ""
-                    : label
-                        ? ", or 'missing-values:()' if it is a real value"
-                        : field.argument(Kind.CATEGORY).within(", or %s if it is a real value")));
+                label
+                    ? (mayBeReal ? ", or 'missing-values:()' if it is a real value" : "")
+                    : field
+                        .argument(Kind.CATEGORY)
+                        .within(", or %s if it is a real value")
+                        .onlyIf(mayBeReal)));
   }
 
   private double value(Row row, Field field, boolean label) throws Mistake {

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.base.CharMatcher;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.UserText;
@@ -35,6 +36,7 @@ final class Records implements RowSource {
   private final List<Character> possible;
   private final CSVParser parser;
   private final Iterator<CSVRecord> records;
+  private final JoinedRows joinedRows;
   private long rowLength;
   private long line;
 
@@ -58,6 +60,7 @@ final class Records implements RowSource {
               .orElse(literal ? Separators.ofFirstLine(head) : Separators.of(head, expected));
     }
     beginning = head;
+    joinedRows = new JoinedRows(separator, head);
     possible =
         declared.lookingAt() || format.separator().isPresent()
             ? List.of(separator)
@@ -124,7 +127,10 @@ final class Records implements RowSource {
           .because(e);
     }
     List<String> cells = Separators.cells(records.next(), separator);
+    long previous = line;
     line = parser.getCurrentLineNumber();
+    int lineBreaks = line - previous > 1 ? cells.stream().mapToInt(Records::lineBreaks).sum() : 0;
+    joinedRows.add(cells, line, lineBreaks);
     if (cells.size() > TableLimits.COLUMNS) {
       throw notes.refusal(
           "line %d has %d cells, more than the limit of %d columns; store such data as arrays (npz)"
@@ -133,7 +139,15 @@ final class Records implements RowSource {
     if (!literal) {
       cells.replaceAll(Words::tidy);
     }
-    return new Row(line, cells);
+    return new Row(line, cells, cells, lineBreaks);
+  }
+
+  private static int lineBreaks(String cell) {
+    return CharMatcher.anyOf("\r\n").countIn(cell.replace("\r\n", "\n"));
+  }
+
+  JoinedRows joinedRows() {
+    return joinedRows;
   }
 
   @Override

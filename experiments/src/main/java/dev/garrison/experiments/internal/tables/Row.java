@@ -9,10 +9,12 @@ import java.util.List;
  *
  * @param line from 1 on; the last one if a quoted cell has line breaks
  * @param written the cells before a mapping replaced any
+ * @param lineBreaks the number of line breaks within its cells, including those that were trimmed
+ *     off
  */
-record Row(long line, List<String> cells, List<String> written) {
+record Row(long line, List<String> cells, List<String> written, int lineBreaks) {
   Row(long line, List<String> cells) {
-    this(line, cells, cells);
+    this(line, cells, cells, 0);
   }
 
   int width() {

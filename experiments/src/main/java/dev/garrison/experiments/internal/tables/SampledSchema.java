@@ -146,7 +146,7 @@ public final class SampledSchema {
   private static Rows readable(TableFile file, Fields fields, TableRequest request) {
     RawRows reader = new RawRows(file, fields, request.missing(), Optional.empty());
     List<double[]> values = new ArrayList<>();
-    List<Mistake> mistakes = new ArrayList<>();
+    int mistakes = 0;
     ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
     for (Row row = file.next(); row != null; row = file.next()) {
       try {
@@ -156,11 +156,12 @@ public final class SampledSchema {
           lines.add(row.line());
         }
       } catch (Mistake e) {
-        mistakes.add(e);
+        mistakes++;
+        reader.mistakes().addRow(row, e);
       }
     }
-    if (mistakes.size() > values.size()) {
-      throw file.notes().refusal(mistakes.get(0).getMessage());
+    if (mistakes > values.size()) {
+      throw file.notes().refusal(reader.mistakes().causes());
     } else if (values.isEmpty()) {
       throw RawRows.none(file.notes());
     }

@@ -78,7 +78,7 @@ public final class StreamedTable {
           values.ifPresent(sink);
           dropped += values.isEmpty() ? 1 : 0;
         } catch (Mistake e) {
-          throw notes.refusal(file.explain(row, e)).because(e);
+          throw reader.mistakes().refusalFrom(row, e, reader::values);
         }
       }
       if (dropped > 0) {

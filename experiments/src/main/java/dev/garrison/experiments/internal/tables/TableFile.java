@@ -37,6 +37,7 @@ final class TableFile implements AutoCloseable {
   private final Optional<Row> apparent;
 
   private final Optional<Row> header;
+  private final SecondHeader secondHeader;
   private final ColumnNames written;
   private final ColumnNames names;
   private final Map<Integer, Mapping.Entry> mapped;
@@ -48,6 +49,7 @@ final class TableFile implements AutoCloseable {
   private boolean differsFromLiteral;
   private boolean rowNames;
   private boolean closed;
+  private boolean reordered;
   private long skipped;
   private long firstSkipped = Long.MAX_VALUE;
 
@@ -103,6 +105,9 @@ final class TableFile implements AutoCloseable {
     names = mapped.isEmpty() ? written : renamed();
     sample.replaceAll(this::map);
     ahead = sample.iterator();
+    secondHeader =
+        new SecondHeader(
+            header.filter(row -> records.header().isEmpty()).map(Row::cells).orElse(List.of()));
     notes.hold();
   }
 
@@ -123,6 +128,9 @@ final class TableFile implements AutoCloseable {
     names = mapped.isEmpty() ? written : renamed();
     sample = List.of();
     ahead = sample.iterator();
+    secondHeader =
+        new SecondHeader(
+            header.filter(row -> records.header().isEmpty()).map(Row::cells).orElse(List.of()));
     notes.hold();
   }
 
@@ -150,7 +158,7 @@ final class TableFile implements AutoCloseable {
           }
           cells.set(k, entry.replace(cells.get(k)));
         });
-    return new Row(row.line(), cells, row.cells());
+    return new Row(row.line(), cells, row.cells(), row.lineBreaks());
   }
 
   /** What the mapping says about a column. */
@@ -355,12 +363,36 @@ final class TableFile implements AutoCloseable {
         tellAtEnd();
         return null;
       } else if (!repeatsHeader(row)) {
+        checkOrder(row);
         last = row;
         return row;
       }
       differsFromLiteral = true;
       skip(row);
     }
+  }
+
+  /**
+   * Refuses a second header that moves columns. It only warns among rows of words, where an example
+   * could look the same, in the literal reading, and under a privacy budget, where a refusal would
+   * reveal a row.
+   */
+  private void checkOrder(Row row) {
+    if (!reordered && secondHeader.reorders(row)) {
+      reordered = true;
+      if (!isPrivate()
+          && !format.literal()
+          && row.filled() == row.width()
+          && sample.stream().anyMatch(Layout::hasValues)) {
+        throw notes.refusal(secondHeader.note(row).text());
+      }
+      notes.add(secondHeader.note(row));
+    }
+  }
+
+  /** Returns whether a row so far looked like a header with the columns in another order. */
+  boolean isReordered() {
+    return reordered;
   }
 
   /** As where files were concatenated. Numbers as names, or one name, could be an example too. */
@@ -395,7 +427,14 @@ final class TableFile implements AutoCloseable {
     firstSkipped = Math.min(firstSkipped, row.line());
   }
 
+  private void warnOfJoinedRows() {
+    if (records instanceof Records text) {
+      text.joinedRows().warning().ifPresent(notes::add);
+    }
+  }
+
   private void tellAtEnd() {
+    warnOfJoinedRows();
     if (skipped > 0) {
       notes.info(
           "skipped %s without data (the first in line %d)"
@@ -440,14 +479,23 @@ final class TableFile implements AutoCloseable {
 
   /** A mistake's message, with its likely cause if the row looks like a second header. */
   String explain(Row row, Mistake mistake) {
-    boolean units =
-        header.isPresent()
-            && sample.size() > 1
-            && row.equals(sample.get(0))
-            && !Layout.hasValues(row)
-            && Layout.hasValues(sample.get(1));
-    return mistake.getMessage()
-        + (units ? "; if this line holds units or more names, delete it" : "");
+    return secondHeader.matches(row)
+        ? secondHeader.note(row).text()
+        : mistake.getMessage()
+            + (holdsUnits(row) ? "; if this line holds units or more names, delete it" : "");
+  }
+
+  /** Returns whether a row that cannot be read seems to hold names or units. */
+  boolean isHeading(Row row) {
+    return secondHeader.matches(row) || holdsUnits(row);
+  }
+
+  private boolean holdsUnits(Row row) {
+    return header.isPresent()
+        && sample.size() > 1
+        && row.equals(sample.get(0))
+        && !Layout.hasValues(row)
+        && Layout.hasValues(sample.get(1));
   }
 
   /** The first examples, which {@link #next} gives too. */
@@ -507,6 +555,7 @@ final class TableFile implements AutoCloseable {
   public void close() {
     if (!closed) {
       closed = true;
+      warnOfJoinedRows();
       notes.release();
     }
     records.close();

@@ -22,6 +22,7 @@ public final class TableReader implements AutoCloseable {
   private final Fields fields;
   private final RowEncoder encoder;
   private final PredictionAdvice advice;
+  private final Mistakes mistakes;
   private final double[] raw;
   private final Queue<List<String>> keptCells = new ArrayDeque<>();
   private List<Integer> kept = List.of();
@@ -35,6 +36,7 @@ public final class TableReader implements AutoCloseable {
     fields.allowAnyWord(annotations.constantWords());
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));
     advice = new PredictionAdvice(file, fields, schema);
+    mistakes = new Mistakes(file, fields);
     raw = new double[fields.all().size()];
   }
 
@@ -178,7 +180,7 @@ public final class TableReader implements AutoCloseable {
       try {
         parse(row);
       } catch (Mistake e) {
-        throw file.notes().refusal(file.explain(row, e)).because(e);
+        throw mistakes.refusalFrom(row, e, this::parse);
       }
       advice.check(row, raw);
       if (!kept.isEmpty()) {
@@ -220,9 +222,18 @@ public final class TableReader implements AutoCloseable {
   private void parse(Row row) throws Mistake {
     file.checkWidth(row);
     file.checkLength(row, fields);
+    Mistake first = null;
     for (int k = 0; k < raw.length; k++) {
       Field field = fields.all().get(k);
-      raw[k] = field.lacks(row) ? Double.NaN : field.read(row);
+      try {
+        raw[k] = field.lacks(row) ? Double.NaN : field.read(row);
+      } catch (Mistake e) {
+        mistakes.addCell(field, row, e);
+        first = first == null ? e : first;
+      }
+    }
+    if (first != null) {
+      throw first;
     }
     Optional<String> overflow = encoder.overflow(raw);
     if (overflow.isPresent()) {
