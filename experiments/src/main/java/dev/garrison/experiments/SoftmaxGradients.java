@@ -1,6 +1,7 @@
 package dev.garrison.experiments;
 
 import dev.garrison.aggregators.kernels.Matrices;
+import dev.garrison.aggregators.kernels.SparseMatrix;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.Batch;
@@ -27,6 +28,7 @@ final class SoftmaxGradients implements OffsetGradients {
   /** Of the mean loss by the logits. */
   private final float[] slopes;
 
+  private final SparseMatrix sparseInputs;
   private float[] offsets = {};
 
   SoftmaxGradients(DataShape data, int examples, ReplicaOptions options) {
@@ -37,6 +39,7 @@ final class SoftmaxGradients implements OffsetGradients {
     values = matrix(data.features() + 1L);
     logits = matrix(examples);
     slopes = matrix(examples);
+    sparseInputs = new SparseMatrix(examples, data.features());
   }
 
   private float[] matrix(long rows) {
@@ -56,7 +59,12 @@ final class SoftmaxGradients implements OffsetGradients {
     BatchTensors.check(batch, data, examples);
     int bias = data.features() * classes;
     parameters.read(0, values, parameters.dimension());
-    Matrices.timesTransposed(batch.inputs(), values, logits, examples, data.features(), classes);
+    boolean sparse = sparseInputs.load(batch.inputs()) && Vectors.allFinite(values);
+    if (sparse) {
+      sparseInputs.timesTransposed(values, logits, classes);
+    } else {
+      Matrices.timesTransposed(batch.inputs(), values, logits, examples, data.features(), classes);
+    }
     double loss = 0;
     for (int example = 0; example < examples; example++) {
       Vectors.add(values, bias, logits, example * classes, classes);
@@ -66,7 +74,11 @@ final class SoftmaxGradients implements OffsetGradients {
       loss += crossEntropy(example * classes, (int) batch.targets()[example]) / examples;
     }
     if (out.length > 0) {
-      Matrices.transposedTimes(slopes, batch.inputs(), out, classes, examples, data.features());
+      if (sparse && Vectors.allFinite(slopes)) {
+        sparseInputs.leftTimesTransposed(slopes, out, classes);
+      } else {
+        Matrices.transposedTimes(slopes, batch.inputs(), out, classes, examples, data.features());
+      }
       Arrays.fill(out, bias, bias + classes, 0);
       for (int example = 0; example < examples; example++) {
         Vectors.add(slopes, example * classes, out, bias, classes);
