@@ -111,10 +111,13 @@ final class RawSignature {
       } else if (column.width() > 0) {
         numbers(adjacent).ifPresent(parts::add);
         adjacent.clear();
-        parts.add(
-            marks.containsKey(column.name())
-                ? mark(marks.get(column.name()))
-                : oneHot((Column.Categorical) column));
+        if (column instanceof Column.Categorical words) {
+          parts.add(
+              marks.containsKey(column.name()) ? mark(marks.get(column.name())) : oneHot(words));
+        } else {
+          // TFLite can neither split nor hash a text, so the caller does
+          parts.add(input(keys.get(column.name()), TFloat32.class, Shape.of(-1, column.width())));
+        }
       }
     }
     numbers(adjacent).ifPresent(parts::add);

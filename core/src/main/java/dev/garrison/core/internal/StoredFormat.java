@@ -39,7 +39,7 @@ public enum StoredFormat {
   /** The privacy ledger in a site's home. One without a unit is written as version 1. */
   PRIVACY_LEDGER(2),
 
-  /** A table's mapping, its summary, and a home's {@code split.json}. */
+  /** A table's mapping, and a home's {@code split.json}. */
   SITE_DATA(1),
   /** A server's {@code status.json}. */
   STATUS(1),
@@ -61,7 +61,11 @@ public enum StoredFormat {
   ENSEMBLE(1),
   /** A rehearsal's folder, marked in {@code rehearsal.json}. */
   @Internal
-  REHEARSAL(1);
+  REHEARSAL(1),
+
+  /** A table's summary. One without a text column is written as version 1. */
+  @Internal
+  SUMMARY(2);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

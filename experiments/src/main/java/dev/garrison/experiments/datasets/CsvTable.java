@@ -75,6 +75,7 @@ public final class CsvTable {
     options.category().ifPresent(list -> kinds.put(Kind.CATEGORY, list));
     options.number().ifPresent(list -> kinds.put(Kind.NUMBER, list));
     options.date().ifPresent(list -> kinds.put(Kind.DATE, list));
+    further.text().filter(list -> !list.isBlank()).ifPresent(list -> kinds.put(Kind.TEXT, list));
     return new TableRequest(
         choices.file(),
         format(choices, options, further.sheet()),

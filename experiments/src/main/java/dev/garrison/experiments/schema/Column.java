@@ -1,6 +1,7 @@
 package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.experiments.internal.TableLimits;
 
 /** A column of a table that is an input. Immutable. */
 public sealed interface Column {
@@ -46,6 +47,22 @@ public sealed interface Column {
     @Override
     public int width() {
       return categories.size();
+    }
+  }
+
+  /**
+   * Free text, whose words are hashed into a fixed number of inputs. An empty cell is all zeros.
+   *
+   * @param name of the column
+   * @param width the number of hash buckets
+   */
+  record Text(String name, int width) implements Column {
+    /** Checks the number of buckets. */
+    public Text {
+      if (width < 1 || width > TableLimits.INPUTS) {
+        throw new IllegalArgumentException(
+            "buckets: expected 1 to %d, got %d".formatted(TableLimits.INPUTS, width));
+      }
     }
   }
 }

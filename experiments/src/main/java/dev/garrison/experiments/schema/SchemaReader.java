@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,7 +161,12 @@ final class SchemaReader {
         }
         yield new Column.Categorical(name, words(json.get("categories")));
       }
-      default -> throw json.get("kind").expected("number, date or category");
+      case "text" -> {
+        json.allowOnly("name", "kind", "buckets");
+        yield new Column.Text(
+            name, json.find("buckets").map(UserJson::integer).orElse(TextHashing.DEFAULT_BUCKETS));
+      }
+      default -> throw json.get("kind").expected("number, date, category or text");
     };
   }
 

@@ -117,6 +117,9 @@ final class SchemaWriter {
               + unit(column.name())
               + (ownFill ? ", " + member("fill", numbers.apply(numeric.fill())) : ""));
     }
+    if (column instanceof Column.Text) {
+      return named(column.name(), "text", member("buckets", column.width()));
+    }
     List<String> categories = ((Column.Categorical) column).categories();
     return named(
         column.name(),

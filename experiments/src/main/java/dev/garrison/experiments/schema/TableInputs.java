@@ -1,6 +1,8 @@
 package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Ints;
+import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,7 +50,13 @@ public record TableInputs(
 
   /** Number of inputs that a row becomes. */
   public int width() {
-    return columns.stream().mapToInt(Column::width).sum();
+    return Ints.saturatedCast(columns.stream().mapToLong(Column::width).sum());
+  }
+
+  /** Returns the columns of free text, in order. */
+  @Internal
+  public List<Column> textColumns() {
+    return columns.stream().filter(Column.Text.class::isInstance).toList();
   }
 
   @Override

@@ -90,7 +90,7 @@ class TableSchemaTest {
       "dog"       | "fox"       | the class "fox" occurs twice
       "who"       | "colour"    | the column "colour" occurs twice
       "pet"       | "colour"    | is also among the other columns
-      "number"    | "float"     | expected number, date or category
+      "number"    | "float"     | expected number, date, category or text
       "comma"     | ","         | expected one of auto, point, comma
       """)
   void aBadEditIsRefused(String before, String after, String message) {

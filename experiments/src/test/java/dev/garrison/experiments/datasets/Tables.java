@@ -71,7 +71,9 @@ final class Tables {
             text("revision").map(Integer::valueOf).orElse(2),
             text("sheet"),
             text("source"),
-            text("exclude-sources")));
+            text("exclude-sources"),
+            text("text"),
+            text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst()));
   }
 
   /** A new file, with a line end for each tilde. */

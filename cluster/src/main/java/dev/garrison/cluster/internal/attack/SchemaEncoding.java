@@ -116,6 +116,10 @@ final class SchemaEncoding implements InputEncoding {
                   name);
           return Map.of(index, 0f);
         }
+        checkArgument(
+            !(column instanceof Column.Text),
+            "column \"%s\" holds text, which takes no trigger; name another column",
+            name);
         return column instanceof Column.Numeric numeric
             ? number(index, numeric, value)
             : category(index, (Column.Categorical) column, value);

@@ -3,6 +3,7 @@ package dev.garrison.experiments.inference.internal;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.internal.tables.TypedRows;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -105,7 +107,8 @@ public final class ExampleEncoder implements AutoCloseable {
             .allMatch(
                 column -> column instanceof Column.Numeric || marks.containsKey(column.name()))) {
       throw new UserException(
-          "the model takes categories, which an array cannot hold; " + wanted());
+          "the model takes %s, which an array cannot hold; %s"
+              .formatted(table.textColumns().isEmpty() ? "categories" : "text", wanted()));
     }
     if (!marks.isEmpty()) {
       return encode(named(raw, shape));
@@ -159,6 +162,8 @@ public final class ExampleEncoder implements AutoCloseable {
       Object cell = source == null ? row.get(column.name()) : datePart(source, row);
       if (column instanceof Column.Numeric numeric) {
         encoded[at] = scaled(numeric, number(numeric, cell));
+      } else if (column instanceof Column.Text) {
+        TextHashing.encode(Objects.toString(cell, ""), column.width()).writeTo(encoded, at);
       } else if (annotations.constantWords().contains(column.name())) {
         encoded[at] = 1;
       } else if (cell != null) {

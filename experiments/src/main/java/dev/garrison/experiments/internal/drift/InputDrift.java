@@ -37,7 +37,7 @@ public final class InputDrift {
       if (judged.test(columns.get(k))) {
         if (columns.get(k) instanceof Column.Numeric numeric) {
           numbers.put(k, new NumberDrift(numeric));
-        } else {
+        } else if (columns.get(k) instanceof Column.Categorical) {
           only.put(k, -1);
         }
       }

@@ -48,7 +48,11 @@ final class LabelLeaks {
       if (skipped.contains(column.name())) {
         continue;
       }
-      IntToDoubleFunction values = row -> table.value(row, column);
+      // Equal texts rightly have equal labels, so only whether a text is there can leak
+      IntToDoubleFunction values =
+          column.type() == RawColumn.Type.TEXT
+              ? row -> Double.isNaN(table.value(row, column)) ? Double.NaN : 0
+              : row -> table.value(row, column);
       double[] cells =
           IntStream.of(rows)
               .mapToDouble(values)

@@ -27,12 +27,13 @@ public record RawColumn(
     Origin origin,
     boolean namedAsCode,
     Set<Double> placeholders) {
-  /** What a value is: a quantity, days since 1970, or the number of a word. */
+  /** What a value is: a quantity, days since 1970, the number of a word, or a text's digest. */
   @Internal
   public enum Type {
     NUMBER,
     DATE,
-    CATEGORY
+    CATEGORY,
+    TEXT
   }
 
   /** Who has decided a column's type. */

@@ -26,6 +26,9 @@ final class BlockShuffle {
   private final ByteBuffer window;
   private int[] order = new int[0];
 
+  /** The first row of each block in the window. */
+  private int[] firsts = new int[0];
+
   /** The position of the window's first row. */
   private long start;
 
@@ -41,15 +44,17 @@ final class BlockShuffle {
         RowFile.buffer(IntMath.divide(blocks, windows, RoundingMode.UP) * blockRows, rows.width());
   }
 
-  /** Copies the row at a position, which counts on through all epochs. */
-  void read(long position, double[] row) {
+  /** Copies the row at a position, which counts on through all epochs, and returns its index. */
+  int read(long position, double[] row) {
     if (position < start || position >= start + order.length) {
       load(position / rows.size(), (int) (position % rows.size()) / blockRows);
     }
-    int offset = order[(int) (position - start)] * rowBytes;
+    int inWindow = order[(int) (position - start)];
+    int offset = inWindow * rowBytes;
     for (int k = 0; k < row.length; k++) {
       row[k] = window.getDouble(offset + k * Double.BYTES);
     }
+    return firsts[inWindow / blockRows] + inWindow % blockRows;
   }
 
   private void load(long epoch, int block) {
@@ -60,7 +65,7 @@ final class BlockShuffle {
     int to = (int) ((number + 1) * blocks / windows);
     // A last block that is short stays last, so that all others begin at known positions
     Permutation whole = new Permutation(rows.size() / blockRows, seed.derive("epoch", epoch));
-    int[] firsts =
+    firsts =
         IntStream.range(from, to)
             .map(k -> (k < whole.size() ? whole.at(k) : k) * blockRows)
             .sorted()

@@ -5,6 +5,7 @@ import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,6 +33,11 @@ record MeanInput(String column, Optional<String> category, Scaling scaling) {
   }
 
   private static Stream<MeanInput> of(Column column) {
+    if (column instanceof Column.Text) {
+      return Collections.nCopies(
+          column.width(), new MeanInput(column.name(), Optional.empty(), Scaling.NONE))
+          .stream();
+    }
     return column instanceof Column.Numeric numeric
         ? Stream.of(new MeanInput(column.name(), Optional.empty(), numeric.scaling()))
         : ((Column.Categorical) column)

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 
 /** Finds and verifies a manifest's shards on this host, and decodes each once. Any thread. */
@@ -115,7 +116,7 @@ final class ShardStore {
         .orElseGet(() -> manifest.folder(shard));
   }
 
-  private static boolean isDecoded(LocalShard shard, boolean thorough) throws IOException {
+  private boolean isDecoded(LocalShard shard, boolean thorough) throws IOException {
     RowFile rows = shard.rows();
     if (!Files.exists(rows.path())) {
       return false;
@@ -125,6 +126,9 @@ final class ShardStore {
         throw new IOException("it has a wrong length");
       } else if (thorough) {
         rows.verify();
+      }
+      if (format instanceof TableShards table && table.hasSparseCells()) {
+        SparseFile.beside(rows).verify(thorough);
       }
       return true;
     } catch (ClosedByInterruptException stopped) {
@@ -142,6 +146,27 @@ final class ShardStore {
     }
   }
 
+  /** Logs nothing, since the shard's notes were logged when the manifest was made. */
+  private void read(Path folder, LocalShard shard, Consumer<double[]> rows) throws IOException {
+    if (format instanceof TableShards shards && shards.hasSparseCells()) {
+      SparseFile.beside(shard.rows())
+          .write(
+              sparse ->
+                  shards
+                      .table()
+                      .read(
+                          folder,
+                          shard.source(),
+                          unlogged -> {},
+                          (raw, cells) -> {
+                            rows.accept(raw);
+                            sparse.accept(cells);
+                          }));
+    } else {
+      format.read(folder, shard.source(), unlogged -> {}, rows);
+    }
+  }
+
   private void decode(Path folder, LocalShard shard, Path part) throws IOException {
     RowFile rows = shard.rows();
     LogManager.getLogger()
@@ -155,8 +180,7 @@ final class ShardStore {
       try (OutputStream out =
           new BufferedOutputStream(
               Files.newOutputStream(Files.createFile(part, Durable.ownerOnly())), 1 << 16)) {
-        // Its notes were logged when the manifest was made
-        format.read(folder, shard.source(), unlogged -> {}, rows.writer(out));
+        read(folder, shard, rows.writer(out));
       }
       shard.checkUnchanged();
       if (Files.size(part) != rows.bytes()) {

@@ -6,12 +6,14 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.folders.PartFiles;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.internal.tables.StreamedTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -25,43 +27,55 @@ record TableShards(StreamedTable table) implements ShardFormat {
 
   @Override
   public void read(Path folder, Path file, Executor log, Consumer<double[]> sink) {
-    table.read(folder, file, log, sink);
+    table.read(folder, file, log, (raw, sparse) -> sink.accept(raw));
+  }
+
+  boolean hasSparseCells() {
+    return !table.emptySparseCells().isEmpty();
   }
 
   @Override
   public boolean preview(double[] row, Batch example) {
-    table.encode(row, example, 0);
+    // Texts stay empty, or the manifest's means would reveal their words
+    table.encode(row, table.emptySparseCells(), example, 0);
     return true;
   }
 
   @Override
   public BatchStream batches(WorkerRows rows, Seed seed) {
     BlockShuffle shuffled = new BlockShuffle(rows, seed);
-    double[] row = new double[width()];
     return (number, batch) -> {
       long first = Math.multiplyExact(number, batch.size());
-      for (int slot = 0; slot < batch.size(); slot++) {
-        shuffled.read(first + slot, row);
-        table.encode(row, batch, slot);
-      }
+      double[][] values = new double[batch.size()][width()];
+      int[] chosen = new int[batch.size()];
+      Arrays.setAll(chosen, slot -> shuffled.read(first + slot, values[slot]));
+      encode(rows, chosen, values, batch);
     };
   }
 
   @Override
   public BatchStream batches(WorkerRows rows, BatchPlan plan) {
-    double[] row = new double[width()];
+
     return (number, batch) -> {
       int[] chosen = new int[batch.size()];
       plan.examples(number, chosen);
       int[] ascending = IntStream.of(chosen).sorted().distinct().toArray();
       ByteBuffer read = RowFile.buffer(ascending.length, width());
       rows.read(ascending, 1, read);
+      double[][] values = new double[batch.size()][width()];
       for (int slot = 0; slot < chosen.length; slot++) {
         int offset = Arrays.binarySearch(ascending, chosen[slot]) * RowFile.rowBytes(width());
-        Arrays.setAll(row, k -> read.getDouble(offset + k * Double.BYTES));
-        table.encode(row, batch, slot);
+        Arrays.setAll(values[slot], k -> read.getDouble(offset + k * Double.BYTES));
       }
+      encode(rows, chosen, values, batch);
     };
+  }
+
+  private void encode(WorkerRows rows, int[] chosen, double[][] values, Batch batch) {
+    Map<Integer, List<SparseCell>> sparse = hasSparseCells() ? rows.readSparse(chosen) : Map.of();
+    for (int slot = 0; slot < chosen.length; slot++) {
+      table.encode(values[slot], sparse.getOrDefault(chosen[slot], List.of()), batch, slot);
+    }
   }
 
   @Override

@@ -1,11 +1,18 @@
 package dev.garrison.experiments.internal.shards;
 
 import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The decoded rows of one worker's shards, one shard after the other. Immutable. */
 final class WorkerRows {
@@ -71,12 +78,42 @@ final class WorkerRows {
           target.position(filled);
           continue;
         }
-        throw LocalShard.refusal(
-                shards.get(shard).source(),
-                "its decoded copy %s cannot be read: %s; check the disk, or set GARRISON_SHARD_CACHE to another folder"
-                    .formatted(file.path(), Reason.of(e)))
-            .because(e);
+        throw unreadable(shard, file.path(), e);
       }
     }
+  }
+
+  /** Returns the sparse cells of some rows, by row. A damaged copy is decoded again. */
+  Map<Integer, List<SparseCell>> readSparse(int[] rows) {
+    Map<Integer, List<SparseCell>> cells = new HashMap<>();
+    IntStream.of(rows)
+        .boxed()
+        .collect(Collectors.groupingBy(this::shardOf))
+        .forEach((shard, own) -> readSparse(shard, own, cells, true));
+    return cells;
+  }
+
+  private void readSparse(
+      int shard, List<Integer> rows, Map<Integer, List<SparseCell>> target, boolean mayRepair) {
+    SparseFile file = SparseFile.beside(shards.get(shard).rows());
+    try {
+      file.read(
+          rows.stream().mapToInt(row -> row - starts[shard]),
+          (cells, row) -> target.put(row + starts[shard], cells));
+    } catch (IOException e) {
+      if (!mayRepair || Thread.currentThread().isInterrupted()) {
+        throw unreadable(shard, file.path(), e);
+      }
+      shards.get(shard).repair().run();
+      readSparse(shard, rows, target, false);
+    }
+  }
+
+  private UserException unreadable(int shard, Path copy, IOException e) {
+    return LocalShard.refusal(
+            shards.get(shard).source(),
+            "its decoded copy %s cannot be read: %s; check the disk, or set GARRISON_SHARD_CACHE to another folder"
+                .formatted(copy, Reason.of(e)))
+        .because(e);
   }
 }

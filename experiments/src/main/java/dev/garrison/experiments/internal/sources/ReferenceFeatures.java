@@ -60,7 +60,9 @@ final class ReferenceFeatures {
     features[0] = 1;
     float[] values = batch.inputs();
     for (int k = 0; k < values.length; k++) {
-      features[1 + k % inputs] += bounded(values[k], MAX_INPUT);
+      if (values[k] != 0) {
+        features[1 + k % inputs] += bounded(values[k], MAX_INPUT);
+      }
     }
     for (int k = 0; k < hinges.length; k++) {
       Hinge hinge = hinges[k];

@@ -24,6 +24,11 @@ public final class TrialRows {
 
   /** Returns a subset of training rows that have sources. */
   public static Dataset of(Dataset train) {
+    return of(train, train);
+  }
+
+  /** Makes the same selection from another encoding of the same rows. */
+  public static Dataset of(Dataset train, Dataset encoding) {
     RowSources sources = train.rowSources().orElseThrow();
     SourceAudit audit = SourceAudit.of(train);
     long[] sizes = sources.sizes();
@@ -47,8 +52,8 @@ public final class TrialRows {
     int[] usual = IntStream.of(sample).filter(row -> isUsual(train, row, batch)).toArray();
     // If most rows are beyond the limit, the table is just not standardized
     return sample.length == 0
-        ? train
-        : train.subset(2 * usual.length > sample.length ? usual : sample);
+        ? encoding
+        : encoding.subset(2 * usual.length > sample.length ? usual : sample);
   }
 
   private static boolean isUsual(Dataset train, int row, Batch batch) {

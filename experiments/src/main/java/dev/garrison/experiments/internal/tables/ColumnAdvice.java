@@ -4,6 +4,7 @@ import com.google.common.base.CharMatcher;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.TableNote;
+import dev.garrison.experiments.internal.sparse.Tokenizer;
 import java.text.Normalizer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,12 +31,19 @@ final class ColumnAdvice {
     return TableNote.ofColumn(
         Harm.MISREAD,
         field.name(),
-        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words",
+        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words%s",
         field,
         count,
         Notes.quoted(field.vocabulary().words().get(0)),
         TableLimits.CATEGORIES,
-        field.argument(Kind.DROP));
+        field.argument(Kind.DROP),
+        textRemedy(field));
+  }
+
+  private static Object textRemedy(Field field) {
+    return field.vocabulary().words().stream().limit(MANY).anyMatch(Tokenizer::isProse)
+        ? field.argument(Kind.TEXT).within("; if it holds free text, say %s")
+        : "";
   }
 
   static void onNumbers(Field field, double[] values, Notes notes) {
@@ -141,8 +149,9 @@ final class ColumnAdvice {
         TableNote.ofColumn(
             Harm.MISREAD,
             field.name(),
-            "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s",
+            "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s%s",
             field,
-            field.argument(Kind.DROP)));
+            field.argument(Kind.DROP),
+            textRemedy(field)));
   }
 }

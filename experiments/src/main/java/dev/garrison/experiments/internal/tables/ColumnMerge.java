@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import com.google.common.math.Quantiles;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import java.util.Comparator;
@@ -47,6 +48,9 @@ sealed class ColumnMerge permits ShardColumnMerge {
 
   /** The column; empty if too few reports agree on its kind and its values. */
   Optional<Column> column() {
+    if (kind().equals(Optional.of(Kind.TEXT))) {
+      return Optional.of(new Column.Text(name(), TextHashing.DEFAULT_BUCKETS));
+    }
     return kind()
         .flatMap(
             kind ->

@@ -34,6 +34,11 @@ public record ColumnSummary(
     return new ColumnSummary(name, Kind.DROP, 0, 0, 0, "", ImmutableMap.of());
   }
 
+  /** Returns the summary of a text column, which only counts the cells that have words. */
+  static ColumnSummary ofText(String name, int count) {
+    return new ColumnSummary(name, Kind.TEXT, count, 0, 0, "", ImmutableMap.of());
+  }
+
   /** Of a column of numbers, which may be empty. */
   public static ColumnSummary of(String name, Stats values) {
     return values.count() == 0
@@ -53,6 +58,10 @@ public record ColumnSummary(
     String kind = json.get("kind").text();
     return switch (kind) {
       case "withheld" -> withheld(name);
+      case "text" -> {
+        json.allowOnly("name", "kind", "count");
+        yield ofText(name, count(json.get("count")));
+      }
       case "category" -> {
         json.allowOnly("name", "kind", "count", "categories");
         yield new ColumnSummary(
@@ -76,7 +85,7 @@ public record ColumnSummary(
             json.find("unit").map(UserJson::text).orElse(""),
             ImmutableMap.of());
       }
-      default -> throw json.get("kind").expected("number, date, category or withheld");
+      default -> throw json.get("kind").expected("number, date, category, text or withheld");
     };
   }
 
@@ -128,6 +137,8 @@ public record ColumnSummary(
     json.put("kind", kind == Kind.DROP ? "withheld" : kind.argument());
     if (kind == Kind.CATEGORY) {
       json.putAll(ImmutableMap.of("count", count, "categories", categories));
+    } else if (kind == Kind.TEXT) {
+      json.put("count", count);
     } else if (kind != Kind.DROP) {
       json.putAll(ImmutableMap.of("count", count, "mean", mean, "deviation", deviation));
     }

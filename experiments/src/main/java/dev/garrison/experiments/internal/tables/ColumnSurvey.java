@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
+import dev.garrison.experiments.internal.sparse.Tokenizer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,6 +28,7 @@ final class ColumnSurvey {
   private long dates;
   private long placeholderDates;
   private long words;
+  private long proseCells;
   private long plain;
   private long codeWords;
   private long literalWords;
@@ -77,6 +79,7 @@ final class ColumnSurvey {
     } else {
       codeWords += codeWords == words && CODE.matcher(cell).matches() ? 1 : 0;
       words++;
+      proseCells += Tokenizer.isProse(cell) ? 1 : 0;
       codes &= cell.length() == 2 && CharMatcher.inRange('A', 'Z').matchesAllOf(cell);
       return true;
     }
@@ -133,6 +136,11 @@ final class ColumnSurvey {
 
   boolean holdsManyNumbers() {
     return distinctCount > MOST_NUMBERED_CLASSES;
+  }
+
+  /** Returns whether at least a third of its cells have several words. */
+  boolean holdsProse() {
+    return kind() == Kind.CATEGORY && proseCells > 0 && 3 * proseCells >= present();
   }
 
   boolean hasUnits() {

@@ -35,9 +35,9 @@ public enum DatePart {
     Map<String, Source> sources = new HashMap<>();
     Set<String> categorical = new HashSet<>();
     for (Column column : table.columns()) {
-      if (!(column instanceof Column.Numeric numeric)) {
+      if (column instanceof Column.Categorical) {
         categorical.add(column.name());
-      } else if (numeric.date()) {
+      } else if (column instanceof Column.Numeric numeric && numeric.date()) {
         for (DatePart part : values()) {
           sources.put(part.column(column.name()), new Source(column.name(), part));
         }

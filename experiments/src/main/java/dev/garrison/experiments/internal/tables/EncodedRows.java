@@ -1,21 +1,28 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Doubles;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.sparse.SparseCell;
+import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.stream.DoubleStream;
 
 /**
  * A table's rows. Those of a large one are encoded as they are read, so a category takes one value
@@ -31,7 +38,7 @@ final class EncodedRows implements Dataset {
   private final Schema schema;
   private final SchemaAnnotations annotations;
   private final RowEncoder encoder;
-  private final TableFindings findings;
+  private final Notes notes;
 
   /** The inputs of all rows; empty if they are too many. */
   private final float[] stored;
@@ -40,7 +47,7 @@ final class EncodedRows implements Dataset {
   EncodedRows(Rows examples, Schema schema, SchemaAnnotations annotations, Notes notes) {
     this.annotations = annotations;
     this.examples = examples;
-    findings = notes.findings();
+    this.notes = notes;
     rows = examples.values();
     shape = schema.shape();
     label = schema.label();
@@ -54,13 +61,45 @@ final class EncodedRows implements Dataset {
         throw notes.refusal(overflow.get());
       }
       if (stored.length > 0) {
-        encoder.write(rows.get(i), stored, i * encoder.width());
+        encoder.write(rows.get(i), examples.sparseCells(i), stored, i * encoder.width());
       }
     }
   }
 
+  /** Returns the same rows and split keys without a text column, which is not the only input. */
+  EncodedRows withoutText(Column text) {
+    TableInputs table = (TableInputs) schema.inputs();
+    int position = table.columns().indexOf(text);
+    int cell = table.textColumns().indexOf(text);
+    Rows narrow =
+        new Rows(
+            rows.stream()
+                .map(row -> Doubles.toArray(without(Doubles.asList(row), position)))
+                .toList(),
+            examples.lines(),
+            examples.keys(),
+            examples.times(),
+            examples.sources(),
+            examples.sparse().stream()
+                .<List<SparseCell>>map(cells -> without(cells, cell))
+                .toList());
+    TableInputs inputs =
+        new TableInputs(
+            without(table.columns(), position), table.ignored(), table.missing(), table.notation());
+    return new EncodedRows(narrow, new Schema(inputs, label), annotations, notes);
+  }
+
+  private static <T> ImmutableList<T> without(List<T> list, int index) {
+    return ImmutableList.copyOf(
+        Iterables.concat(list.subList(0, index), list.subList(index + 1, list.size())));
+  }
+
+  Schema tableSchema() {
+    return schema;
+  }
+
   TableFindings findings() {
-    return findings;
+    return notes.findings();
   }
 
   @Override
@@ -90,7 +129,7 @@ final class EncodedRows implements Dataset {
     if (stored.length > 0) {
       System.arraycopy(stored, index * width, batch.inputs(), slot * width, width);
     } else {
-      encoder.write(rows.get(index), batch.inputs(), slot * width);
+      encoder.write(rows.get(index), examples.sparseCells(index), batch.inputs(), slot * width);
     }
     batch.targets()[slot] = target(index);
   }
@@ -136,17 +175,31 @@ final class EncodedRows implements Dataset {
     return row[row.length - 1];
   }
 
-  /** Hashes every encoded input, as a dataset that stores them does. */
-  @Override
-  public DatasetFingerprint fingerprint() {
-    Hasher contents = Hashing.murmur3_128().newHasher();
+  private void hashInputs(Hasher contents) {
     float[] inputs = new float[encoder.width()];
     ByteBuffer bytes =
         ByteBuffer.allocate(Float.BYTES * inputs.length).order(ByteOrder.LITTLE_ENDIAN);
     for (double[] row : rows) {
-      encoder.write(row, inputs, 0);
+      encoder.write(row, List.of(), inputs, 0);
       bytes.clear().asFloatBuffer().put(inputs);
       contents.putBytes(bytes);
+    }
+  }
+
+  /**
+   * Hashes every encoded input, as a dataset that stores them does. Sparse rows are too wide for
+   * that, so their schema and raw values stand in.
+   */
+  @Override
+  public DatasetFingerprint fingerprint() {
+    Hasher contents = Hashing.murmur3_128().newHasher();
+    if (((TableInputs) schema.inputs()).textColumns().isEmpty()) {
+      hashInputs(contents);
+    } else {
+      contents.putUnencodedChars(schema.digest());
+      rows.stream()
+          .flatMapToDouble(DoubleStream::of)
+          .forEachOrdered(value -> contents.putLong(Double.doubleToLongBits(value)));
     }
     examples.sources().ifPresent(sources -> sources.addTo(contents));
     return DatasetFingerprint.of(

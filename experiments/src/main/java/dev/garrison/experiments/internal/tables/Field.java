@@ -5,6 +5,9 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.ListArgument;
 import dev.garrison.experiments.internal.notes.TableNote;
+import dev.garrison.experiments.internal.sparse.SparseCell;
+import dev.garrison.experiments.internal.sparse.TextHashing;
+import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.MissingMarks;
 import java.time.LocalDate;
 import java.util.LinkedHashSet;
@@ -15,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * A column of an open file that is used. It turns a cell into a raw value: a number, a date's days,
- * or a word's number in the vocabulary. One thread.
+ * a word's number in the vocabulary, or a text's digest. One thread.
  */
 final class Field {
   static final String LIST_AS_MISSING = ", or list it in missing-values";
@@ -32,6 +35,8 @@ final class Field {
 
   private Optional<DatePart> part = Optional.empty();
   private Optional<Mistake> mistake = Optional.empty();
+  private int buckets;
+  private Optional<SparseCell> lastText = Optional.empty();
   private boolean anyWord;
   private boolean marksGaps;
   private final Set<String> markers = new LinkedHashSet<>();
@@ -73,6 +78,30 @@ final class Field {
   static Field ofWords(
       int position, String name, Predicate<String> missing, Vocabulary words, boolean learns) {
     return new Field(position, name, Kind.CATEGORY, missing, Optional.empty(), words, learns);
+  }
+
+  /** A text is never missing. The vocabulary only hides spellings, under a privacy budget. */
+  static Field ofText(TableFile file, int position, Column.Text column, boolean learns) {
+    Field field =
+        new Field(
+            position,
+            column.name(),
+            Kind.TEXT,
+            cell -> false,
+            Optional.empty(),
+            file.vocabulary(List.of()),
+            learns);
+    field.buckets = column.width();
+    return field;
+  }
+
+  int buckets() {
+    return buckets;
+  }
+
+  /** Returns the inputs of the text that was read last. */
+  SparseCell lastText() {
+    return lastText.orElseThrow();
   }
 
   /** A column of categories that is computed from this column of dates. */
@@ -125,6 +154,9 @@ final class Field {
   double read(Row row) throws Mistake {
     if (marksGaps) {
       return missing.test(cell(row)) ? 0 : Double.NaN;
+    } else if (kind == Kind.TEXT) {
+      lastText = Optional.of(TextHashing.encode(vocabulary.key(cell(row)), buckets));
+      return lastText().digest();
     } else if (parser.isPresent()) {
       double value = parser.get().parse(row);
       if (Double.isNaN(value)) {

@@ -5,7 +5,9 @@ import com.google.common.collect.Iterables;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.ListArgument;
 import dev.garrison.experiments.internal.notes.TableNote;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,17 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
 
   private Stream<Field> written() {
     return all.stream().filter(field -> !field.isComputed());
+  }
+
+  /** Returns the inputs of the text columns in the row that was read last. */
+  List<SparseCell> lastSparseCells() {
+    List<SparseCell> cells = new ArrayList<>();
+    for (Field field : all) {
+      if (field.kind() == Kind.TEXT) {
+        cells.add(field.lastText());
+      }
+    }
+    return List.copyOf(cells);
   }
 
   List<ValueParser> parsers() {

@@ -5,6 +5,7 @@ import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,6 +32,18 @@ final class ImposedSchema {
     if (options.identifiers() == TableOptions.Identifiers.DROP) {
       notes.info("the schema chooses the columns, so identifiers:drop is ignored");
     }
+    options
+        .textBuckets()
+        .ifPresent(
+            buckets ->
+                check(
+                    table.textColumns().stream()
+                        .map(Column::width)
+                        .distinct()
+                        .toList()
+                        .equals(List.of(buckets)),
+                    "text-buckets",
+                    notes));
     check(request.scale() || !scaled, "scale:false", notes);
     check(
         request.missingValues().isEmpty()

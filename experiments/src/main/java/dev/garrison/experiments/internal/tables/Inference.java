@@ -9,6 +9,8 @@ import dev.garrison.experiments.internal.cells.DurationUnit;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.ListArgument;
 import dev.garrison.experiments.internal.notes.TableNote;
+import dev.garrison.experiments.internal.sparse.TextHashing;
+import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,6 +36,9 @@ final class Inference {
 
   /** With fewer rows, a column may count them by chance. */
   private static final int ENOUGH = 20;
+
+  /** With fewer different values, a column of recurring phrases holds categories. */
+  private static final int MIN_PROSE_VALUES = 100;
 
   /** Fewer missing cells teach a model nothing. */
   private static final int MARKED_FROM = 5;
@@ -109,6 +115,7 @@ final class Inference {
     int label = resolve(IntStream.range(0, names.size()).filter(k -> !isSpare(k)).max().orElse(0));
     checkRepeats(label);
     vote.ifPresent(votes -> follow(votes, label));
+    findProse(label);
     treatKeys(search, label);
     file.checkFlat(
         IntStream.range(0, names.size())
@@ -126,6 +133,9 @@ final class Inference {
         }
       }
     }
+    if (options.textBuckets().isPresent() && !declared.containsValue(Kind.TEXT)) {
+      notes.info("no input column holds text, so text-buckets is ignored");
+    }
     if (options.calendar()) {
       all.addAll(dateParts(all));
     }
@@ -136,6 +146,36 @@ final class Inference {
     Fields fields = new Fields(all, ignored.build());
     ValueParser.confer(fields.parsers(), Notation.USUAL);
     return fields;
+  }
+
+  /** Notes the columns of prose, and reads them as text if the table has no other input. */
+  private void findProse(int label) {
+    if (options.identifiers() != TableOptions.Identifiers.DROP) {
+      return;
+    }
+    Map<Boolean, List<Integer>> byProse =
+        IntStream.range(0, names.size())
+            .filter(k -> k != label && declared.get(k) != Kind.DROP)
+            .boxed()
+            .collect(Collectors.partitioningBy(this::isProse));
+    byProse.get(true).forEach(k -> notes.findings().addProse(names.get(k)));
+    if (byProse.values().stream().flatMap(List::stream).allMatch(this::isUnusable)) {
+      for (int k : byProse.get(true)) {
+        declared.put(k, Kind.TEXT);
+        notes.info("column " + names.get(k) + " is read as text, since there is no other input");
+      }
+    }
+  }
+
+  private boolean isProse(int k) {
+    return options.text().isEmpty()
+        && !declared.containsKey(k)
+        && surveys.get(k).holdsProse()
+        && (isIdentifier(k) || words.get(k).size() >= MIN_PROSE_VALUES);
+  }
+
+  private boolean isUnusable(int k) {
+    return !declared.containsKey(k) && (isIdentifier(k) || isIndex(k) || surveys.get(k).isEmpty());
   }
 
   private void follow(SourceVote votes, int label) {
@@ -190,7 +230,7 @@ final class Inference {
   private void treatKeys(KeySearch search, int label) {
     Stream<KeyColumn> keys =
         search.keys(surveys.get(label).holdsClasses()).stream()
-            .filter(key -> key.position() != label);
+            .filter(key -> key.position() != label && declared.get(key.position()) != Kind.TEXT);
     if (summarizes) {
       keys.filter(key -> !declared.containsKey(key.position())).forEach(this::treatInSummary);
     } else if (options.groupedBy().isPresent()) {
@@ -263,7 +303,7 @@ final class Inference {
 
   private List<Field> marks(List<Field> inputs) {
     return inputs.stream()
-        .filter(input -> input.kind() != Kind.CATEGORY && gaps(input) >= MARKED_FROM)
+        .filter(input -> input.kind().isQuantity() && gaps(input) >= MARKED_FROM)
         .map(Field::mark)
         .filter(mark -> names.find(mark.name()).isEmpty())
         .toList();
@@ -484,6 +524,15 @@ final class Inference {
               Measures.commonUnit(cells).isPresent()
                   ? ListArgument.of("number", name).within("say %s")
                   : "write them all in one unit and list other words in missing-values"));
+    } else if (isProse(k)) {
+      notes.findings().leaveOut(name, "free text");
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "column %s holds free text, and is left out; to learn from its words, say %s",
+              name,
+              ListArgument.of("text", name)));
     } else {
       notes.findings().leaveOut(name, "an identifier or free text");
       notes.info(
@@ -543,7 +592,7 @@ final class Inference {
                         || asWords.contains(names.get(label))
                     ? Kind.CATEGORY
                     : Kind.NUMBER));
-    if (kind == Kind.DROP || kind == Kind.DATE || kind != task.orElse(kind)) {
+    if (kind == Kind.DROP || kind == Kind.DATE || kind == Kind.TEXT || kind != task.orElse(kind)) {
       throw notes.refusal(
           "column %s is the label; take it out of %s".formatted(names.get(label), kind.argument()));
     }
@@ -567,7 +616,11 @@ final class Inference {
   private Field field(int k, Kind kind, boolean isLabel) {
     boolean markers = isLabel || request.missing() != TableInputs.Missing.REFUSE;
     ColumnSurvey survey = surveys.get(k);
-    if (kind != Kind.CATEGORY) {
+    if (kind == Kind.TEXT) {
+      file.checkFlat(k);
+      int buckets = options.textBuckets().orElse(TextHashing.DEFAULT_BUCKETS);
+      return Field.ofText(file, k, new Column.Text(names.get(k), buckets), true);
+    } else if (kind != Kind.CATEGORY) {
       return Field.ofValues(
           k,
           names.get(k),

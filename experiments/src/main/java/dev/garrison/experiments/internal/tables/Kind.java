@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.core.internal.Internal;
 import java.util.Locale;
 
 /** What becomes of a column. Each constant is named after the argument that sets it. */
@@ -7,7 +8,14 @@ public enum Kind {
   NUMBER,
   DATE,
   CATEGORY,
-  DROP;
+  DROP,
+  @Internal
+  TEXT;
+
+  /** Returns whether raw values of this kind have a size, and are not just equal or different. */
+  boolean isQuantity() {
+    return this == NUMBER || this == DATE;
+  }
 
   String argument() {
     return name().toLowerCase(Locale.ROOT);

@@ -56,7 +56,7 @@ final class KindVote {
         .classes()
         .ifPresent(classes -> declared.put(label, classes ? Kind.CATEGORY : Kind.NUMBER));
     IntStream.rangeClosed(0, last)
-        .filter(k -> f > 0 && declared.get(k) != Kind.DROP)
+        .filter(k -> f > 0 && declared.get(k) != Kind.DROP && declared.get(k) != Kind.TEXT)
         .forEach(k -> columns.put(k, new ArrayList<>()));
   }
 

@@ -83,7 +83,7 @@ record OtherReadings(TableRequest request, TableFile file, Inference inference, 
   }
 
   private Optional<String> difference(Field field) {
-    if (field.kind() != Kind.CATEGORY) {
+    if (field.kind().isQuantity()) {
       return inference
           .guessed(field.position())
           .filter(ColumnSurvey::holdsLiteralWords)

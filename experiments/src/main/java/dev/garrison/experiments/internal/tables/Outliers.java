@@ -41,7 +41,7 @@ final class Outliers {
     for (int k = 0; k < fields.all().size(); k++) {
       Field field = fields.all().get(k);
       Optional<Range<Double>> usual =
-          field.kind() != Kind.CATEGORY ? usual(rows.present(k)) : Optional.empty();
+          field.kind().isQuantity() ? usual(rows.present(k)) : Optional.empty();
       if (usual.isEmpty()) {
         continue;
       }

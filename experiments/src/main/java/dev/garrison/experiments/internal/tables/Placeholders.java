@@ -28,7 +28,7 @@ final class Placeholders {
     double[] values = new double[rows.size()];
     for (int k = 0; k < fields.all().size(); k++) {
       Field field = fields.all().get(k);
-      if (field.kind() != Kind.CATEGORY) {
+      if (field.kind().isQuantity()) {
         int column = k;
         Arrays.setAll(values, row -> rows.get(row)[column]);
         DoubleSummaryStatistics all =

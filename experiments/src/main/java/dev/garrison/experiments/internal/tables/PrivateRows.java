@@ -8,6 +8,7 @@ import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.ListArgument;
 import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.internal.splits.ContentKeys;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Column;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
  * has no values. So the schema changes neither the number of rows nor their groups. One thread.
  */
 final class PrivateRows {
-  private record Entry(long line, long splitKey, long group, Optional<double[]> values) {}
+  private record Entry(
+      long line, long splitKey, long group, Optional<double[]> values, List<SparseCell> sparse) {}
 
   private final TableFile file;
   private final Schema schema;
@@ -81,7 +83,14 @@ final class PrivateRows {
         file.checkWidth(row);
         long group = groups.isPresent() ? groups.get().of(row) : entries.size();
         long key = splitColumn.isPresent() ? keys.of(cells.keyOnly(row, splitColumn.get())) : group;
-        entries.add(new Entry(row.line(), key, group, values(row)));
+        Optional<double[]> values = values(row);
+        entries.add(
+            new Entry(
+                row.line(),
+                key,
+                group,
+                values,
+                values.isPresent() ? fields.lastSparseCells() : List.of()));
         persons.add(row);
       } catch (Mistake e) {
         note(row, e);
@@ -152,7 +161,9 @@ final class PrivateRows {
               examples(usable, annotations), withValues(usable).mapToLong(Entry::group).toArray());
       for (int k = 0; k < usable.length; k++) {
         Entry entry = entries.get(usable[k]);
-        entries.set(usable[k], new Entry(entry.line(), keys[k], entry.group(), entry.values()));
+        entries.set(
+            usable[k],
+            new Entry(entry.line(), keys[k], entry.group(), entry.values(), entry.sparse()));
       }
     }
     return HeldOut.byKey(entries.size(), index -> entries.get(index).splitKey(), share, seed);
@@ -165,9 +176,10 @@ final class PrivateRows {
   /** Those of some rows that have values. */
   Rows usable(int[] indices) {
     return new Rows(
-        withValues(indices).map(entry -> entry.values().orElseThrow()).toList(),
-        ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::line)),
-        ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::splitKey)));
+            withValues(indices).map(entry -> entry.values().orElseThrow()).toList(),
+            ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::line)),
+            ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::splitKey)))
+        .withSparse(withValues(indices).map(Entry::sparse).toList());
   }
 
   /** The units among the {@link #examples} of the same rows. */
@@ -189,7 +201,9 @@ final class PrivateRows {
                 ? numeric.scaling().mean()
                 : k < columns.size() ? Double.NaN : 0;
       }
-      rows = new Rows(List.of(blank), ImmutableLongArray.of(0), ImmutableLongArray.of());
+      rows =
+          new Rows(List.of(blank), ImmutableLongArray.of(0), ImmutableLongArray.of())
+              .withSparse(List.of(encoder.emptySparseCells()));
     }
     return new EncodedRows(rows, schema, annotations, file.notes());
   }

@@ -7,6 +7,7 @@ import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.NoteGroup;
 import dev.garrison.experiments.internal.notes.TableNote;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,12 +31,13 @@ final class RawRows {
   private final Notes notes;
   private final boolean[] lacking;
   private final List<double[]> rows = new ArrayList<>();
+  private final List<List<SparseCell>> sparse = new ArrayList<>();
   private final Optional<SplitKeys> hashes;
   private final ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
   private final ImmutableLongArray.Builder keys = ImmutableLongArray.builder();
   private final Mistakes mistakes;
   private Optional<SourceColumn> source = Optional.empty();
-
+  private long sparseBytes;
   private long dropped;
   private long unlabelled;
 
@@ -76,7 +78,12 @@ final class RawRows {
 
   /** Refuses a table before it fills the heap. */
   static void checkRoom(long rows, int columns, Notes notes) {
-    if (rows * (BYTES_PER_ROW + (double) Double.BYTES * columns) > HEAP_SHARE * HEAP) {
+    checkRoom(rows, columns, 0, notes);
+  }
+
+  private static void checkRoom(long rows, int columns, long sparseBytes, Notes notes) {
+    if (sparseBytes + rows * (BYTES_PER_ROW + (double) Double.BYTES * columns)
+        > HEAP_SHARE * HEAP) {
       throw notes.refusal(
           "more than %d rows of %d columns do not fit in %d MB of memory; raise -Xmx in GARRISON_JAVA_OPTS, or drop columns, or stream it as shards (garrison data --write-manifest)"
               .formatted(rows - 1, columns, HEAP >> 20));
@@ -127,7 +134,8 @@ final class RawRows {
         lines.build(),
         keys.build(),
         ImmutableDoubleArray.of(),
-        source.map(SourceColumn::finish));
+        source.map(SourceColumn::finish),
+        sparse);
   }
 
   Mistakes mistakes() {
@@ -147,10 +155,18 @@ final class RawRows {
     }
     if (mistakes.isEmpty()) {
       rows.add(values.get());
+      addSparse(fields.lastSparseCells());
       lines.add(row.line());
       source.ifPresent(column -> column.add(row));
       examples.accept(row);
-      checkRoom(rows.size(), lacking.length, notes);
+      checkRoom(rows.size(), lacking.length, sparseBytes, notes);
+    }
+  }
+
+  private void addSparse(List<SparseCell> cells) {
+    if (!cells.isEmpty()) {
+      sparse.add(cells);
+      sparseBytes += cells.stream().mapToLong(SparseCell::heapBytes).sum();
     }
   }
 

@@ -1,9 +1,12 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,20 +14,29 @@ import java.util.Set;
 final class RowEncoder {
   private final Column[] columns;
   private final int width;
+  private final List<SparseCell> emptySparseCells;
   private final Set<String> constantWords;
 
   RowEncoder(Set<String> constantWords, TableInputs table) {
     this.constantWords = constantWords;
     columns = table.columns().toArray(Column[]::new);
     width = table.width();
+    emptySparseCells =
+        Collections.nCopies(table.textColumns().size(), new SparseCell(new int[0], new float[0]));
   }
 
   int width() {
     return width;
   }
 
-  /** Writes {@link #width} inputs from an offset on. */
-  void write(double[] raw, float[] inputs, int offset) {
+  /** Returns an empty cell for each text column. */
+  List<SparseCell> emptySparseCells() {
+    return emptySparseCells;
+  }
+
+  /** Writes {@link #width} inputs from an offset on. Takes a sparse cell for each text column. */
+  void write(double[] raw, List<SparseCell> sparse, float[] inputs, int offset) {
+    int next = 0;
     int at = offset;
     for (int k = 0; k < columns.length; k++) {
       if (columns[k] instanceof Column.Numeric numeric) {
@@ -34,7 +46,9 @@ final class RowEncoder {
       } else {
         int end = at + columns[k].width();
         Arrays.fill(inputs, at, end, 0);
-        if (!Double.isNaN(raw[k])) {
+        if (columns[k] instanceof Column.Text) {
+          sparse.get(next++).writeTo(inputs, at);
+        } else if (!Double.isNaN(raw[k])) {
           inputs[at + (int) raw[k]] = 1;
         }
         at = end;

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -15,20 +16,30 @@ import java.util.stream.IntStream;
  * @param keys each row's split key; empty if the split is random
  * @param times each row's time; empty unless the latest rows are held out
  * @param sources who supplied each row, if a column says so
+ * @param sparse each row's cells in the text columns; may be empty if there are none
  */
 record Rows(
     List<double[]> values,
     ImmutableLongArray lines,
     ImmutableLongArray keys,
     ImmutableDoubleArray times,
-    Optional<RowSources> sources) {
+    Optional<RowSources> sources,
+    List<List<SparseCell>> sparse) {
   Rows(List<double[]> values, ImmutableLongArray lines, ImmutableLongArray keys) {
-    this(values, lines, keys, ImmutableDoubleArray.of(), Optional.empty());
+    this(values, lines, keys, ImmutableDoubleArray.of(), Optional.empty(), List.of());
+  }
+
+  Rows withSparse(List<List<SparseCell>> cells) {
+    return new Rows(values, lines, keys, times, sources, cells);
+  }
+
+  List<SparseCell> sparseCells(int row) {
+    return sparse.isEmpty() ? List.of() : sparse.get(row);
   }
 
   /** Returns the same rows with what a split goes by. */
   Rows splitBy(ImmutableLongArray newKeys, ImmutableDoubleArray newTimes) {
-    return new Rows(values, lines, newKeys, newTimes, sources);
+    return new Rows(values, lines, newKeys, newTimes, sources, sparse);
   }
 
   int size() {
@@ -54,6 +65,7 @@ record Rows(
         times.isEmpty()
             ? times
             : ImmutableDoubleArray.copyOf(IntStream.of(indices).mapToDouble(times::get)),
-        sources.map(all -> all.only(indices)));
+        sources.map(all -> all.only(indices)),
+        sparse.isEmpty() ? sparse : IntStream.of(indices).mapToObj(sparse::get).toList());
   }
 }

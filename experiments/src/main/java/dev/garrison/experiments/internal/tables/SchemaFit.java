@@ -82,7 +82,7 @@ final class SchemaFit {
                   : "spoil predictions for other values, so leave them out with drop: ")
               + Notes.some(constants));
     }
-    int width = columns.stream().mapToInt(Column::width).sum();
+    long width = columns.stream().mapToLong(Column::width).sum();
     if (width == 0) {
       List<String> reasons =
           notes.findings().leftOut().entrySet().stream()
@@ -110,6 +110,8 @@ final class SchemaFit {
     Field field = fields.all().get(k);
     if (field.isMark()) {
       return new Column.Categorical(field.name(), ImmutableList.of(MissingMarks.CATEGORY));
+    } else if (field.kind() == Kind.TEXT) {
+      return new Column.Text(field.name(), field.buckets());
     }
     double[] values = values(k);
     if (field.kind() != Kind.CATEGORY) {

@@ -48,7 +48,7 @@ public final class ShardColumnMerge extends ColumnMerge {
             .findFirst()
             .orElse(0);
     mostRecur = 2 * voters.stream().filter(ShardColumnMerge::recurs).count() > voters.size();
-    Optional<Kind> numeric = kind().filter(kind -> kind != Kind.CATEGORY);
+    Optional<Kind> numeric = kind().filter(Kind::isQuantity);
     numbers = voters.stream().filter(one -> numeric.equals(Optional.of(one.kind()))).toList();
     centre = numbers.isEmpty() ? 0 : centre(numbers);
     spreads = spreads(numbers, centre);

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
@@ -73,6 +74,9 @@ public final class SiteTable {
       check(farOff, accepted, home.isPresent() && tolerated.isEmpty());
       tolerated.ifPresent(Sets.difference(farOff.keySet(), accepted)::forEach);
       warnOfUnscaled(table, request);
+      if (home.isPresent()) {
+        warnOfText(table, options, request);
+      }
       if (memory.isPresent()) {
         memory.get().save();
       }
@@ -106,6 +110,30 @@ public final class SiteTable {
                 .formatted(
                     String.join("; ", open.values()),
                     Notes.argument("accept", String.join("+", misfits.keySet())))));
+  }
+
+  /** A server chooses the schema, and the member may not expect it to read free text. */
+  private static void warnOfText(Table table, TableOptions options, TableRequest request) {
+    List<String> names =
+        Lists.transform(((TableInputs) table.schema().inputs()).textColumns(), Column::name);
+    Notes notes = new Notes(request.file());
+    Set<String> expected =
+        options
+            .text()
+            .map(
+                list ->
+                    Set.copyOf(
+                        new ColumnNames(Optional.of(new Row(1, names)), names.size(), notes)
+                            .split(list)))
+            .orElse(Set.of());
+    if (!expected.containsAll(names)) {
+      notes.warn(
+          "the schema trains on the free text in %s, so the updates tell the server which words occur; accept that with %s, refuse it with %s, or set a privacy budget"
+              .formatted(
+                  Notes.some(names),
+                  Notes.argument("text", String.join("+", names)),
+                  Notes.argument("drop", String.join("+", names))));
+    }
   }
 
   static void warnOfUnscaled(Table table, TableRequest request) {

@@ -7,15 +7,17 @@ import dev.garrison.experiments.internal.drift.InputDrift;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.parquet.PartNames;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** Reads the labelled files of a table under one schema, a row at a time. Immutable. */
 @Internal
@@ -56,12 +58,13 @@ public final class StreamedTable {
   }
 
   /**
-   * Hands over the raw values of each row of a file below a folder.
+   * Hands over the raw values and the sparse cells of each row of a file below a folder.
    *
    * @param log gets the calls that log what was guessed or left out
    * @throws dev.garrison.core.UserException at the first mistake
    */
-  public void read(Path root, Path path, Executor log, Consumer<double[]> sink) {
+  public void read(
+      Path root, Path path, Executor log, BiConsumer<double[], List<SparseCell>> sink) {
     Notes notes = new Notes(path, log);
     try (TableFile file = open(root, path, format, schema, notes)) {
       Fields fields = fields(file);
@@ -75,7 +78,7 @@ public final class StreamedTable {
           if (overflow.isPresent()) {
             throw new Mistake(row, overflow::get);
           }
-          values.ifPresent(sink);
+          values.ifPresent(raw -> sink.accept(raw, fields.lastSparseCells()));
           dropped += values.isEmpty() ? 1 : 0;
         } catch (Mistake e) {
           throw reader.mistakes().refusalFrom(row, e, reader::values);
@@ -101,14 +104,19 @@ public final class StreamedTable {
     return fields;
   }
 
+  /** Returns an empty cell for each text column. */
+  public List<SparseCell> emptySparseCells() {
+    return encoder.emptySparseCells();
+  }
+
   /** A new check for the raw values that {@link #read} hands over. */
   public InputDrift drift() {
     return ColumnMisfits.drift(schema, true);
   }
 
   /** Writes raw values into a batch as an example. */
-  public void encode(double[] raw, Batch batch, int slot) {
-    encoder.write(raw, batch.inputs(), slot * encoder.width());
+  public void encode(double[] raw, List<SparseCell> sparse, Batch batch, int slot) {
+    encoder.write(raw, sparse, batch.inputs(), slot * encoder.width());
     double target = raw[raw.length - 1];
     batch.targets()[slot] =
         schema.label() instanceof Label.Value value

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.math.Stats;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -35,6 +36,11 @@ final class Summarizer {
       double[] values = rows.present(columns.size());
       if (values.length < minCount) {
         columns.add(ColumnSummary.withheld(field.name()));
+      } else if (field.kind() == Kind.TEXT) {
+        if (field.buckets() != TextHashing.DEFAULT_BUCKETS) {
+          notes.warn("a summary ignores text-buckets; set \"buckets\" in the merged schema");
+        }
+        columns.add(ColumnSummary.ofText(field.name(), values.length));
       } else if (field.kind() == Kind.CATEGORY) {
         ColumnAdvice.onWords(fields, field, rows.size(), notes);
         columns.add(words(field, values, minCount, notes));

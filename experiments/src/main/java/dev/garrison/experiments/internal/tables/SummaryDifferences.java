@@ -57,6 +57,8 @@ final class SummaryDifferences {
       return Optional.of(describe(own));
     } else if (own.kind() != kind(column)) {
       return Optional.of("of another kind: " + describe(own));
+    } else if (column instanceof Column.Text) {
+      return Optional.empty();
     } else if (column instanceof Column.Numeric numeric) {
       return numbers(own, numeric.scaling())
           .map(text -> text + ": " + NumberDrift.moments(own.mean(), own.deviation()));
@@ -94,10 +96,13 @@ final class SummaryDifferences {
     if (column instanceof Column.Numeric numeric) {
       return numeric.date() ? Kind.DATE : Kind.NUMBER;
     }
-    return Kind.CATEGORY;
+    return column instanceof Column.Text ? Kind.TEXT : Kind.CATEGORY;
   }
 
   static String describe(Column column) {
+    if (column instanceof Column.Text) {
+      return "free text";
+    }
     return column instanceof Column.Numeric numeric
         ? moments(kind(column), numeric.scaling().mean(), numeric.scaling().deviation())
         : "values " + Notes.some(((Column.Categorical) column).categories());
@@ -106,6 +111,7 @@ final class SummaryDifferences {
   static String describe(ColumnSummary own) {
     return switch (own.kind()) {
       case DROP -> "empty or withheld";
+      case TEXT -> "free text";
       case CATEGORY ->
           own.categories().isEmpty()
               ? "only rare values"

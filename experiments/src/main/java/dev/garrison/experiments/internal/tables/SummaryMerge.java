@@ -176,6 +176,7 @@ public final class SummaryMerge {
                 key ->
                     merge(
                         labels.stream().filter(one -> one.key().equals(key)).toList(), " (label)"))
+            .filter(merged -> !(merged instanceof Column.Text))
             .filter(merged -> merged instanceof Column.Numeric || merged.width() > 1)
             .orElseThrow(
                 () ->

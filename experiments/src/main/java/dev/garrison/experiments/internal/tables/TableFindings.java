@@ -12,6 +12,7 @@ import dev.garrison.experiments.internal.notes.NoteGroup;
 import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class TableFindings {
   private final List<TableNote> notes = new ArrayList<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
   private final SetMultimap<String, Double> placeholders = HashMultimap.create();
+  private final Set<String> prose = new LinkedHashSet<>();
   private final LeakReview review = new LeakReview();
   private Optional<Key> key = Optional.empty();
 
@@ -71,6 +73,15 @@ public final class TableFindings {
   /** What each column that the reader left out by itself was taken for. */
   public Map<String, String> leftOut() {
     return ImmutableMap.copyOf(leftOut);
+  }
+
+  /** Returns the columns that look like free text, and that no argument names. */
+  public List<String> prose() {
+    return List.copyOf(prose);
+  }
+
+  void addProse(String column) {
+    prose.add(column);
   }
 
   /** What the checks for leaks have found. */

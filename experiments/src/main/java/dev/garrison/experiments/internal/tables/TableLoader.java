@@ -292,7 +292,10 @@ final class TableLoader {
     review(fields).ofSplit(rows, division, split.times(rows));
     review(fields).ofColumns(rows);
     Rows plain =
-        memory.isPresent() ? new Rows(rows.values(), rows.lines(), ImmutableLongArray.of()) : rows;
+        memory.isPresent()
+            ? new Rows(rows.values(), rows.lines(), ImmutableLongArray.of())
+                .withSparse(rows.sparse())
+            : rows;
     return new Parts(plain.only(division.kept()), plain.only(division.held()));
   }
 

@@ -3,9 +3,12 @@ package dev.garrison.experiments.internal.tables;
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.sources.SourceList;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * How a table's rows are split, and which inputs are made of its columns.
@@ -19,6 +22,8 @@ import java.util.Optional;
  * @param sheet of a workbook
  * @param source the column that says who supplied each row
  * @param excludeSources the sources whose rows are left out
+ * @param text the columns of free text
+ * @param textBuckets the number of inputs that each of them becomes
  */
 public record TableOptions(
     @Arg(
@@ -72,7 +77,20 @@ public record TableOptions(
             name = SourceList.ARGUMENT,
             help =
                 "sources whose rows are left out, as a+b, with %2B for a plus sign and %2C for a comma; unset: none")
-        Optional<String> excludeSources) {
+        Optional<String> excludeSources,
+    @Internal
+        @Arg(
+            name = "text",
+            help =
+                "columns of free text, whose words are hashed; unset: none, unless identifiers:drop leaves no other input")
+        Optional<String> text,
+    @Internal
+        @Arg(
+            name = "text-buckets",
+            min = 1,
+            max = TableLimits.INPUTS,
+            help = "inputs that each column of text becomes; unset: " + TextHashing.DEFAULT_BUCKETS)
+        OptionalInt textBuckets) {
   /** Every argument's default. */
   public static final TableOptions DEFAULTS =
       new TableOptions(
@@ -84,7 +102,9 @@ public record TableOptions(
           2,
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          Optional.empty(),
+          OptionalInt.empty());
 
   /** How test rows are chosen. */
   public enum Method {
@@ -112,7 +132,7 @@ public record TableOptions(
   }
 
   /**
-   * Creates the options of a table without sources.
+   * Creates the options of a table without sources or text.
    *
    * @deprecated use the constructor that takes them
    */
@@ -135,7 +155,9 @@ public record TableOptions(
         revision,
         sheet,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        OptionalInt.empty());
   }
 
   /**
@@ -169,7 +191,17 @@ public record TableOptions(
 
   TableOptions withCalendar() {
     return new TableOptions(
-        split, splitBy, true, identifiers, mapping, revision, sheet, source, excludeSources);
+        split,
+        splitBy,
+        true,
+        identifiers,
+        mapping,
+        revision,
+        sheet,
+        source,
+        excludeSources,
+        text,
+        textBuckets);
   }
 
   boolean is(Method method) {

@@ -186,7 +186,7 @@ public final class TableReader implements AutoCloseable {
       if (!kept.isEmpty()) {
         keptCells.add(kept.stream().map(row::cell).toList());
       }
-      encoder.write(raw, inputs, count * encoder.width());
+      encoder.write(raw, fields.lastSparseCells(), inputs, count * encoder.width());
     }
     return maxRows;
   }

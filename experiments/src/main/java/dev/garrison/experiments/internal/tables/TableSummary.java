@@ -64,7 +64,7 @@ public final class TableSummary {
    */
   public static TableSummary read(Path file) {
     UserJson json = UserJson.read(file);
-    StoredFormat.SITE_DATA.check(file, json.get(StoredFormat.KEY).word());
+    StoredFormat.SUMMARY.check(file, json.get(StoredFormat.KEY).word());
     json.allowOnly(StoredFormat.KEY, "rows", "min-count", "missing-values", "columns", "label");
     return new TableSummary(
         ColumnSummary.count(json.get("rows")),
@@ -89,7 +89,9 @@ public final class TableSummary {
         }
         """
         .formatted(
-            StoredFormat.SITE_DATA.current(),
+            columns.values().stream().anyMatch(column -> column.kind() == Kind.TEXT)
+                ? StoredFormat.SUMMARY.current()
+                : 1,
             rows,
             minCount,
             missingValues

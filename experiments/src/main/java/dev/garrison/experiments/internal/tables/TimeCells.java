@@ -37,7 +37,7 @@ final class TimeCells {
     List<Field> all = fields.all();
     input =
         IntStream.range(0, all.size())
-            .filter(k -> all.get(k).position() == position && all.get(k).kind() != Kind.CATEGORY)
+            .filter(k -> all.get(k).position() == position && all.get(k).kind().isQuantity())
             .findFirst();
     dates =
         input.isPresent()

@@ -73,6 +73,11 @@ final class Vocabulary {
         : same.getOrDefault(Words.same(word), alike.getOrDefault(Words.alike(word), UNKNOWN));
   }
 
+  /** Returns what lookups see of a spelling. */
+  String key(String spelling) {
+    return key.apply(spelling);
+  }
+
   boolean has(String spelling) {
     return spellings.containsKey(key.apply(spelling));
   }

@@ -55,7 +55,7 @@ class SummariesTest extends SiteTables {
         """;
     assertEquals(stored, data(file, "label:ill", "drop:name").summary(5).toJson());
     assertEquals(stored, TableSummary.read(write("s.json", stored)).toJson());
-    assertRefused("upgrade Garrison", () -> TableSummary.read(write("s.json", "{format: 2}")));
+    assertRefused("upgrade Garrison", () -> TableSummary.read(write("s.json", "{format: 3}")));
   }
 
   private static String ages(Object mean, Object deviation) {

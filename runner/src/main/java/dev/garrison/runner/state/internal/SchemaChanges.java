@@ -97,6 +97,12 @@ public final class SchemaChanges {
         if (old.scaling().equals(numbers.scaling()) && !old.equals(numbers)) {
           add(Harm.SLIGHT, subject + " is read or filled in otherwise");
         }
+      } else if (column instanceof Column.Text && other instanceof Column.Text) {
+        if (!column.equals(other)) {
+          add(
+              Harm.LAYOUT,
+              "%s has %d buckets instead of %d".formatted(subject, other.width(), column.width()));
+        }
       } else {
         add(Harm.LAYOUT, subject + " is of another kind");
       }

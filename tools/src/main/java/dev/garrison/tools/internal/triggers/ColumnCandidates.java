@@ -60,6 +60,7 @@ final class ColumnCandidates {
       // No row of a file can set these by themselves
       derived.addAll(MissingMarks.sources(table).keySet());
       derived.addAll(DatePart.sources(table).keySet());
+      table.textColumns().forEach(text -> derived.add(text.name()));
     } else {
       IntStream.range(0, ranges.size())
           .forEach(

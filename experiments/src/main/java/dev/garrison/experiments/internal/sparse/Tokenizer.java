@@ -1,0 +1,109 @@
+package dev.garrison.experiments.internal.sparse;
+
+import dev.garrison.core.internal.Internal;
+import java.text.Normalizer;
+import java.util.function.Consumer;
+
+/** Splits a text into words without a dictionary. Stored models depend on these tokens. */
+@Internal
+public final class Tokenizer {
+  private static final int MIN_PROSE_WORDS = 3;
+
+  /** The characters that count as one word, where a script has no spaces. */
+  private static final int UNSPACED_WORD_LENGTH = 2;
+
+  private enum CharType {
+    SEPARATOR(0),
+    LETTER(0),
+    SYMBOL(1),
+    /** Chinese, Japanese and Korean. */
+    SYLLABLE(2),
+    /** Thai, Lao, Burmese and Khmer. */
+    UNSPACED_LETTER(3);
+
+    /** A run of these characters gives all its n-grams up to this length. */
+    private final int maxGram;
+
+    CharType(int maxGram) {
+      this.maxGram = maxGram;
+    }
+  }
+
+  private Tokenizer() {}
+
+  /** Passes each token to a consumer, in lower case and Unicode's form NFKC. */
+  static void split(String text, Consumer<String> tokens) {
+    int[] points =
+        Normalizer.normalize(text, Normalizer.Form.NFKC)
+            .codePoints()
+            .map(point -> Character.toLowerCase(Character.toUpperCase(point)))
+            .toArray();
+    int start = 0;
+    while (start < points.length) {
+      CharType type = typeOf(points[start]);
+      int end = start + 1;
+      while (end < points.length && typeOf(points[end]) == type) {
+        end++;
+      }
+      if (type == CharType.LETTER) {
+        tokens.accept(new String(points, start, end - start));
+      }
+      for (int length = 1; length <= type.maxGram; length++) {
+        for (int at = start; at + length <= end; at++) {
+          tokens.accept(new String(points, at, length));
+        }
+      }
+      start = end;
+    }
+  }
+
+  /** Returns whether a cell has at least three words, unlike a code, a link or most names. */
+  public static boolean isProse(String cell) {
+    int words = 0;
+    int unspaced = 0;
+    boolean inWord = false;
+    for (int at = 0; at < cell.length(); at = cell.offsetByCodePoints(at, 1)) {
+      int point = cell.codePointAt(at);
+      if (Character.isWhitespace(point) || Character.isSpaceChar(point)) {
+        inWord = false;
+      } else if (typeOf(point).maxGram > 1) {
+        unspaced++;
+      } else if (!inWord && Character.isLetter(point)) {
+        inWord = true;
+        words++;
+      }
+      if (words + unspaced / UNSPACED_WORD_LENGTH >= MIN_PROSE_WORDS) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Emoji and ideographs are told by their blocks, since each new JDK knows more of them. */
+  private static CharType typeOf(int point) {
+    if (point == '?' || point == '!' || in(point, 0x2600, 0x27BF) || in(point, 0x1F000, 0x1FAFF)) {
+      return CharType.SYMBOL;
+    } else if (in(point, 0x3040, 0x9FFF)
+        || in(point, 0xAC00, 0xD7AF)
+        || in(point, 0x20000, 0x3FFFF)) {
+      return CharType.SYLLABLE;
+    } else if (in(point, 0x0E00, 0x0EFF)
+        || in(point, 0x1000, 0x109F)
+        || in(point, 0x1780, 0x17FF)) {
+      return CharType.UNSPACED_LETTER;
+    } else if (in(point, 0xFE00, 0xFE0F)) {
+      // A variation selector follows an emoji, and would otherwise join the next word
+      return CharType.SEPARATOR;
+    }
+    return switch (Character.getType(point)) {
+      case Character.CURRENCY_SYMBOL -> CharType.SYMBOL;
+      case Character.NON_SPACING_MARK, Character.COMBINING_SPACING_MARK, Character.UNASSIGNED ->
+          CharType.LETTER;
+      default -> Character.isLetterOrDigit(point) ? CharType.LETTER : CharType.SEPARATOR;
+    };
+  }
+
+  private static boolean in(int point, int first, int last) {
+    return point >= first && point <= last;
+  }
+}
