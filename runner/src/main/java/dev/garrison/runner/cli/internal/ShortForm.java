@@ -47,7 +47,8 @@ public final class ShortForm {
 
   private static final Pattern ARGUMENT = Pattern.compile("(?s)[a-z][a-z-]+:.*");
   private static final ImmutableSet<String> LISTS =
-      ImmutableSet.of("drop", "category", "number", "date", "missing-values", SourceList.ARGUMENT);
+      ImmutableSet.of(
+          "drop", "category", "number", "date", "text", "missing-values", SourceList.ARGUMENT);
 
   private final List<String> choices = new ArrayList<>();
   private Bindings readings = Bindings.none().with(TableCache.class, new TableCache());

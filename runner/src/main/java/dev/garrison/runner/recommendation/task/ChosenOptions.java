@@ -167,7 +167,9 @@ final class ChosenOptions {
       return 32;
     }
     int least = data.hasSources() ? 64 : data.isFlat() ? 128 : 16;
-    int wanted = Ints.constrainToRange((int) Math.ceil(2 / data.rarestShare()), least, 4 * least);
+    int wanted =
+        Ints.constrainToRange(
+            (int) Math.ceil(2 / data.rarestShare()), least, data.hasWideText() ? 128 : 4 * least);
     return Math.min(
         wanted, Math.max(1, data.examples() / (data.hasSources() ? sourceWorkers().workers() : 2)));
   }

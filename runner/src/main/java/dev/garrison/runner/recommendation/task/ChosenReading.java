@@ -1,13 +1,16 @@
 package dev.garrison.runner.recommendation.task;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -16,12 +19,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses how the short form reads a table. The user's arguments stay. */
 final class ChosenReading {
   /** With fewer groups, the test rows would be those of one or two. */
   private static final int LEAST_GROUPS = 10;
+
+  /** Fewer different texts are stock phrases, which new rows will have too. */
+  private static final int MIN_TEXTS = 100;
+
+  private static final double MIN_REPEATED_SHARE = 0.1;
 
   private ChosenReading() {}
 
@@ -42,8 +52,8 @@ final class ChosenReading {
     if (earlier.isPresent()) {
       Set<String> keys =
           splits(spec)
-              ? Set.of("revision", "task")
-              : Set.of("revision", "task", "split", "split-by");
+              ? Set.of("revision", "task", "text", "text-buckets")
+              : Set.of("revision", "task", "text", "text-buckets", "split", "split-by");
       Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
       return CodeColumns.inherit(
           new PluginSpec(spec.name(), ImmutableMap.copyOf(args)), earlier.get().data());
@@ -53,7 +63,7 @@ final class ChosenReading {
     return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
   }
 
-  private static boolean isFree(OptionValues given) {
+  static boolean isFree(OptionValues given) {
     return HostFlags.INIT_FROM.get(given).isEmpty()
         && !HostFlags.PEERS.isGiven(given)
         && !Flags.PRIVACY.isGiven(given);
@@ -95,6 +105,51 @@ final class ChosenReading {
     return split.orElse(data);
   }
 
+  /** A few large groups may leave far too few test rows, or too many. */
+  private static boolean hasSimilarTestSize(DataSummary data, DataSummary other) {
+    return 2 * other.test().size() >= data.test().size()
+        && other.test().size() <= 2 * data.test().size();
+  }
+
+  /** Returns the data split by a text that many rows repeat, as when several raters label it. */
+  static DataSummary splitByText(
+      PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
+    if (!isFree(given) || splits(data.experiment()) || !isOpen(data.experiment())) {
+      return data;
+    }
+    Optional<String> column =
+        data.textColumns().stream()
+            .filter(text -> repeats(data, text))
+            .map(Column::name)
+            .findFirst();
+    // Unless it is listed as text, the column of split-by is no input
+    PluginSpec listed =
+        TextChoice.withText(data.experiment(), Lists.transform(data.textColumns(), Column::name));
+    Optional<DataSummary> split =
+        column
+            .flatMap(name -> DataSummary.tryRead(registry, listed.set("split-by", name)))
+            .filter(other -> hasSimilarTestSize(data, other));
+    if (split.isPresent()) {
+      notes.accept(
+          "a split by the column %s, since its texts repeat, and a model would be scored on texts that it has seen; split:random undoes this choice"
+              .formatted(Escape.excerpt(column.orElseThrow())));
+    }
+    return split.orElse(data);
+  }
+
+  private static boolean repeats(DataSummary data, Column text) {
+    int position = ((TableInputs) data.schema().inputs()).columns().indexOf(text);
+    Dataset rows = data.allRows();
+    double[] digests =
+        IntStream.range(0, rows.size())
+            .mapToDouble(row -> rows.cells(row).orElseThrow()[position])
+            .filter(Double::isFinite)
+            .toArray();
+    long distinct = DoubleStream.of(digests).distinct().count();
+    return distinct >= MIN_TEXTS
+        && (double) (digests.length - distinct) >= MIN_REPEATED_SHARE * rows.size();
+  }
+
   /** The data with each row's copies on one side of every split, if rows repeat. */
   static DataSummary keepCopiesTogether(
       PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
@@ -104,11 +159,9 @@ final class ChosenReading {
         || args.containsKey("split")) {
       return data;
     }
-    // A few large groups may leave far too few test rows, or too many. The run then warns
+
     Optional<DataSummary> split =
-        data.with(registry, "split", "inputs")
-            .filter(other -> 2 * other.test().size() >= data.test().size())
-            .filter(other -> other.test().size() <= 2 * data.test().size());
+        data.with(registry, "split", "inputs").filter(other -> hasSimilarTestSize(data, other));
     if (split.isPresent()) {
       notes.accept(
           "a split that keeps rows with equal inputs together, since rows repeat more often than chance explains, and a model would be scored on rows that it has seen"

@@ -10,12 +10,15 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.sources.TrialRows;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.experiments.internal.tables.TextAblation;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.options.internal.Flags;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
@@ -104,6 +107,42 @@ record DataSummary(
 
   Optional<LeakReview> review() {
     return findings().map(TableFindings::review);
+  }
+
+  List<Column> textColumns() {
+    return schema.inputs() instanceof TableInputs table ? table.textColumns() : List.of();
+  }
+
+  /** Returns whether text and many classes give even a linear model over 100,000 weights. */
+  boolean hasWideText() {
+    return !textColumns().isEmpty() && (long) shape().features() * classes > 100_000;
+  }
+
+  /** Returns the number of inputs, where a text counts as many as give the same norm. */
+  int effectiveInputs() {
+    return shape().features()
+        - textColumns().stream()
+            .mapToInt(text -> text.width() - TextHashing.NORM * TextHashing.NORM)
+            .sum();
+  }
+
+  /**
+   * Returns the same training rows without some text columns, for trials; empty if no input is
+   * left.
+   */
+  Optional<DataSummary> withoutText(List<Column> columns) {
+    if (columns.isEmpty()) {
+      return Optional.of(this);
+    } else if (columns.stream().mapToInt(Column::width).sum() == shape().features()) {
+      return Optional.empty();
+    }
+    TextAblation rest = new TextAblation(schema, allRows());
+    for (Column column : columns) {
+      rest = TextAblation.of(rest.rows(), column);
+    }
+    Dataset rows = hasSources() ? TrialRows.of(allRows(), rest.rows()) : rest.rows();
+    return Optional.of(
+        new DataSummary(experiment, rest.schema(), rows, test, classes, rarestShare));
   }
 
   boolean hasDates() {

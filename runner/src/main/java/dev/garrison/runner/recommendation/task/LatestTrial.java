@@ -25,7 +25,8 @@ final class LatestTrial {
     return data.review()
         .flatMap(LeakReview::timeOrder)
         .flatMap(order -> DataSummary.tryRead(registry, latest(data.experiment(), order)))
-        .flatMap(new ModelSearch(registry, given, unsaid -> {})::choose)
+        .flatMap(
+            new ModelSearch(registry, given, new Contests(registry, given), unsaid -> {})::choose)
         .map(choice -> tested(registry, given, choice))
         .filter(trial -> Double.isFinite(trial.score()))
         .map(

@@ -13,6 +13,7 @@ import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.recommendation.task.Contests.Contest;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -26,23 +27,6 @@ import java.util.stream.Stream;
  * stands unless another is clearly better. After a change here, run benchmarks/peers/short_form.py.
  */
 final class ModelSearch {
-  /**
-   * A net, or more categories, must lead by so many standard errors, and by so many right answers
-   * or so much R².
-   */
-  private static final double CLEAR_LEAD = 1.5;
-
-  private static final int LEAST_ANSWERS = 5;
-  private static final double LEAST_GAIN = 0.005;
-
-  /** With more inputs and classes, only one net is tried, or no model at all. */
-  private static final int WIDE = 200;
-
-  private static final int TOO_WIDE = 2000;
-
-  /** With fewer rows, a table with sources also tries a linear model with a stronger decay. */
-  private static final long FEW_ROWS_PER_WEIGHT = 10;
-
   /** A rare class has less than this part of an equal share. */
   private static final double RARE = 0.2;
 
@@ -61,21 +45,18 @@ final class ModelSearch {
   /** The data as they are to be read, and what to train on them. */
   record Choice(DataSummary data, Recipe recipe) {}
 
-  private record Contest(DataSummary data, Trial linear, Trial net, TrialVote vote) {
-    Trial winner() {
-      return clearlyBeats(net, linear, vote) ? net : linear;
-    }
-  }
-
   private final PluginRegistry registry;
   private final OptionValues given;
   private final TrialVote vote;
+  private final Contests contests;
   private final Consumer<String> notes;
 
-  ModelSearch(PluginRegistry registry, OptionValues given, Consumer<String> notes) {
+  ModelSearch(
+      PluginRegistry registry, OptionValues given, Contests contests, Consumer<String> notes) {
     this.registry = registry;
     this.given = given;
     this.notes = notes;
+    this.contests = contests;
     vote = new TrialVote(Flags.NB_DECL_BYZ_WORKERS.find(given));
   }
 
@@ -85,7 +66,7 @@ final class ModelSearch {
       return Optional.empty();
     }
     Optional<String> obstacle = obstacle(read);
-    if (obstacle.isPresent() || !folds(read).isPossible()) {
+    if (obstacle.isPresent() || !contests.folds(read).isPossible()) {
       notes.accept(
           "no trials, since "
               + obstacle.orElse("all training rows are in one group")
@@ -94,7 +75,7 @@ final class ModelSearch {
                   : "; the model is a default one, and --model mlp gives a net"));
       return Optional.empty();
     }
-    Contest plain = contest(read);
+    Contest plain = contests.of(read);
     Contest contest = withCodes(plain).orElse(plain);
     DataSummary data = contest.data();
     return asCount(data, vote.trimmed(contest.winner()))
@@ -113,8 +94,10 @@ final class ModelSearch {
   private Optional<String> obstacle(DataSummary data) {
     if (!data.canValidate()) {
       return Optional.of("there are too few rows");
-    } else if (width(data) > TOO_WIDE) {
-      return Optional.of("there are over %d inputs and classes".formatted(TOO_WIDE));
+    } else if (Contests.width(data) > Contests.MAX_WIDTH) {
+      return Optional.of("there are over %d inputs and classes".formatted(Contests.MAX_WIDTH));
+    } else if (Contests.weights(data) > Contests.MAX_WEIGHTS) {
+      return Optional.of("a linear model has over %d weights".formatted(Contests.MAX_WEIGHTS));
     } else if (!Abilities.ofTrainer(given).allows(Feature.SERVER_RULE)) {
       return Optional.of("this trainer has no server's optimizer");
     }
@@ -145,10 +128,14 @@ final class ModelSearch {
             .map(some -> CodeColumns.asCategories(plain.data().experiment(), some))
             .flatMap(spec -> DataSummary.tryRead(registry, spec))
             // The answers are compared row by row
-            .filter(data -> data.examples() == plain.data().examples() && width(data) <= TOO_WIDE)
-            .map(this::contest)
+            .filter(
+                data ->
+                    data.examples() == plain.data().examples()
+                        && Contests.width(data) <= Contests.MAX_WIDTH)
+            .map(contests::of)
             .filter(contest -> contest.winner().rows() == before.rows());
-    Optional<Contest> coded = tried.filter(contest -> clearlyBeats(contest.winner(), before, vote));
+    Optional<Contest> coded =
+        tried.filter(contest -> contests.clearlyBeats(contest.winner(), before));
     if (coded.isEmpty() && tried.isPresent()) {
       note(
           "quantities for the numbers in %s, since categories are not clearly better: the %s is %.3f, and %.3f with %s",
@@ -170,59 +157,13 @@ final class ModelSearch {
     return coded;
   }
 
-  private static boolean clearlyBeats(Trial complex, Trial simple, TrialVote vote) {
-    int[] rows = vote.rows(simple, row -> simple.error(row) - complex.error(row));
-    return rows.length > 1 && clearlyBeats(complex.only(rows), simple.only(rows));
-  }
-
-  private static boolean clearlyBeats(Trial complex, Trial simple) {
-    // On noise, a net that has shrunk to a constant beats the linear model
-    double gain =
-        complex.score() - Math.max(simple.score(), simple.classes() ? simple.baseline() : 0);
-    boolean matters =
-        simple.classes() ? Math.round(gain * complex.rows()) >= LEAST_ANSWERS : gain > LEAST_GAIN;
-    return matters && complex.answers().leads(simple.answers(), CLEAR_LEAD);
-  }
-
-  private static int width(DataSummary data) {
-    return data.shape().features() + data.classes();
-  }
-
-  private Trials folds(DataSummary data) {
-    return Trials.crossValidated(registry, Flags.WORKER_THREADS.get(given), data);
-  }
-
-  private Contest contest(DataSummary data) {
-    boolean balanced = data.classes() > 0 && Flags.CLASS_WEIGHTS.get(given).equals("balanced");
-    List<Trial> trials =
-        folds(data)
-            .of(
-                Stream.of(
-                        Recipe.linear(data),
-                        Recipe.net(data, 1, 0.05),
-                        Recipe.net(data, 1, 0.01),
-                        Recipe.net(data, 10, 0.06))
-                    .limit(width(data) > WIDE ? 2 : 4)
-                    .map(recipe -> recipe.withBalance(balanced))
-                    .toList());
-    Trial linear = trials.get(0);
-    if (data.hasSources()
-        && data.examples()
-            < FEW_ROWS_PER_WEIGHT * data.shape().features() * Math.max(1, data.classes() - 1)) {
-      Trial tight = folds(data).of(List.of(linear.recipe().tightened())).get(0);
-      linear = vote.trimmed(tight).error() < vote.trimmed(linear).error() ? tight : linear;
-    }
-    return new Contest(
-        data,
-        linear,
-        trials.stream()
-            .skip(1)
-            .min(Comparator.comparingDouble(trial -> vote.trimmed(trial).error()))
-            .orElseThrow(),
-        vote);
-  }
-
   private void tell(Contest contest) {
+    if (contest.net().isEmpty()) {
+      note(
+          "a linear model: on %d validation rows, its %s is %.3f",
+          contest.linear().rows(), contest.linear().metric(), contest.linear().score());
+      return;
+    }
     note(
         "%s: on %d validation rows, the %s is %.3f for a linear model and %.3f for a net",
         contest.winner().recipe().isNet()
@@ -231,7 +172,7 @@ final class ModelSearch {
         contest.linear().rows(),
         contest.linear().metric(),
         contest.linear().score(),
-        contest.net().score());
+        contest.net().get().score());
   }
 
   /** Numbered classes, such as digits, are told far better by a classifier than by rounding. */
@@ -255,7 +196,7 @@ final class ModelSearch {
       return Optional.empty();
     }
     DataSummary counts = read.get();
-    Contest contest = contest(counts);
+    Contest contest = contests.of(counts);
     Trial regression = vote.trimmed(contest.winner());
     Scaling units = ((Label.Value) counts.schema().label()).scaling();
     double rounded =
@@ -280,7 +221,7 @@ final class ModelSearch {
     Recipe recipe = plain.recipe();
     if (data.classes() == 0
         || data.rarestShare() * data.classes() >= RARE
-        || data.rarestShare() * data.examples() < LEAST_ANSWERS
+        || data.rarestShare() * data.examples() < Contests.MIN_ANSWERS
         || data.experiment().args().containsKey("partition")
         || Stream.<RunOption<?>>of(
                 Flags.CLASS_WEIGHTS, Flags.LOGIT_OFFSET, Flags.PARTITION, Flags.ASSIGNMENT)
@@ -288,7 +229,8 @@ final class ModelSearch {
       return recipe;
     }
     List<Trial> trials =
-        folds(data)
+        contests
+            .folds(data)
             .of(
                 List.of(
                     recipe.withBalance(true),

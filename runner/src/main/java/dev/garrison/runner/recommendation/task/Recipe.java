@@ -32,15 +32,24 @@ record Recipe(
    * carry half of a coefficient, and for a squared error that is not halved.
    */
   static Recipe linear(DataSummary data) {
+    int steps = linearSteps(data);
     // Adam moves every weight by about the rate, so more inputs need a smaller one
     return new Recipe(
         data.shape().isClassification() ? "jvm-logistic" : "linear-regression",
         (data.shape().classes() <= 2 ? 2.0 : 1.0) / data.examples(),
         0,
-        Math.min(0.1, 0.5 / Math.sqrt(data.shape().features())),
-        data.examples() < 20_000 ? 1400 : 2800,
-        7,
+        Math.min(0.1, 0.5 / Math.sqrt(data.effectiveInputs())),
+        steps,
+        steps < 600 ? 4 : 7,
         false);
+  }
+
+  /** Hashed words converge within about twenty epochs, and each step is dear with many classes. */
+  private static int linearSteps(DataSummary data) {
+    if (data.textColumns().isEmpty()) {
+      return data.examples() < 20_000 ? 1400 : 2800;
+    }
+    return 200 * Ints.constrainToRange(data.examples() / 10_000, data.hasWideText() ? 1 : 3, 7);
   }
 
   /** The l1 penalty lets a net ignore columns that say nothing, as trees do. */
@@ -49,7 +58,7 @@ record Recipe(
         NET,
         weightDecay / data.examples(),
         l1 / Math.sqrt(data.examples()),
-        Math.min(0.03, 0.25 / Math.sqrt(data.shape().features())),
+        Math.min(0.03, 0.25 / Math.sqrt(data.effectiveInputs())),
         200 * Ints.constrainToRange(data.examples() / 600, 3, 10),
         4,
         false);
@@ -60,7 +69,11 @@ record Recipe(
    * rate.
    */
   Recipe tightened() {
-    return new Recipe(model, 30 * weightDecay, l1, rate, steps, halvings, balanced);
+    return withDecayTimes(30);
+  }
+
+  Recipe withDecayTimes(double factor) {
+    return new Recipe(model, factor * weightDecay, l1, rate, steps, halvings, balanced);
   }
 
   /** With weaker penalties, which otherwise outweigh the few examples of a rare class. */

@@ -13,6 +13,8 @@ import dev.garrison.runner.options.internal.HostFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -52,15 +54,29 @@ public record TaskChoice(
         Optional.empty());
   }
 
+  private static DataSummary split(
+      PluginRegistry registry, DataSummary read, OptionValues given, Consumer<String> notes) {
+    // Under a certificate, no source's rows may decide how another's are split
+    if (read.hasSources() && RunConfig.isEnsemble(given)) {
+      return read;
+    }
+    DataSummary data = ChosenReading.splitByKey(registry, read, given, notes);
+    data = ChosenReading.splitByText(registry, data, given, notes);
+    return ChosenReading.keepCopiesTogether(registry, data, given, notes);
+  }
+
   private static TaskChoice search(PluginRegistry registry, DataSummary read, OptionValues given) {
     List<String> reasons = new ArrayList<>();
-    DataSummary data = read;
-    // Under a certificate, no source's rows may decide how another's are split
-    if (!(read.hasSources() && RunConfig.isEnsemble(given))) {
-      data = ChosenReading.splitByKey(registry, data, given, reasons::add);
-      data = ChosenReading.keepCopiesTogether(registry, data, given, reasons::add);
-    }
-    Optional<ModelSearch.Choice> best = new ModelSearch(registry, given, reasons::add).choose(data);
+    Contests contests = new Contests(registry, given);
+    BiFunction<DataSummary, Consumer<String>, DataSummary> split =
+        (whole, notes) -> split(registry, whole, given, notes);
+    // Under a certificate, no worker's rows may decide which inputs the others get
+    DataSummary data =
+        ChosenReading.isFree(given) && !RunConfig.isEnsemble(given)
+            ? TextChoice.choose(registry, read, contests, split, reasons::add)
+            : split.apply(read, reasons::add);
+    Optional<ModelSearch.Choice> best =
+        new ModelSearch(registry, given, contests, reasons::add).choose(data);
     OptionValues adapted = given;
     Optional<LatestScore> latest = Optional.empty();
     if (best.isPresent()) {

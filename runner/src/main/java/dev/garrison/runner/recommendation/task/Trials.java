@@ -122,21 +122,22 @@ final class Trials {
     TrialOptimizer optimizer =
         new TrialOptimizer(recipe, weights.length, Math.max(1, rows.shape().classes()));
     // A linear model has to get as far as in the run's many more steps
-    double initialRate = recipe.rate() * (recipe.isNet() ? 1 : 3);
+    double initialRate = recipe.rate() * (recipe.isNet() || recipe.steps() <= STEPS ? 1 : 3);
     try (BatchSampler batches =
         new BatchSampler(
             rows,
             IntStream.range(0, rows.size()).toArray(),
             SEED,
             recipe.balanced() ? BatchOrder.BALANCED : BatchOrder.SHUFFLED)) {
-      for (int step = 1; step <= STEPS; step++) {
+      int steps = Math.min(STEPS, recipe.steps());
+      for (int step = 1; step <= steps; step++) {
         batches.fill(step, batch);
         try (Parameters now = Parameters.copyOf(weights)) {
           lane.gradient(now, batch, SEED, gradient);
         }
         double rate =
             initialRate
-                * StrictMath.pow(0.5, (double) recipe.halvings() * step / STEPS)
+                * StrictMath.pow(0.5, (double) recipe.halvings() * step / steps)
                 * Math.sqrt(1 - StrictMath.pow(0.999, step));
         optimizer.step(weights, gradient, rate);
       }

@@ -1,0 +1,136 @@
+package dev.garrison.runner.recommendation.task;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.options.internal.Flags;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compares a linear model with small nets, once for each reading of a table. Not thread-safe. */
+final class Contests {
+  /** With more inputs and classes, no model is tried. */
+  static final int MAX_WIDTH = 2000;
+
+  /** The limit on the inputs times the classes, which only a table with text can reach. */
+  static final int MAX_WEIGHTS = 2_000_000;
+
+  /** The more complex of two classifiers must lead by this many right answers. */
+  static final int MIN_ANSWERS = 5;
+
+  /** A regression must lead by this much R². */
+  private static final double MIN_GAIN = 0.005;
+
+  /** Both must also lead by this many standard errors. */
+  private static final double CLEAR_LEAD = 1.5;
+
+  /** With more inputs and classes, only one net is tried. */
+  private static final int WIDE = 200;
+
+  /** With fewer rows, a table with sources also tries a linear model with a stronger decay. */
+  private static final long FEW_ROWS_PER_WEIGHT = 10;
+
+  /** The best trial of each kind of model, and the one to take. */
+  record Contest(DataSummary data, Trial linear, Optional<Trial> net, Trial winner) {}
+
+  private record Reading(PluginSpec experiment, Schema schema) {}
+
+  private final PluginRegistry registry;
+  private final OptionValues given;
+  private final TrialVote vote;
+  private final Map<Reading, Contest> held = new HashMap<>();
+
+  Contests(PluginRegistry registry, OptionValues given) {
+    this.registry = registry;
+    this.given = given;
+    vote = new TrialVote(Flags.NB_DECL_BYZ_WORKERS.find(given));
+  }
+
+  static int width(DataSummary data) {
+    return data.effectiveInputs() + data.classes();
+  }
+
+  static long weights(DataSummary data) {
+    return (long) data.shape().features() * data.classes();
+  }
+
+  boolean arePossible(DataSummary data) {
+    return width(data) <= MAX_WIDTH && weights(data) <= MAX_WEIGHTS && folds(data).isPossible();
+  }
+
+  Trials folds(DataSummary data) {
+    return Trials.crossValidated(registry, Flags.WORKER_THREADS.get(given), data);
+  }
+
+  Contest of(DataSummary data) {
+    Reading reading = new Reading(data.experiment(), data.schema());
+    if (!held.containsKey(reading)) {
+      held.put(reading, hold(data));
+    }
+    return held.get(reading);
+  }
+
+  private Contest hold(DataSummary data) {
+    boolean balanced = data.classes() > 0 && Flags.CLASS_WEIGHTS.get(given).equals("balanced");
+    List<Trial> trials =
+        folds(data)
+            .of(
+                Stream.concat(linearRecipes(data), netRecipes(data))
+                    .map(recipe -> recipe.withBalance(balanced))
+                    .toList());
+    Trial linear = best(trials, false).orElseThrow();
+    Optional<Trial> net = best(trials, true);
+    return new Contest(
+        data, linear, net, net.filter(trial -> clearlyBeats(trial, linear)).orElse(linear));
+  }
+
+  private Optional<Trial> best(List<Trial> trials, boolean net) {
+    return trials.stream()
+        .filter(trial -> trial.recipe().isNet() == net)
+        .min(Comparator.comparingDouble(trial -> vote.trimmed(trial).error()));
+  }
+
+  private static Stream<Recipe> linearRecipes(DataSummary data) {
+    Recipe usual = Recipe.linear(data);
+    if (!data.textColumns().isEmpty()) {
+      // Topics and intents need far less decay than noisy labels, such as moods
+      return Stream.of(0.4, 4.0, 20.0).limit(data.hasWideText() ? 2 : 3).map(usual::withDecayTimes);
+    }
+    boolean fewRows =
+        data.examples()
+            < FEW_ROWS_PER_WEIGHT * data.shape().features() * Math.max(1, data.classes() - 1);
+    return data.hasSources() && fewRows ? Stream.of(usual, usual.tightened()) : Stream.of(usual);
+  }
+
+  /** A net on hashed words is slow, so it is tried only if the other columns need one. */
+  private Stream<Recipe> netRecipes(DataSummary data) {
+    if (!data.textColumns().isEmpty()) {
+      return data.withoutText(data.textColumns()).stream()
+          .map(rest -> of(rest).winner().recipe())
+          .filter(Recipe::isNet);
+    }
+    return Stream.of(
+            Recipe.net(data, 1, 0.05), Recipe.net(data, 1, 0.01), Recipe.net(data, 10, 0.06))
+        .limit(width(data) > WIDE ? 1 : 3);
+  }
+
+  /** Compares two trials on the same rows, without the sources that favour either the most. */
+  boolean clearlyBeats(Trial complex, Trial simple) {
+    int[] rows = vote.rows(simple, row -> simple.error(row) - complex.error(row));
+    return rows.length > 1 && leads(complex.only(rows), simple.only(rows));
+  }
+
+  private static boolean leads(Trial complex, Trial simple) {
+    // On noise, a net that has shrunk to a constant beats the linear model
+    double gain =
+        complex.score() - Math.max(simple.score(), simple.classes() ? simple.baseline() : 0);
+    boolean matters =
+        simple.classes() ? Math.round(gain * complex.rows()) >= MIN_ANSWERS : gain > MIN_GAIN;
+    return matters && complex.answers().leads(simple.answers(), CLEAR_LEAD);
+  }
+}
