@@ -45,7 +45,7 @@ public enum StoredFormat {
   STATUS(1),
   /**
    * A schema's JSON. Annotations need version 2, marks or filled merged cells 3, and stretched
-   * images 4.
+   * images or text columns 4.
    */
   SCHEMA(4),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */

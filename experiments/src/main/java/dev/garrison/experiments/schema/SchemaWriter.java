@@ -18,6 +18,7 @@ final class SchemaWriter {
   private static final int WITH_MARKS = 3;
   private static final int FILLS_MERGED = 3;
   private static final int STRETCHED_IMAGES = 4;
+  private static final int TEXT_COLUMNS = 4;
 
   private final DoubleFunction<String> numbers;
 
@@ -70,6 +71,8 @@ final class SchemaWriter {
   private static int minFormat(Inputs inputs) {
     if (inputs instanceof ImageInputs image && image.resize() == ImageInputs.Resize.STRETCH) {
       return STRETCHED_IMAGES;
+    } else if (inputs instanceof TableInputs table && !table.textColumns().isEmpty()) {
+      return TEXT_COLUMNS;
     }
     return 1;
   }
