@@ -28,6 +28,7 @@ nav:
           - docs/running.md
           - docs/data.md
           - docs/tables.md
+          - docs/text.md
           - docs/sources.md
           - docs/scores.md
           - docs/modes.md
