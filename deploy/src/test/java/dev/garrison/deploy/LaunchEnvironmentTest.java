@@ -201,6 +201,14 @@ class LaunchEnvironmentTest {
   }
 
   @Test
+  void tensorFlowReusesMemoryUnlessTheUserDecides() throws Exception {
+    String name = "TF_CPU_ALLOCATOR_USE_BFC";
+    tree.script("tools/bin/java", "echo \"java $" + name + "\"; cat");
+    assertEquals("java true", called(Map.of()));
+    assertEquals("java false", called(Map.of(name, "false")));
+  }
+
+  @Test
   void gpusComputeInFullFloat32UnlessTheUserDecides() throws Exception {
     tree.script("tools/bin/java", "echo \"java $NVIDIA_TF32_OVERRIDE\"; cat");
     assertEquals("java 0", called(Map.of()));
