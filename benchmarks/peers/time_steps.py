@@ -22,6 +22,11 @@ def build(model: str) -> tuple[nn.Module, tuple[int, int, int]]:
     if model == "cnn":
         layers = [nn.Conv2d(1, 20, 5), nn.ReLU(), nn.MaxPool2d(2), nn.Conv2d(20, 50, 5), nn.ReLU(), nn.MaxPool2d(2)]
         return nn.Sequential(*layers, nn.Flatten(), nn.Linear(800, 500), nn.ReLU(), nn.Linear(500, 10)), (1, 28, 28)
+    if model == "cnnet":
+        pool = [nn.ReLU(), nn.MaxPool2d(3, 2, ceil_mode=True)]
+        layers = [nn.Conv2d(3, 64, 5, padding=2), *pool, nn.Conv2d(64, 64, 5, padding=2), *pool, nn.Flatten()]
+        dense = [nn.Linear(4096, 384), nn.ReLU(), nn.Linear(384, 192), nn.ReLU(), nn.Linear(192, 10)]
+        return nn.Sequential(*layers, *dense), (3, 32, 32)
     import torchvision
 
     net = torchvision.models.resnet18(num_classes=10)
@@ -53,6 +58,8 @@ def training_step(model: str, n: int, f: int, batch: int, defence: str, form: st
         update = aggregate(rows)
         with torch.no_grad():
             for weight, part in zip(weights, update.split(sizes)):
+                if defence == "recommended":
+                    weight.mul_(0.9999)
                 weight.sub_(part.view(weight.shape), alpha=0.01)
 
     return step

@@ -1,4 +1,4 @@
-"""The two timed defences in plain PyTorch. Each maps the rows of a step to its update."""
+"""The timed defences in plain PyTorch. Each maps the rows of a step to its update."""
 
 from collections.abc import Callable
 
@@ -6,6 +6,11 @@ import torch
 
 Defence = Callable[[torch.Tensor], torch.Tensor]
 MOMENTUM = 0.9
+THRESHOLD = 0.2
+
+
+def average(n: int, f: int, d: int) -> Defence:
+    return lambda rows: rows.mean(0)
 
 
 def multi_krum(n: int, f: int, d: int) -> Defence:
@@ -52,16 +57,16 @@ def caf_weights(gram: torch.Tensor, f: int) -> torch.Tensor:
 
 
 def recommended(n: int, f: int, d: int) -> Defence:
-    """Worker momentum, winsorize and caf."""
+    """Worker momentum, clipping, winsorize and caf. The caller decays the weights."""
     momenta, scratch = torch.zeros(n, d), torch.empty(2, f + 3, d)
 
     def aggregate(rows: torch.Tensor) -> torch.Tensor:
         momenta.lerp_(rows, 1 - MOMENTUM)
-        low, high = bound(momenta, scratch[0], False), bound(momenta, scratch[1], True)
-        torch.clamp(momenta, low, high, out=rows)
+        torch.mul(momenta, (THRESHOLD / momenta.norm(dim=1, keepdim=True)).clamp_(max=1), out=rows)
+        rows.clamp_(bound(rows, scratch[0], False), bound(rows, scratch[1], True))
         return caf_weights((rows @ rows.T).double(), f).float() @ rows
 
     return aggregate
 
 
-DEFENCES = {"multi-krum": multi_krum, "recommended": recommended}
+DEFENCES = {"average": average, "multi-krum": multi_krum, "recommended": recommended}

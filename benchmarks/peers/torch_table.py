@@ -14,12 +14,18 @@ from training import TRAININGS, Training, garrison_step
 RULES_BY_SIZE = {Size(200, 40, 10**5): ["multi-krum", "nnm"], Size(20, 4, 10**6): ["multi-krum"]}
 OPTIONS: dict[str, dict[str, object]] = {
     "multi-krum": {},
-    "recommended": {"pre-aggregators": "winsorize", "aggregator": "caf", "worker-momentum": 0.9},
+    "recommended": {"aggregator": None, "lr": None},
+}
+# Garrison's defence and the peer's, for the models that do not only have Multi-Krum
+PAIRS = {
+    "mlp": [("multi-krum", "multi-krum"), ("recommended", "recommended")],
+    "cnnet": [("recommended", "average")],
 }
 # Parameters, and the multiply-adds of one example's gradient with direct convolutions
 MODELS = {
     "mlp": (79_510, 159_800),
     "cnn": (431_080, 6_591_000),
+    "cnnet": (1_756_426, 93_419_136),
     "cifar-resnet18": (11_173_962, 1_664_498_688),
 }
 SIDE = 2048
@@ -50,26 +56,27 @@ def fastest(script: str, words: Sequence[object], cases: Sequence[str]) -> tuple
 
 
 def time_training(
-    training: Training, defence: str, turns: int, folder: Path, machine: Machine, others: list[Path]
+    training: Training, pair: tuple[str, str], turns: int, folder: Path, machine: Machine, others: list[Path]
 ) -> None:
+    defence, peer_defence = pair
     step = partial(garrison_step, training, folder, OPTIONS[defence])
-    # Releases up to 0.3.0 lack the recommended defence
+    # Releases up to 0.4.0 lack the recommended defence
     able = [
         programs
         for programs in others
-        if defence == "multi-krum" or "winsorize" in garrison("train", "--list", programs=programs).out
+        if defence == "multi-krum" or "ensemble" in garrison("train", "--list", programs=programs).out
     ]
     sides: list[list[Timing]] = [[] for _ in [BIN, *able]]
     theirs, forms = [], training.forms
     for _ in range(turns):
         for side, programs in zip(sides, [BIN, *others]):
             side.append(step(programs))
-        best, form = fastest("time_steps.py", [*training[:4], defence], forms)
+        best, form = fastest("time_steps.py", [*training[:4], peer_defence], forms)
         theirs.append(best)
         forms = [form]
     d, per_example = MODELS[training.model]
     print_ratio(
-        f"step of `{training.model}`, {defence}, n = {training.n}, batch {training.batch} ({forms[0]})",
+        f"step of `{training.model}`, {defence} beside {peer_defence}, n = {training.n}, batch {training.batch} ({forms[0]})",
         sides[0],
         theirs,
         machine.limit(training.n, d, training.n * training.batch * per_example),
@@ -119,8 +126,8 @@ def beside_pytorch(turns: int, folder: Path, baseline: Path | None) -> None:
         *["the baseline's speed-up"] * len(others),
     )
     for training in TRAININGS:
-        for defence in OPTIONS if training.model == "mlp" else ["multi-krum"]:
-            time_training(training, defence, turns, folder, machine, others)
+        for pair in PAIRS.get(training.model, [("multi-krum", "multi-krum")]):
+            time_training(training, pair, turns, folder, machine, others)
     for size in RULES_BY_SIZE:
         time_size(size, turns, folder, machine, others)
     print(f"\nThe peers are {with_version('torch')} and {with_version('numpy')}.")

@@ -24,6 +24,7 @@ class Training(NamedTuple):
 TRAININGS = [
     Training("mlp", 12, 2, 25, 4000, ["loop", "vmap"]),
     Training("cnn", 12, 2, 25, 120, ["loop", "channels-last", "vmap"]),
+    Training("cnnet", 7, 1, 32, 40, ["loop", "channels-last"]),
     Training("cifar-resnet18", 6, 1, 16, 6, ["loop", "channels-last"]),
 ]
 # The final evaluation is not timed, so it is kept short
@@ -54,7 +55,7 @@ def garrison_step(
     """By the wall clock, so with the records and checksums that every run keeps."""
     run = folder / training.model
     options = {
-        "dataset": colour_images(folder) if training.model.startswith("cifar") else grey_images(folder),
+        "dataset": colour_images(folder) if training.model.startswith(("cifar", "cnnet")) else grey_images(folder),
         "model": training.model,
         "nb-workers": training.n,
         "f": training.f,
@@ -69,7 +70,7 @@ def garrison_step(
     if run.exists():
         # An earlier release may refuse to overwrite it
         shutil.rmtree(run)
-    words = [f"--{name}={value}" for name, value in options.items()]
+    words = [f"--{name}={value}" for name, value in options.items() if value is not None]
     ended = garrison("train", "--no-progress", *words, programs=programs)
     lines = list(csv.DictReader((run / "metrics.csv").read_text().splitlines()))
     first = sum(float(value) for name, value in lines[0].items() if name.endswith("_ms"))
