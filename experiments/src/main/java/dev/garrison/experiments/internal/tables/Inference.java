@@ -535,11 +535,13 @@ final class Inference {
               ListArgument.of("text", name)));
     } else {
       notes.findings().leaveOut(name, "an identifier or free text");
-      notes.info(
-          "column "
-              + name
-              + " looks like an identifier or free text, and is left out"
-              + keeping(k));
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE,
+              name,
+              "column %s looks like an identifier or free text, and is left out%s",
+              name,
+              keeping(k)));
     }
   }
 
