@@ -69,6 +69,20 @@ types = {
     "nothing": pa.nulls(2),
 }
 pq.write_table(pa.table(types), "types.parquet")
+keys = {
+    "x": [1.5, 2.5, 3.5],
+    "text": [" A1  ", "", None],
+    "single": pa.array([0.1, np.nan, None], pa.float32()),
+    "day": [datetime.date(2026, 1, 1), datetime.date(2026, 1, 2), None],
+    "flag": [None, False, True],
+    "time": pa.array([1, 2, None], pa.timestamp("us", "Europe/Paris")),
+    "wait": pa.array([1, 2, None], pa.duration("ms")),
+    "money": [decimal.Decimal("1.50"), decimal.Decimal("100.00"), None],
+    "hash": [b"\xff\x01", b"ff01", None],
+    "u64": pa.array([2**64 - 1, 0, None], pa.uint64()),
+    "i8": pa.array([-1, 1, None], pa.int8()),
+}
+pq.write_table(pa.table(keys), "keys.parquet")
 codes = {"zip": ["01067", "10115"] * 6, "ward": pd.Categorical([1, 2, 3] * 4), "y": [0, 1] * 6}
 pd.DataFrame({"tags": [[1]] * 12, **codes}).to_parquet("codes.parquet")
 

@@ -30,7 +30,12 @@ public final class Escape {
    */
   public static String csv(String text) {
     boolean formula = FORMULA.matcher(text).lookingAt() && !HARMLESS.matcher(text).matches();
-    String cell = formula ? "'" + text : text;
+    return csvQuoted(formula ? "'" + text : text);
+  }
+
+  /** Quotes a CSV cell where needed, but leaves a formula as it is. */
+  @Internal
+  public static String csvQuoted(String cell) {
     return NEEDS_QUOTES.matchesAnyOf(cell) || cell.startsWith("#") || !cell.equals(cell.strip())
         ? '"' + cell.replace("\"", "\"\"") + '"'
         : cell;

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.experiments.inference.internal.Examples;
+import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.internal.output.OutputColumn;
 import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.schema.Label;
@@ -20,7 +21,7 @@ final class PredictionRows implements Consumer<Prediction> {
   private final Examples examples;
   private final Iterator<String> files;
   private final List<String> classes;
-  private final List<String> kept;
+  private final List<KeptColumn> kept;
   private boolean begun;
 
   /**
@@ -31,7 +32,7 @@ final class PredictionRows implements Consumer<Prediction> {
     this.out = out;
     files = examples.files().iterator();
     classes = label instanceof Label.Classes named ? named.names() : List.of();
-    kept = examples.keep(keep);
+    kept = examples.keepStored(keep);
   }
 
   /** Writes the header once. Only the first prediction tells the number of targets. */
@@ -70,7 +71,7 @@ final class PredictionRows implements Consumer<Prediction> {
   public void accept(Prediction prediction) {
     List<Prediction> targets = prediction.targets();
     begin(targets.size());
-    List<String> cells = new ArrayList<>(examples.nextKept());
+    List<String> cells = new ArrayList<>();
     targets.forEach(target -> cells.add(target.label()));
     if (targets.size() == 1) {
       for (float probability : prediction.probabilities()) {
@@ -81,7 +82,7 @@ final class PredictionRows implements Consumer<Prediction> {
       cells.add(files.next());
     }
     try {
-      out.row(cells);
+      out.row(examples.nextStored(), cells);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

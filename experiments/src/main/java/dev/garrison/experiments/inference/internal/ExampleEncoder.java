@@ -3,6 +3,8 @@ package dev.garrison.experiments.inference.internal;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
+import dev.garrison.experiments.internal.output.KeptCell;
+import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableReader;
@@ -259,6 +261,16 @@ public final class ExampleEncoder implements AutoCloseable {
     @Override
     public List<String> nextKept() {
       return reader.nextKept();
+    }
+
+    @Override
+    public List<KeptColumn> keepStored(List<String> columns) {
+      return reader.keepStored(columns);
+    }
+
+    @Override
+    public List<KeptCell> nextStored() {
+      return reader.nextStored();
     }
 
     @Override

@@ -1,6 +1,9 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.output.KeptCell;
+import dev.garrison.experiments.internal.output.KeptColumn;
 import java.util.List;
 
 /** Unlabelled examples from a file or a folder, encoded and in order. One thread. */
@@ -28,6 +31,18 @@ public interface Examples extends AutoCloseable {
   /** The kept cells of the next example among those that have been read. */
   default List<String> nextKept() {
     return List.of();
+  }
+
+  /** Works like {@link #keep}, but also returns the columns' types. */
+  @Internal
+  default List<KeptColumn> keepStored(List<String> columns) {
+    return keep(columns).stream().map(KeptColumn::ofText).toList();
+  }
+
+  /** Works like {@link #nextKept}, but also returns the stored values. */
+  @Internal
+  default List<KeptCell> nextStored() {
+    return nextKept().stream().map(KeptCell::ofText).toList();
   }
 
   @Override

@@ -5,6 +5,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.npz.NpzFile;
+import dev.garrison.experiments.internal.output.KeptCell;
+import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.internal.tables.ClassNames;
 import dev.garrison.experiments.internal.tables.LabelVisitor;
 import dev.garrison.experiments.internal.tables.TableReader;
@@ -27,9 +29,9 @@ public final class InputLabels {
    * Visits the examples in the order of {@link ExampleEncoder}. An image's label is its folder, if
    * any folder is named after a class.
    *
-   * @return the names of the kept cells
+   * @return the kept columns
    */
-  public static List<String> read(
+  public static List<KeptColumn> read(
       Path input, Schema schema, String tableFormat, List<String> keep, LabelVisitor each) {
     ToDoubleFunction<String> parser = parser(schema.label());
     boolean table = DataFormat.of(input).hasColumns();
@@ -44,9 +46,9 @@ public final class InputLabels {
           files.stream().anyMatch(file -> !Double.isNaN(parser.applyAsDouble(folderOf(file))));
       for (Path file : files) {
         String text = labelled ? folderOf(file) : "";
-        each.accept(List.of(file.toString()), parser.applyAsDouble(text), text);
+        each.accept(List.of(KeptCell.ofText(file.toString())), parser.applyAsDouble(text), text);
       }
-      return List.of("file");
+      return List.of(KeptColumn.ofText("file"));
     }
     try (NpzFile file = NpzFile.open(input)) {
       Optional<Supplier<String>> labels = file.labels();

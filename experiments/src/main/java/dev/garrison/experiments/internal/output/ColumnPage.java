@@ -5,12 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.io.CountingOutputStream;
 import com.google.common.io.LittleEndianDataOutputStream;
 import com.google.common.primitives.Bytes;
+import dev.garrison.experiments.internal.parquet.ArrowType;
+import dev.garrison.experiments.internal.parquet.StoredType;
 import io.airlift.compress.snappy.SnappyCompressor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import org.apache.parquet.bytes.BytesUtils;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
@@ -27,9 +30,10 @@ import org.apache.parquet.format.StringType;
 import org.apache.parquet.format.Type;
 import org.apache.parquet.format.Util;
 
-/** Collects one column's cells of a Parquet row group. An empty cell becomes a null. */
+/** Collects one column's cells of a Parquet row group. */
 final class ColumnPage {
   private final OutputColumn column;
+  private final Optional<StoredType> stored;
   private final ByteArrayOutputStream values = new ByteArrayOutputStream();
   private final LittleEndianDataOutputStream encoder = new LittleEndianDataOutputStream(values);
   private final BitSet present = new BitSet();
@@ -37,11 +41,31 @@ final class ColumnPage {
   private int rows;
   private int booleans;
 
-  ColumnPage(OutputColumn column) {
+  /** Takes a column, and the input's type if that replaces the column's own. */
+  ColumnPage(OutputColumn column, Optional<StoredType> stored) {
+    this.stored = stored;
     this.column = column;
   }
 
+  /** Returns Arrow's type; empty for a stored type that came without one. */
+  Optional<ArrowType> arrowType() {
+    if (stored.isPresent()) {
+      return stored.get().arrow();
+    }
+    return Optional.of(
+        switch (column.type()) {
+          case TEXT -> ArrowType.TEXT;
+          case BOOLEAN -> ArrowType.BOOLEAN;
+          case LONG -> ArrowType.LONG;
+          case FLOAT -> ArrowType.FLOAT;
+          case DOUBLE -> ArrowType.DOUBLE;
+        });
+  }
+
   SchemaElement element() {
+    if (stored.isPresent()) {
+      return stored.get().element().deepCopy().setName(column.name());
+    }
     SchemaElement element =
         new SchemaElement(column.name())
             .setRepetition_type(FieldRepetitionType.OPTIONAL)
@@ -60,11 +84,29 @@ final class ColumnPage {
         : element;
   }
 
-  void add(String cell) throws IOException {
-    present.set(rows++, !cell.isEmpty());
-    if (cell.isEmpty()) {
-      return;
+  /** Adds a cell, which is null if it has neither a text nor a Parquet input's value. */
+  void add(Optional<String> text, Optional<byte[]> plain) throws IOException {
+    boolean copied =
+        plain.isPresent() && (stored.isPresent() || column.type() == OutputColumn.Type.DOUBLE);
+    present.set(rows++, copied || text.isPresent());
+    if (copied) {
+      copy(plain.get());
+    } else if (text.isPresent()) {
+      parse(text.get());
     }
+  }
+
+  private void copy(byte[] plain) throws IOException {
+    if (stored.isEmpty() && plain.length == Float.BYTES) {
+      encoder.writeDouble(Float.intBitsToFloat(BytesUtils.bytesToInt(plain)));
+    } else if (stored.isPresent() && stored.get().element().getType() == Type.BOOLEAN) {
+      truths.set(booleans++, plain[0] != 0);
+    } else {
+      encoder.write(plain);
+    }
+  }
+
+  private void parse(String cell) throws IOException {
     switch (column.type()) {
       case TEXT -> {
         byte[] text = cell.getBytes(UTF_8);

@@ -5,15 +5,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.io.CountingOutputStream;
 import com.google.common.io.LittleEndianDataOutputStream;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.parquet.ArrowType;
+import dev.garrison.experiments.internal.parquet.StoredType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.Util;
@@ -28,46 +35,67 @@ public final class ParquetWriter implements TableWriter {
   private static final String MAGIC = "PAR1";
 
   private final CountingOutputStream out;
-  private final Map<String, OutputColumn.Type> keptTypes;
+  private final KeptTypes keptTypes;
+  private final Set<String> names = new HashSet<>();
+  private final List<String> changed = new ArrayList<>();
   private final List<ColumnPage> pages = new ArrayList<>();
   private final List<RowGroup> groups = new ArrayList<>();
   private int rows;
   private long bytes;
 
-  /**
-   * The caller calls {@link #finish}, and closes the output.
-   *
-   * @param keptTypes of the input's columns that are not text
-   */
-  public ParquetWriter(OutputStream out, Map<String, OutputColumn.Type> keptTypes) {
+  /** The caller calls {@link #finish}, and closes the output. */
+  public ParquetWriter(OutputStream out, KeptTypes keptTypes) {
     this.out = new CountingOutputStream(out);
     this.keptTypes = keptTypes;
   }
 
   @Override
-  public OutputColumn.Type typeOfKept(String name) {
-    return keptTypes.getOrDefault(name, OutputColumn.Type.TEXT);
-  }
-
-  @Override
-  public void header(List<OutputColumn> columns) throws IOException {
-    Set<String> names = new HashSet<>();
-    for (OutputColumn column : columns) {
-      String name = column.name();
-      // Classes may share a name, but Parquet's columns may not
-      for (int copy = 1; !names.add(name); copy++) {
-        name = column.name() + "." + copy;
+  public void header(List<KeptColumn> kept, List<OutputColumn> own) throws IOException {
+    for (KeptColumn column : kept) {
+      OutputColumn.Type type = keptTypes == KeptTypes.TEXT ? OutputColumn.Type.TEXT : column.type();
+      boolean exact = keptTypes == KeptTypes.STORED;
+      addPage(column.name(), type, exact ? column.stored() : Optional.empty());
+      boolean becomesText =
+          type == OutputColumn.Type.TEXT
+              && column
+                  .stored()
+                  .filter(stored -> stored.element().getConverted_type() != ConvertedType.UTF8)
+                  .isPresent();
+      boolean losesUnit =
+          column.stored().flatMap(StoredType::arrow).filter(ArrowType::needsNote).isPresent();
+      if (exact ? column.stored().isEmpty() : becomesText || losesUnit) {
+        changed.add(column.name());
       }
-      pages.add(new ColumnPage(new OutputColumn(name, column.type())));
     }
+    own.forEach(column -> addPage(column.name(), column.type(), Optional.empty()));
     out.write(MAGIC.getBytes(UTF_8));
   }
 
+  private void addPage(String wanted, OutputColumn.Type type, Optional<StoredType> stored) {
+    String name = wanted;
+    // Classes may share a name, but Parquet's columns may not
+    for (int copy = 1; !names.add(name); copy++) {
+      name = wanted + "." + copy;
+    }
+    pages.add(new ColumnPage(new OutputColumn(name, type), stored));
+  }
+
   @Override
-  public void row(List<String> cells) throws IOException {
-    for (int k = 0; k < cells.size(); k++) {
-      pages.get(k).add(cells.get(k));
-      bytes += Long.BYTES + cells.get(k).length();
+  public List<String> changedColumns() {
+    return List.copyOf(changed);
+  }
+
+  @Override
+  public void row(List<KeptCell> kept, List<String> cells) throws IOException {
+    Iterator<ColumnPage> next = pages.iterator();
+    for (KeptCell cell : kept) {
+      Optional<String> text = keptTypes == KeptTypes.STORED ? cell.stored() : cell.mapped();
+      next.next().add(text, cell.plain());
+      bytes += Long.BYTES + text.orElse("").length();
+    }
+    for (String cell : cells) {
+      next.next().add(cell.isEmpty() ? Optional.empty() : Optional.of(cell), Optional.empty());
+      bytes += Long.BYTES + cell.length();
     }
     rows++;
     if (bytes >= GROUP_BYTES) {
@@ -96,11 +124,22 @@ public final class ParquetWriter implements TableWriter {
     schema.add(new SchemaElement("schema").setNum_children(pages.size()));
     pages.forEach(page -> schema.add(page.element()));
     long start = out.getCount();
-    Util.writeFileMetaData(
+    FileMetaData footer =
         new FileMetaData(1, schema, groups.stream().mapToLong(RowGroup::getNum_rows).sum(), groups)
-            .setCreated_by("Garrison"),
-        out);
+            .setCreated_by("Garrison");
+    arrowNote().ifPresent(footer::addToKey_value_metadata);
+    Util.writeFileMetaData(footer, out);
     new LittleEndianDataOutputStream(out).writeInt(Math.toIntExact(out.getCount() - start));
     out.write(MAGIC.getBytes(UTF_8));
+  }
+
+  /** Returns Arrow's schema, if a column needs it. */
+  private Optional<KeyValue> arrowNote() {
+    Map<String, ArrowType> types = new LinkedHashMap<>();
+    pages.forEach(
+        page -> page.arrowType().ifPresent(type -> types.put(page.element().getName(), type)));
+    return types.size() == pages.size() && types.values().stream().anyMatch(ArrowType::needsNote)
+        ? Optional.of(new KeyValue(ArrowSchemaWriter.KEY).setValue(ArrowSchemaWriter.note(types)))
+        : Optional.empty();
   }
 }

@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.output;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Takes a table's columns, and then its rows. One thread. */
@@ -12,30 +11,31 @@ public interface TableWriter {
   /**
    * Comes before the first row.
    *
-   * @param kept the names of the input's columns that are copied, which come first
+   * @param kept the input's columns that are copied, which come first
    * @throws UserException if one of these has the name of another column
    */
-  default void begin(List<String> kept, List<OutputColumn> own) throws IOException {
-    List<OutputColumn> all = new ArrayList<>();
-    for (String name : kept) {
+  default void begin(List<KeptColumn> kept, List<OutputColumn> own) throws IOException {
+    for (String name : kept.stream().map(KeptColumn::name).toList()) {
       if (own.stream().anyMatch(column -> column.name().equals(name))) {
         throw UserException.option(
             "keep", name, "the output has a column of that name; rename it in the input");
       }
-      all.add(new OutputColumn(name, typeOfKept(name)));
     }
-    all.addAll(own);
-    header(all);
+    header(kept, own);
   }
 
-  /** The type that a copied column gets. */
-  default OutputColumn.Type typeOfKept(String name) {
-    return OutputColumn.Type.TEXT;
-  }
+  /** Takes the columns from {@link #begin}. */
+  void header(List<KeptColumn> kept, List<OutputColumn> own) throws IOException;
 
-  /** Takes all columns from {@link #begin}. */
-  void header(List<OutputColumn> columns) throws IOException;
+  /**
+   * Takes the copied cells, and a text for each other column, which is empty if the cell is
+   * missing.
+   */
+  void row(List<KeptCell> kept, List<String> cells) throws IOException;
 
-  /** Takes a text for each column, which is empty if the cell is missing. */
-  void row(List<String> cells) throws IOException;
+  /**
+   * Returns the kept columns whose type or text had to change so far, so that they may not join
+   * back.
+   */
+  List<String> changedColumns();
 }

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.parquet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.experiments.internal.cells.DurationUnit;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -10,12 +11,11 @@ import java.util.Base64;
 import java.util.function.BiConsumer;
 
 /**
- * Reads the units and zones in the schema that Arrow's writers, such as pandas and Polars, put into
- * a footer. It is a FlatBuffer, laid out by Arrow's Message.fbs and Schema.fbs.
+ * Reads the types, units and zones in the schema that Arrow's writers, such as pandas and Polars,
+ * put into a footer. It is a FlatBuffer, laid out by Arrow's Message.fbs and Schema.fbs.
  */
 final class ArrowSchema {
-  private static final int TIMESTAMP = 10;
-  private static final int DURATION = 18;
+
   private static final ImmutableList<DurationUnit> UNITS =
       ImmutableList.of(
           DurationUnit.SECONDS,
@@ -30,21 +30,45 @@ final class ArrowSchema {
     bytes = ByteBuffer.wrap(Base64.getMimeDecoder().decode(base64)).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Hands over the top-level columns of durations and of zoned times, by name. */
-  void read(BiConsumer<String, DurationUnit> durations, BiConsumer<String, String> zones) {
+  /** Hands over each top-level column's type, and its unit or zone if it has one, by name. */
+  void read(
+      BiConsumer<String, ArrowType> types,
+      BiConsumer<String, DurationUnit> durations,
+      BiConsumer<String, String> zones) {
     // The length comes first, and since Arrow 0.15 a marker before that
     int message = follow(bytes.getInt(0) == -1 ? 2 * Integer.BYTES : Integer.BYTES);
     int columns = follow(field(follow(field(message, 2)), 1));
     for (int k = 0; k < bytes.getInt(columns); k++) {
       int column = follow(columns + Integer.BYTES * (k + 1));
       int kind = field(column, 2) < 0 ? 0 : bytes.get(field(column, 2));
-      if (kind == DURATION) {
-        int unit = field(follow(field(column, 3)), 0);
-        durations.accept(text(field(column, 0)), UNITS.get(unit < 0 ? 1 : bytes.getShort(unit)));
-      } else if (kind == TIMESTAMP) {
-        zones.accept(text(field(column, 0)), text(field(follow(field(column, 3)), 1)));
+      String name = text(field(column, 0));
+      ArrowType type = type(kind, column);
+      types.accept(name, type);
+      if (kind == ArrowType.DURATION) {
+        durations.accept(name, UNITS.get(type.parameters().getOrDefault(0, 1)));
+      } else if (kind == ArrowType.TIMESTAMP) {
+        zones.accept(name, type.zone());
       }
     }
+  }
+
+  private ArrowType type(int kind, int column) {
+    ImmutableMap.Builder<Integer, Integer> parameters = ImmutableMap.builder();
+    ImmutableList<Integer> sizes = ArrowType.parameterSizes(kind);
+    for (int k = 0; k < sizes.size(); k++) {
+      int at = field(follow(field(column, 3)), k);
+      if (at >= 0) {
+        int value =
+            switch (sizes.get(k)) {
+              case Byte.BYTES -> bytes.get(at);
+              case Short.BYTES -> bytes.getShort(at);
+              default -> bytes.getInt(at);
+            };
+        parameters.put(k, value);
+      }
+    }
+    String zone = kind == ArrowType.TIMESTAMP ? text(field(follow(field(column, 3)), 1)) : "";
+    return new ArrowType(kind, parameters.buildOrThrow(), zone);
   }
 
   /** The position of a table's field; negative if it has its default value. */

@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.parquet.VersionParser;
@@ -164,6 +165,33 @@ final class ParquetFile implements Closeable {
       }
     }
     return found;
+  }
+
+  /** Returns how a column is stored; empty if the file lacks it, or has it without a type. */
+  Optional<StoredType> storedType(String name) {
+    return stored.stream()
+        .filter(
+            column ->
+                column.element().getName().equals(name)
+                    && column.decoder().type() != ColumnType.UNKNOWN)
+        .findFirst()
+        .map(column -> StoredType.of(column.element(), notes));
+  }
+
+  /**
+   * Makes {@link #next} give these columns' values undecoded, and skip the others as if they were
+   * nested.
+   */
+  void readUndecoded(List<String> names) {
+    stored.replaceAll(
+        column -> {
+          ColumnType type =
+              names.contains(column.element().getName())
+                  ? column.decoder().type()
+                  : ColumnType.NESTED;
+          return new Stored(
+              column.element(), column.chunk(), new Decoder(type, StoredType::plainValue));
+        });
   }
 
   WriterNotes notes() {

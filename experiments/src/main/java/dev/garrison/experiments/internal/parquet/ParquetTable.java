@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.parquet;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -16,6 +18,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -30,11 +33,15 @@ public final class ParquetTable implements AutoCloseable {
   /** What the caller names in its messages. */
   private final Path named;
 
+  private final List<Path> files;
+  private final List<String> undecoded;
+  private final SetMultimap<String, StoredType> storedTypes = LinkedHashMultimap.create();
   private final Iterator<Path> parts;
   private final Map<String, ColumnType> columns = new LinkedHashMap<>();
   private final Set<String> durations = new HashSet<>();
   private final Set<String> unreadable = new TreeSet<>();
   private final Map<String, Boolean> plainNumbers = new HashMap<>();
+  private final Set<String> partitionColumns = new HashSet<>();
   private long rows;
   private Path part;
   private ParquetFile file;
@@ -50,10 +57,12 @@ public final class ParquetTable implements AutoCloseable {
    * @param files the file, or some of the folder's
    */
   public ParquetTable(Path root, List<Path> files) {
-    this(root, files, root);
+    this(root, files, root, List.of());
   }
 
-  private ParquetTable(Path root, List<Path> files, Path named) {
+  private ParquetTable(Path root, List<Path> files, Path named, List<String> undecoded) {
+    this.files = files;
+    this.undecoded = undecoded;
     this.named = named;
     this.root = root;
     parts = files.iterator();
@@ -61,6 +70,7 @@ public final class ParquetTable implements AutoCloseable {
       part = path;
       try (ParquetFile one = ParquetFile.open(path)) {
         Map<String, ColumnType> own = new LinkedHashMap<>(one.columns());
+        partitionColumns.addAll(Sets.difference(partition().keySet(), own.keySet()));
         partition().keySet().forEach(name -> own.putIfAbsent(name, ColumnType.UNKNOWN));
         Map<String, Boolean> numbers = one.plainNumbers();
         if (columns.isEmpty()) {
@@ -68,6 +78,8 @@ public final class ParquetTable implements AutoCloseable {
         }
         plainNumbers.entrySet().retainAll(numbers.entrySet());
         merge(own);
+        undecoded.forEach(
+            name -> one.storedType(name).ifPresent(type -> storedTypes.put(name, type)));
         own.keySet().stream()
             .filter(name -> one.notes().duration(name).isPresent())
             .forEach(durations::add);
@@ -81,7 +93,27 @@ public final class ParquetTable implements AutoCloseable {
 
   /** Only one file of a folder. */
   public static ParquetTable ofPart(Path root, Path file) {
-    return new ParquetTable(root, List.of(file), file);
+    return new ParquetTable(root, List.of(file), file, List.of());
+  }
+
+  /**
+   * Opens another pass over the same files, which reads only some columns, as byte arrays in the
+   * plain encoding. A partition's cells stay strings.
+   */
+  public ParquetTable undecoded(List<String> names) {
+    return new ParquetTable(root, files, named, names);
+  }
+
+  /**
+   * Returns how the files store an {@link #undecoded} column; empty if they differ, or if it is a
+   * partition's.
+   */
+  public Optional<StoredType> storedType(String name) {
+    Set<StoredType> types = storedTypes.get(name);
+    return types.stream()
+        .findFirst()
+        .filter(
+            first -> !partitionColumns.contains(name) && types.stream().allMatch(first::matches));
   }
 
   private Map<String, String> partition() {
@@ -159,6 +191,9 @@ public final class ParquetTable implements AutoCloseable {
     }
     part = parts.next();
     file = ParquetFile.open(part);
+    if (!undecoded.isEmpty()) {
+      file.readUndecoded(undecoded);
+    }
     Map<String, Integer> positions = new HashMap<>();
     columns.keySet().forEach(name -> positions.put(name, positions.size()));
     places = file.columns().keySet().stream().mapToInt(positions::get).toArray();

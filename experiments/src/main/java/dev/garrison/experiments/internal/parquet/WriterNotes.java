@@ -27,6 +27,7 @@ final class WriterNotes {
   private final Set<String> categories = new HashSet<>();
   private final Map<String, DurationUnit> durations = new HashMap<>();
   private final Map<String, String> zones = new HashMap<>();
+  private final Map<String, ArrowType> arrowTypes = new HashMap<>();
   private final List<String> unreadable = new ArrayList<>();
 
   /** Takes a footer's entries, of which Arrow's are the last word. */
@@ -43,7 +44,7 @@ final class WriterNotes {
           ArrowSchema schema = new ArrowSchema(text);
           // pandas' notes stay as they are when Arrow casts a column
           durations.clear();
-          schema.read(durations::put, zones::put);
+          schema.read(arrowTypes::put, durations::put, zones::put);
         });
   }
 
@@ -103,6 +104,10 @@ final class WriterNotes {
       unreadable.add("the zone " + zones.get(column));
       return Optional.empty();
     }
+  }
+
+  Optional<ArrowType> arrowType(String column) {
+    return Optional.ofNullable(arrowTypes.get(column));
   }
 
   /** The notes that were of no use so far. */

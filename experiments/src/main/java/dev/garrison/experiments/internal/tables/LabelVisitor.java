@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.output.KeptCell;
 import java.util.List;
 
 /** Receives the label of each example of a prediction's input. */
@@ -14,5 +15,5 @@ public interface LabelVisitor {
    * @param label the class's number or the value; NaN if it is missing, invalid or an unknown class
    * @param text the label as it is written; empty if the example has none
    */
-  void accept(List<String> kept, double label, String text);
+  void accept(List<KeptCell> kept, double label, String text);
 }

@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.parquet.ColumnType;
 import dev.garrison.experiments.internal.parquet.ParquetTable;
+import java.util.List;
 import java.util.Optional;
 
 /** The rows of a Parquet table, with the line numbers that they would have in a CSV export. */
@@ -61,6 +62,11 @@ final class ParquetRows implements RowSource {
   @Override
   public boolean isNested(int position) {
     return types.get(position) == ColumnType.NESTED;
+  }
+
+  /** Opens another pass over some columns, which gives their values undecoded. */
+  ParquetTable undecoded(List<Integer> positions) {
+    return table.undecoded(positions.stream().map(table.columns().keySet().asList()::get).toList());
   }
 
   boolean isDuration(int position) {

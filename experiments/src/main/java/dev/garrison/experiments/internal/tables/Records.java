@@ -34,6 +34,7 @@ final class Records implements RowSource {
   private final char separator;
   private final String beginning;
   private final List<Character> possible;
+  private final VerbatimText verbatim;
   private final CSVParser parser;
   private final Iterator<CSVRecord> records;
   private final JoinedRows joinedRows;
@@ -65,6 +66,7 @@ final class Records implements RowSource {
         declared.lookingAt() || format.separator().isPresent()
             ? List.of(separator)
             : Separators.BY_NAME.values().asList();
+    verbatim = new VerbatimText(separator);
     parser = Separators.parser(new Source(head), separator);
     records = parser.iterator();
   }
@@ -136,8 +138,12 @@ final class Records implements RowSource {
           "line %d has %d cells, more than the limit of %d columns; store such data as arrays (npz)"
               .formatted(line, cells.size(), TableLimits.COLUMNS));
     }
+    List<String> original = verbatim.restore(cells);
     if (!literal) {
       cells.replaceAll(Words::tidy);
+    }
+    if (!original.equals(cells)) {
+      cells = new VerbatimText.Cells(cells, original);
     }
     return new Row(line, cells, cells, lineBreaks);
   }
@@ -212,6 +218,7 @@ final class Records implements RowSource {
       int early = head.read(target, offset, length);
       int count = early < 0 ? decode(target, offset, length) : early;
       rowLength += count;
+      verbatim.append(target, offset, count);
       return count;
     }
 

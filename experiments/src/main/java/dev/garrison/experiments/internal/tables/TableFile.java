@@ -203,6 +203,10 @@ final class TableFile implements AutoCloseable {
     return records.statedRows();
   }
 
+  Optional<ParquetRows> parquet() {
+    return records instanceof ParquetRows rows ? Optional.of(rows) : Optional.empty();
+  }
+
   boolean isText() {
     return records instanceof Records;
   }

@@ -3,6 +3,8 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.output.KeptCell;
+import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
@@ -24,13 +26,14 @@ public final class TableReader implements AutoCloseable {
   private final PredictionAdvice advice;
   private final Mistakes mistakes;
   private final double[] raw;
-  private final Queue<List<String>> keptCells = new ArrayDeque<>();
-  private List<Integer> kept = List.of();
+  private final Queue<List<KeptCell>> keptCells = new ArrayDeque<>();
+  private KeptColumns kept;
   private final SchemaAnnotations annotations;
 
   private TableReader(TableFile file, Schema schema, SchemaAnnotations annotations) {
     this.annotations = annotations;
     this.file = file;
+    kept = new KeptColumns(file, List.of());
     fields = new Matching(file, schema, annotations).fields(false);
     file.checkConversions(fields);
     fields.allowAnyWord(annotations.constantWords());
@@ -44,12 +47,6 @@ public final class TableReader implements AutoCloseable {
   @Internal
   public static boolean readsFolder(Path folder) {
     return FileFormat.of(folder).isPresent();
-  }
-
-  /** Whether a file or folder is read as Parquet. */
-  @Internal
-  public static boolean isParquet(Path path) {
-    return FileFormat.of(path).filter(ParquetFormat.class::isInstance).isPresent();
   }
 
   /** Opens a file, or a pipe, and finds out how it is written. */
@@ -125,21 +122,21 @@ public final class TableReader implements AutoCloseable {
   /**
    * Visits the rows that a reader would encode, and parses only their labels.
    *
-   * @return the names of the kept columns
+   * @return the kept columns
    */
   @Internal
-  public static List<String> labels(
+  public static List<KeptColumn> labels(
       Path path, Schema schema, String arguments, List<String> keep, LabelVisitor each) {
-    try (TableFile file = file(path, schema, arguments, Optional.empty(), true)) {
-      List<Integer> kept = positions(file, keep);
+    try (TableFile file = file(path, schema, arguments, Optional.empty(), true);
+        KeptColumns kept = new KeptColumns(file, keep)) {
       Optional<Field> label = new Matching(file, schema, SchemaAnnotations.NONE).label();
       for (Row row = file.next(); row != null; row = file.next()) {
         each.accept(
-            kept.stream().map(row::cell).toList(),
+            kept.next(row),
             label.isPresent() ? label(label.get(), row) : Double.NaN,
             label.isPresent() ? label.get().cell(row) : "");
       }
-      return kept.stream().map(file.names()::get).toList();
+      return kept.columns();
     }
   }
 
@@ -184,7 +181,7 @@ public final class TableReader implements AutoCloseable {
       }
       advice.check(row, raw);
       if (!kept.isEmpty()) {
-        keptCells.add(kept.stream().map(row::cell).toList());
+        keptCells.add(kept.next(row));
       }
       encoder.write(raw, fields.lastSparseCells(), inputs, count * encoder.width());
     }
@@ -198,24 +195,25 @@ public final class TableReader implements AutoCloseable {
    * @return their names
    */
   public List<String> keep(List<String> columns) {
-    kept = positions(file, columns);
-    return kept.stream().map(file.names()::get).toList();
+    return keepStored(columns).stream().map(KeptColumn::name).toList();
   }
 
-  private static List<Integer> positions(TableFile file, List<String> columns) {
-    ColumnNames names = file.names();
-    List<Integer> kept =
-        columns.stream()
-            .flatMap(list -> names.split(list).stream())
-            .map(name -> names.resolve("--keep", name, names.size() - 1))
-            .distinct()
-            .toList();
-    kept.forEach(file::checkFlat);
-    return kept;
+  /** Works like {@link #keep}, but also returns the columns' types. Call it before reading rows. */
+  @Internal
+  public List<KeptColumn> keepStored(List<String> columns) {
+    kept.close();
+    kept = new KeptColumns(file, columns);
+    return kept.columns();
   }
 
   /** The kept cells of the next row among those that have been read. */
   public List<String> nextKept() {
+    return nextStored().stream().map(cell -> cell.mapped().orElse("")).toList();
+  }
+
+  /** Works like {@link #nextKept}, but also returns the stored values. */
+  @Internal
+  public List<KeptCell> nextStored() {
     return kept.isEmpty() ? List.of() : keptCells.remove();
   }
 
@@ -248,6 +246,7 @@ public final class TableReader implements AutoCloseable {
 
   @Override
   public void close() {
+    kept.close();
     file.close();
   }
 }

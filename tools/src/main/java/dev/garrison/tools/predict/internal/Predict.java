@@ -13,9 +13,9 @@ import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Durable;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.output.CsvWriter;
 import dev.garrison.experiments.internal.output.KeptTypes;
-import dev.garrison.experiments.internal.output.OutputColumn;
 import dev.garrison.experiments.internal.output.OutputEndings;
 import dev.garrison.experiments.internal.output.ParquetWriter;
 import dev.garrison.experiments.internal.output.TableWriter;
@@ -38,7 +38,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.commons.cli.Options;
@@ -52,6 +51,7 @@ public final class Predict {
 
   private static final String MODEL = "RUN_OR_EXPORT";
   private static final String OUTPUT = "output";
+  private static final String EXACT = "keep-exact";
   private static final String HEADER =
       "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data. Several models, or those of an ensemble, vote.\n\nOptions:";
   private static final String FOOTER =
@@ -99,6 +99,9 @@ public final class Predict {
         "how the table is written, like separator:tab,decimal:comma; default: detected");
     all.many(
         "keep", "COLUMN", "copy columns of a table, such as an ID, in front of each prediction");
+    all.flag(
+        EXACT,
+        "kept columns retain their Parquet types, and get no mapping and no apostrophe before a formula");
     all.flag("trusted", "allow a model that may do more than compute, such as use files");
     VoteRequest.declare(all);
     return all.options();
@@ -106,6 +109,9 @@ public final class Predict {
 
   private static void predict(Arguments arguments) throws IOException {
     Path named = UserPath.parse(arguments.operand(0, MODEL, "name a run's folder or an export"));
+    if (arguments.has(EXACT) && !arguments.has("keep")) {
+      throw UserException.option(EXACT, "needs --keep; name the columns to copy");
+    }
     Optional<VoteRequest> vote = VoteRequest.of(arguments);
     if (vote.isPresent()) {
       vote(arguments, vote.get());
@@ -121,7 +127,6 @@ public final class Predict {
     try (TrainedModel model = load(dir, arguments.has("trusted"))) {
       write(
           arguments,
-          input,
           Files.exists(dir.resolve(SiteData.MAPPING)),
           out ->
               model.write(input, arguments.text("table").orElse(""), arguments.all("keep"), out));
@@ -131,7 +136,7 @@ public final class Predict {
   private static void vote(Arguments arguments, VoteRequest request) throws IOException {
     Path input = input(arguments, request.folders());
     try (VotedPrediction vote = new VotedPrediction(request)) {
-      write(arguments, input, false, out -> vote.write(input, out));
+      write(arguments, false, out -> vote.write(input, out));
       vote.summary()
           .forEach((arguments.path(OUTPUT).isPresent() ? System.out : System.err)::println);
     }
@@ -167,40 +172,62 @@ public final class Predict {
     long writeTo(Path file) throws IOException;
   }
 
-  private static void write(Arguments arguments, Path input, boolean mapped, Rows table)
+  private static void write(Arguments arguments, boolean mapped, Rows predictions)
       throws IOException {
+    boolean exact = arguments.has(EXACT);
+    Rows table =
+        out -> {
+          long count = predictions.writeTo(out);
+          if (arguments.has("keep")) {
+            warnOfChanges(out, exact);
+          }
+          return count;
+        };
     Optional<Path> output = arguments.path(OUTPUT);
     if (output.isPresent()) {
       long rows;
       if (OutputEndings.isParquet(output.get())) {
-        // A mapping may put any text into a column of numbers
-        boolean typed =
-            arguments.has("keep")
-                && !mapped
-                && !arguments.text("table").orElse("").contains("mapping:");
-        Map<String, OutputColumn.Type> kept = typed ? KeptTypes.of(input) : Map.of();
+        boolean typed = !mapped && !arguments.text("table").orElse("").contains("mapping:");
+        KeptTypes kept = exact ? KeptTypes.STORED : typed ? KeptTypes.NUMBERS : KeptTypes.TEXT;
         rows = replace(output.get(), file -> writeParquet(table, kept, file));
       } else {
         OutputEndings.warnUnlessCsv(OUTPUT, output.get(), "name a .csv or a .parquet file");
-        rows = replace(output.get(), file -> writeCsv(table, file));
+        rows = replace(output.get(), file -> writeCsv(table, exact, file));
       }
       System.out.println(
           "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
     } else {
       Writer out = new BufferedWriter(new OutputStreamWriter(new StandardOutput(), UTF_8));
-      table.writeTo(new CsvWriter(out));
+      table.writeTo(new CsvWriter(out, exact));
       out.flush();
     }
   }
 
-  private static long writeCsv(Rows table, Path file) throws IOException {
+  private static void warnOfChanges(TableWriter out, boolean exact) {
+    if (out.changedColumns().isEmpty()) {
+      return;
+    }
+    String change;
+    if (out instanceof CsvWriter) {
+      change =
+          "cells that a spreadsheet would take for formulas got an apostrophe; to join them back, add --keep-exact";
+    } else if (exact) {
+      change =
+          "the input has no single Parquet type to copy, so the output has text or 64-bit numbers; a join may need a cast";
+    } else {
+      change = "the output has another type than the input; to join it back, add --keep-exact";
+    }
+    LogManager.getLogger()
+        .warn("--keep {}: {}", Escape.oneLine(String.join(", ", out.changedColumns())), change);
+  }
+
+  private static long writeCsv(Rows table, boolean exact, Path file) throws IOException {
     try (Writer out = Files.newBufferedWriter(file)) {
-      return table.writeTo(new CsvWriter(out));
+      return table.writeTo(new CsvWriter(out, exact));
     }
   }
 
-  private static long writeParquet(Rows table, Map<String, OutputColumn.Type> kept, Path file)
-      throws IOException {
+  private static long writeParquet(Rows table, KeptTypes kept, Path file) throws IOException {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
       ParquetWriter writer = new ParquetWriter(out, kept);
       long rows = table.writeTo(writer);

@@ -6,6 +6,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.inference.internal.InputLabels;
+import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.internal.vote.VoteSize;
@@ -60,7 +61,7 @@ final class VotedPrediction implements Closeable {
             request.f(),
             classes);
     collector.reject(ballot -> task.misfit(ballot.claims()));
-    List<String> kept =
+    List<KeptColumn> kept =
         InputLabels.read(
             input,
             task.schema(),
@@ -118,8 +119,7 @@ final class VotedPrediction implements Closeable {
               for (int k = 0; k < readers.size(); k++) {
                 votes[k] = readers.get(k).next();
               }
-              out.row(
-                  Stream.concat(cells.stream(), table.cells(votes, label, text).stream()).toList());
+              out.row(cells, table.cells(votes, label, text));
             } catch (IOException e) {
               throw new UncheckedIOException(e);
             }

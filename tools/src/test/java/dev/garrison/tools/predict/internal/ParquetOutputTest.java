@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ObjectArrays;
+import dev.garrison.experiments.internal.output.KeptTypes;
 import dev.garrison.experiments.internal.output.OutputColumn;
 import dev.garrison.experiments.internal.output.ParquetWriter;
 import dev.garrison.experiments.internal.parquet.ParquetTable;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -116,6 +116,11 @@ class ParquetOutputTest {
             .option("nb-decl-byz-workers", "1")
             .build());
     assertEquals(List.of("Double", "Double", "Double"), assertEqualsCsv());
+    predict("kept.parquet", "--keep", "age+fee+city", "--keep-exact");
+    List<String> kept = List.of("age", "fee", "city");
+    assertEquals(
+        KeepTest.stored(Path.of(MEMBERS), kept),
+        KeepTest.stored(folder.resolve("kept.parquet"), kept));
   }
 
   @Test
@@ -126,14 +131,16 @@ class ParquetOutputTest {
             Arrays.asList(
                 "=é" + "x".repeat(1 << 20), k % 3 == 0 ? null : "" + (k % 2 == 0), -1L - k);
     try (OutputStream out = Files.newOutputStream(file)) {
-      ParquetWriter writer = new ParquetWriter(out, Map.of());
+      ParquetWriter writer = new ParquetWriter(out, KeptTypes.TEXT);
       writer.begin(
-          List.of("a"),
+          List.of(),
           List.of(
+              new OutputColumn("a", OutputColumn.Type.TEXT),
               new OutputColumn("b", OutputColumn.Type.BOOLEAN),
               new OutputColumn("b", OutputColumn.Type.LONG)));
       for (int k = 0; k < 20; k++) {
-        writer.row(row.apply(k).stream().map(value -> Objects.toString(value, "")).toList());
+        writer.row(
+            List.of(), row.apply(k).stream().map(value -> Objects.toString(value, "")).toList());
       }
       writer.finish();
     }

@@ -1,0 +1,96 @@
+package dev.garrison.experiments.internal.tables;
+
+import dev.garrison.experiments.internal.output.KeptCell;
+import dev.garrison.experiments.internal.output.KeptColumn;
+import dev.garrison.experiments.internal.output.OutputColumn;
+import dev.garrison.experiments.internal.parquet.ParquetTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Copies the columns that {@code --keep} names, as the file stores them. A Parquet input's values
+ * come from a second pass over those columns, since decoding loses bits and types. Not thread-safe.
+ */
+final class KeptColumns implements AutoCloseable {
+  private final TableFile file;
+  private final List<Integer> positions;
+  private final Optional<ParquetTable> undecoded;
+
+  /** Takes columns by name or position; each may be a list like a+b. */
+  KeptColumns(TableFile file, List<String> columns) {
+    this.file = file;
+    ColumnNames names = file.names();
+    positions =
+        columns.stream()
+            .flatMap(list -> names.split(list).stream())
+            .map(name -> names.resolve("--keep", name, names.size() - 1))
+            .distinct()
+            .toList();
+    positions.forEach(file::checkFlat);
+    undecoded =
+        isEmpty() ? Optional.empty() : file.parquet().map(rows -> rows.undecoded(positions));
+  }
+
+  boolean isEmpty() {
+    return positions.isEmpty();
+  }
+
+  List<KeptColumn> columns() {
+    return positions.stream().map(this::column).toList();
+  }
+
+  private KeptColumn column(int position) {
+    String name = file.names().get(position);
+    if (undecoded.isEmpty()) {
+      return KeptColumn.ofText(name);
+    }
+    ParquetTable table = undecoded.get();
+    String storedName = table.columns().keySet().asList().get(position);
+    OutputColumn.Type type =
+        Optional.ofNullable(table.plainNumbers().get(storedName))
+            .map(whole -> whole ? OutputColumn.Type.LONG : OutputColumn.Type.DOUBLE)
+            .orElse(OutputColumn.Type.TEXT);
+    return new KeptColumn(name, type, table.storedType(storedName));
+  }
+
+  /** Returns a row's kept cells. It must get each of the file's rows once, in order. */
+  List<KeptCell> next(Row row) {
+    Optional<Object[]> values = undecoded.map(ParquetTable::next);
+    if (undecoded.isPresent() && values.isEmpty()) {
+      throw file.notes().refusal("has changed while it was read; repeat the command");
+    }
+    List<KeptCell> cells = new ArrayList<>();
+    for (int position : positions) {
+      Optional<byte[]> plain =
+          values.map(all -> all[position] instanceof byte[] bytes ? bytes : null);
+      Optional<String> stored = storedText(row.written(), position, plain.isPresent());
+      boolean replaced =
+          position < row.width() && !row.cell(position).equals(row.written().get(position));
+      cells.add(new KeptCell(stored, replaced ? unlessEmpty(row.cell(position)) : stored, plain));
+    }
+    return cells;
+  }
+
+  private static Optional<String> storedText(List<String> cells, int position, boolean hasValue) {
+    if (position >= cells.size()) {
+      return Optional.empty();
+    } else if (cells instanceof StoredCells typed && typed.value(position) instanceof String text) {
+      // Only Parquet tells an empty string from a missing one
+      return hasValue ? Optional.of(text) : unlessEmpty(text);
+    }
+    return unlessEmpty(
+        cells instanceof VerbatimText.Cells padded
+            ? padded.verbatim(position)
+            : cells.get(position));
+  }
+
+  private static Optional<String> unlessEmpty(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  }
+
+  @Override
+  public void close() {
+    undecoded.ifPresent(ParquetTable::close);
+  }
+}
