@@ -112,7 +112,7 @@ class ArchitectureTest {
     noClasses()
         .that()
         .haveNameMatching(
-            "dev\\.garrison\\.experiments\\.(schema|internal\\.(cells|drift|folders|leaks|notes|output|parquet|splits|tables|votes|workbooks))\\..*")
+            "dev\\.garrison\\.experiments\\.(schema|internal\\.(cells|drift|folders|leaks|notes|output|parquet|sparse|splits|tables|votes|workbooks))\\..*")
         .should()
         .transitivelyDependOnClassesThat()
         .resideInAPackage("org.tensorflow..")
