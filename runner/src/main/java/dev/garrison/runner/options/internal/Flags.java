@@ -575,7 +575,7 @@ public final class Flags {
               "worker-momentum",
               "BETA",
               Parsers.real(beta -> beta >= 0 && beta < 1, "a number in [0, 1)"),
-              "momentum kept by each worker, in [0, 1)")
+              "momentum kept by each worker, in [0, 1), which is 0.9 in the recommended defence")
           .orElse(0)
           .recorded(Recorded.ALWAYS);
   public static final RunOption<Double> WORKER_CLIP =
